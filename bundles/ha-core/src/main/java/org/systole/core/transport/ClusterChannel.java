@@ -210,6 +210,7 @@ public final class ClusterChannel implements AutoCloseable {
     /** From now on the cluster has these nodes. */
     public void nodes(Collection<NodeId> now) {
         heartbeats.nodes(now);
+        design.nodes(now.size());
     }
 
     /** Goes by these times from now on. */

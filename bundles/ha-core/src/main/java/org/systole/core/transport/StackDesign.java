@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jgroups.protocols.FRAG4;
-import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.MFC;
 import org.jgroups.protocols.PING;
 import org.jgroups.protocols.TCPPING;
@@ -39,6 +38,7 @@ final class StackDesign {
     private final NodeSettings settings;
     private final Timings timings;
     private final SilenceWatch silence;
+    private final MergeSearch merging;
     private final VERIFY_SUSPECT2 doubts = new VERIFY_SUSPECT2();
     private final InetAddress bind;
     private final Detours detours = new Detours();
@@ -48,6 +48,7 @@ final class StackDesign {
         this.settings = settings;
         this.timings = Timings.of(settings.keepalive(), settings.deadtime());
         this.silence = new SilenceWatch(timings);
+        this.merging = new MergeSearch(settings.nodes().size());
         this.bind = bindAddress(settings);
     }
 
@@ -56,6 +57,11 @@ final class StackDesign {
         Timings next = Timings.of(keepalive, deadtime);
         doubts.setTimeout(next.verify());
         silence.use(next);
+    }
+
+    /** From now on the cluster has so many nodes. */
+    void nodes(int now) {
+        merging.nodes(now);
     }
 
     /** The address everything binds to. */
@@ -83,7 +89,7 @@ final class StackDesign {
         stack.add(transport());
         stack.add(seal);
         stack.add(discovery());
-        stack.add(new MERGE3().setMinInterval(120).setMaxInterval(300).setCheckInterval(350));
+        stack.add(merging);
         stack.add(new ConnectionWatch(detours).setBindAddress(bind).setOffset(Ports.BESIDE));
         stack.add(silence);
         stack.add(doubts.setTimeout(timings.verify()));

@@ -1,0 +1,67 @@
+package org.systole.core.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import org.jgroups.JChannel;
+import org.jgroups.protocols.DISCARD;
+import org.jgroups.protocols.SHARED_LOOPBACK;
+import org.jgroups.protocols.SHARED_LOOPBACK_PING;
+import org.jgroups.protocols.UNICAST3;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.protocols.pbcast.NAKACK2;
+import org.jgroups.protocols.pbcast.STABLE;
+import org.junit.jupiter.api.Test;
+
+class MergeSearchTest {
+    private static final Duration SOON = Duration.ofSeconds(60);
+
+    /** How long a node waits at most between two rounds, in milliseconds, in a view of this size. */
+    private static long pause(int members, int nodes) {
+        MergeSearch search = new MergeSearch(nodes);
+        search.pace(members);
+        assertThat(search.getCheckInterval()).isGreaterThan(search.getMaxInterval());
+        return search.getMaxInterval();
+    }
+
+    @Test
+    void whoMissesNodesLooksOften() {
+        assertThat(pause(1, 5)).isEqualTo(300);
+        assertThat(pause(4, 5)).isEqualTo(300);
+        assertThat(pause(1, 32)).isEqualTo(300);
+    }
+
+    @Test
+    void whatItCostsANodeStaysTheSameInALargeCluster() {
+        assertThat(pause(5, 5)).isEqualTo(900);
+        assertThat(pause(32, 32) / 32.0).isBetween(170.0, 190.0);
+        assertThat(pause(31, 32) / 31.0).isBetween(55.0, 65.0);
+    }
+
+    private static JChannel channel(DISCARD network) throws Exception {
+        return new JChannel(
+                        new SHARED_LOOPBACK(),
+                        network,
+                        new SHARED_LOOPBACK_PING(),
+                        new MergeSearch(2),
+                        new NAKACK2().useMcastXmit(false),
+                        new UNICAST3(),
+                        new STABLE(),
+                        new GMS().setJoinTimeout(200).printLocalAddress(false))
+                .connect("merging");
+    }
+
+    @Test
+    void twoViewsBecomeOne() throws Exception {
+        DISCARD network = new DISCARD();
+        network.discardAll(true);
+        try (JChannel first = channel(new DISCARD());
+                JChannel second = channel(network)) {
+            assertThat(second.getView().size()).isEqualTo(1);
+            network.discardAll(false);
+            await().atMost(SOON).until(() -> first.getView().size() == 2);
+            await().atMost(SOON).until(() -> second.getView().size() == 2);
+        }
+    }
+}
