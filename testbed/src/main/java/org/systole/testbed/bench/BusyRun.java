@@ -10,10 +10,12 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.StoryCluster;
+import org.systole.testbed.watch.Operations;
 
 /**
  * Five nodes on two networks, all called physical, beside fifty processes that want all the processor time there is.
- * Exit codes: 0 no node was given up and none was fenced, 1 one was, 2 this machine cannot carry the cluster.
+ * Exit codes: 0 no node was given up, none was fenced, and no service was stopped or started; 1 one was; 2 this machine
+ * cannot carry the cluster.
  */
 public final class BusyRun {
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -43,19 +45,25 @@ public final class BusyRun {
             throw new BedException("not all servers answer; " + cluster.served());
         }
         int before = views(cluster).size();
+        Operations operations = new Operations(cluster.bed());
+        operations.news();
         String busy = "for i in $(seq " + processes + "); do (while :; do :; done) & done; sleep " + time.toSeconds()
                 + "; cat /proc/loadavg; kill $(jobs -p)";
         Programs.Ended ended = cluster.bed().exec(time.plus(LIMIT), "node5", "bash", "-c", busy);
         List<String> since = views(cluster);
         since.subList(0, before).clear();
-        boolean calm = since.isEmpty() && cluster.bed().powerEvents().isEmpty();
+        List<String> touched = operations.news().stream()
+                .map(operation -> operation.name() + " " + operation.resource())
+                .toList();
+        boolean calm =
+                since.isEmpty() && touched.isEmpty() && cluster.bed().powerEvents().isEmpty();
         System.out.printf(
                 "%d minutes beside %d busy processes, load at the end %s%n",
                 time.toMinutes(), processes, ended.output().strip());
         System.out.println(
                 calm
-                        ? "no node was given up, none was fenced"
-                        : "NOT calm: " + since + " " + cluster.bed().powerEvents());
+                        ? "no node was given up, none was fenced, no service was stopped or started"
+                        : "NOT calm: " + since + " " + cluster.bed().powerEvents() + " " + touched);
         return calm ? 0 : 1;
     }
 
