@@ -1,14 +1,20 @@
 """Nodes in namespaces of their own on one switch, of Systole or of Pacemaker: what benchmarks compare."""
 
+import contextlib
 import os
 import re
 import subprocess
 import sys
+import tempfile
 import time
 from pathlib import Path
 
-NODES = {"node%d" % n: "10.98.0.%d" % n for n in range(1, 1 + int(os.environ.get("nodes", "3")))}
+NODES = {"node%d" % n: "10.98.0.%d" % n for n in range(1, 1 + int(os.environ.get("NODES", "3")))}
 LIMIT = 900
+BASE = "/run/systole"
+EMPTY = """<cib validate-with="pacemaker-3.7" crm_feature_set="3.16.0" admin_epoch="0" epoch="1" num_updates="0">
+<configuration><crm_config><cluster_property_set id="o"><nvpair id="o-s" name="stonith-enabled" value="false"/>
+</cluster_property_set></crm_config><nodes/><resources/><constraints/></configuration><status/></cib>"""
 TICKS = os.sysconf("SC_CLK_TCK")
 COROSYNC = """totem {
 version: 2
@@ -43,9 +49,12 @@ class Node:
         run("ip", "link", "add", name, "type", "veth", "peer", "name", "eth0", "netns", str(self.pid))
         run("ip", "link", "set", name, "master", "switch", "up")
         self.sh("""ip link set lo up; ip link set eth0 up; ip address add %s/24 dev eth0
-            for d in /run /dev/shm /var/lib/pacemaker /var/lib/corosync /var/log /etc/corosync /var/tmp; do
+            for d in /run /dev/shm /var/lib/corosync /var/log /etc/corosync /var/tmp; do
                 mkdir -p $d; mount -t tmpfs -o mode=1777 own $d; done
             mkdir -m 755 /run/lock /run/resource-agents""" % address)
+        for kept in (BASE, "/var/lib/pacemaker"):  # on a real disk, as what is forced there takes its time
+            self.sh("mkdir -p {0}; chmod 755 {1}; mount --bind {1} {0}".format(kept, tempfile.mkdtemp(dir=os.environ["disk"])))
+        self.begun = None
 
     def start(self, command):
         return subprocess.Popen(["nsenter", "-t", str(self.pid), "-a", "sh", "-c", command],
@@ -92,6 +101,8 @@ class Systole:
         for node in nodes:
             node.sh(cls.tools + "systole configure /run/systole --unicast 0123456789abcdef0123456789abcdef01234567 " + words)
             Path("/proc/%d/root/run/systole/cib.xml" % node.pid).write_text(cib)
+        for node in nodes:
+            node.begun = time.monotonic()
             node.sh(cls.tools + "setsid systole node --base /run/systole > /var/log/cluster.log 2>&1 < /dev/null &")
 
 
@@ -105,12 +116,16 @@ class Pacemaker:
                           for name, address in NODES.items())
         for node in nodes:
             Path("/proc/%d/root/etc/corosync/corosync.conf" % node.pid).write_text(COROSYNC % listed)
+            node.begun = time.monotonic()
             node.sh("""install -d -o hacluster -g haclient -m 750 /run/crm /var/lib/pacemaker/cib \\
                     /var/lib/pacemaker/pengine /var/lib/pacemaker/cores /var/lib/pacemaker/blackbox /var/log/pacemaker
                 cat > /var/lib/pacemaker/cib/cib.xml << 'END'\n%s\nEND
                 chown hacluster:haclient /var/lib/pacemaker/cib/cib.xml; chmod 600 /var/lib/pacemaker/cib/cib.xml
                 corosync > /var/log/cluster.log 2>&1 || exit 1
                 PCMK_logfacility=none setsid pacemakerd >> /var/log/cluster.log 2>&1 < /dev/null &""" % cib)
+
+
+CHOSEN = [c for c in (Systole, Pacemaker) if c.name.lower() in os.environ.get("CLUSTERS", "systole pacemaker").split()]
 
 
 def run(*words):
@@ -138,3 +153,42 @@ def switch():
     run("ip", "link", "set", "lo", "up")
     run("ip", "link", "add", "switch", "type", "bridge")
     run("ip", "link", "set", "switch", "up")
+
+
+@contextlib.contextmanager
+def running(cluster, cib):
+    """Nodes that are all online; whoever ends one takes it out of the list."""
+    nodes = [Node(name, address) for name, address in NODES.items()]
+    try:
+        cluster.begin(nodes, cib)
+        until(cluster.name + " is online", lambda: online(cluster, nodes[0]), nodes, pause=0.25)
+        yield nodes
+    finally:
+        for node in nodes:
+            if os.environ.get("LOGS"):
+                log = node.sh("cat %s/var/log/systole.log /var/log/corosync.log /var/log/pacemaker/* 2> /dev/null; true" % BASE)
+                Path(os.environ["LOGS"], "%s-%s.log" % (cluster.name.lower(), node.name)).write_text(log)
+        for node in nodes:
+            node.end()
+
+
+def configure(cluster, nodes, count):
+    """Configures so many shell agents at once; answers after how many seconds all run."""
+    Path("/proc/%d/root/run/resources.xml" % nodes[0].pid).write_text("<resources>%s</resources>" % "".join(
+        "<primitive id='r%d' class='ocf' provider='heartbeat' type='Dummy'><operations><op id='r%d-m' name='monitor'"
+        " interval='%s' timeout='20s'/></operations></primitive>" % (n, n, os.environ.get("INTERVAL", "10s"))
+        for n in range(count)))
+    begun = time.monotonic()
+    nodes[0].sh(cluster.tools + "cibadmin -R -o resources -x /run/resources.xml")
+    until("%d resources of %s" % (count, cluster.name), lambda: sum(n.running() for n in nodes) == count, nodes)
+    return time.monotonic() - begun
+
+
+def compared(found):
+    """Prints each cluster's figures side by side, with the ratio where both have one."""
+    print("%-58s%s     ratio" % ("", "".join("%10s" % cluster.name for cluster in found)))
+    for what in next(iter(found.values())):
+        row = [figures[what] for figures in found.values() if what in figures]
+        row += [row[0] / row[1]] if len(row) == 2 and row[1] else []
+        print("%-58s%s" % (what, "".join("%10.2f" % figure for figure in row)))
+    print("load:", Path("/proc/loadavg").read_text().strip(), flush=True)

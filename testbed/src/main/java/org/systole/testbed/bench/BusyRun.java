@@ -44,6 +44,7 @@ public final class BusyRun {
         if (!cluster.awaitAllServed(LIMIT)) {
             throw new BedException("not all servers answer; " + cluster.served());
         }
+        cluster.bed().exec(LIMIT, "node1", "crm_resource", "--wait"); // a daemon answers before its start has ended
         int before = views(cluster).size();
         Operations operations = new Operations(cluster.bed());
         operations.news();
@@ -55,8 +56,9 @@ public final class BusyRun {
         List<String> touched = operations.news().stream()
                 .map(operation -> operation.name() + " " + operation.resource())
                 .toList();
-        boolean calm =
-                since.isEmpty() && touched.isEmpty() && cluster.bed().powerEvents().isEmpty();
+        boolean calm = since.isEmpty()
+                && touched.isEmpty()
+                && cluster.bed().powerEvents().isEmpty();
         System.out.printf(
                 "%d minutes beside %d busy processes, load at the end %s%n",
                 time.toMinutes(), processes, ended.output().strip());

@@ -23,7 +23,9 @@ import org.systole.testbed.watch.Client;
  */
 public final class FailoverBenchmark {
     private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final Duration CALM = Duration.ofSeconds(2);
+
+    /** Nodes that have just started open their management, rehearse, and learn how regular the others are. */
+    private static final Duration CALM = Duration.ofSeconds(6);
 
     private final Figures cold = new Figures();
     private final Figures load = new Figures();

@@ -1,0 +1,23 @@
+# Sourced by the benchmarks that run Systole beside Pacemaker: beside NAME [WORD...] runs benchmarks/NAME.py.
+#   CLUSTERS=systole       one of the two alone
+#   DISTRIBUTION=DIR       another Systole than the one built here, as to compare two versions in turn
+#   LOGS=DIR               keeps the nodes' logs
+. .ci/setup
+
+beside() {
+    local name=$1
+    shift
+    setup "$name" /usr/lib/ocf/resource.d/heartbeat/Dummy=resource-agents /usr/sbin/corosync=corosync \
+        /usr/sbin/pacemakerd=pacemaker /usr/sbin/cibadmin=pacemaker-cli-utils /usr/sbin/fence_dummy=fence-agents
+    if ! ls distribution/target/systole-*/bin/systole > /dev/null 2>&1; then
+        mvn -q -B -ntp package -DskipTests -Dspotless.check.skip=true -pl distribution -am < /dev/null || exit 1
+    fi
+    home=$(ls -d "$PWD"/distribution/target/systole-*/bin)
+    home=${DISTRIBUTION:-${home%/bin}}
+    [ -e "$home/lib/node.jsa" ] || "$home/bin/systole" archive || exit 1
+    disk=$(mktemp -d "$PWD/distribution/target/disks.XXXXXX") || exit 1
+    trap 'rm -rf "$disk"' EXIT
+    export home disk
+    # Everything in it ends with its first process.
+    unshare -n -m -p -f --kill-child --mount-proc python3 -BIS "benchmarks/$name.py" "$@"
+}
