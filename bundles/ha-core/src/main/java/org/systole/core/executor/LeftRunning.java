@@ -24,9 +24,11 @@ final class LeftRunning {
 
     private final ProcessTable processes;
     private final Predicate<String> underWay;
+    private final KernelEvents kernel;
 
     /** @param underWay whether the operation of a mark has not ended: its programs will end with it */
-    LeftRunning(ProcessTable processes, Predicate<String> underWay) {
+    LeftRunning(ProcessTable processes, Predicate<String> underWay, KernelEvents kernel) {
+        this.kernel = kernel;
         this.processes = processes;
         this.underWay = underWay;
     }
@@ -49,7 +51,8 @@ final class LeftRunning {
         for (ResourceId resource : resources) {
             List<ProcessId> own = found.get(OperationLedger.written(resource.value()));
             if (own != null) {
-                signs.put(resource, new AllLive(processes, own));
+                own.forEach(id -> kernel.watch(id.pid()));
+                signs.put(resource, new AllLive(own));
             }
         }
         return signs;
@@ -64,14 +67,12 @@ final class LeftRunning {
         return environment.substring(at + VARIABLE.length(), end < 0 ? environment.length() : end);
     }
 
-    private static final class AllLive implements BooleanSupplier {
-        private final ProcessTable processes;
+    private final class AllLive implements BooleanSupplier {
         private final List<ProcessId> all;
         private final List<File> directories;
         private int looks;
 
-        AllLive(ProcessTable processes, List<ProcessId> all) {
-            this.processes = processes;
+        AllLive(List<ProcessId> all) {
             this.all = all;
             this.directories =
                     all.stream().map(id -> new File("/proc/" + id.pid())).toList();
@@ -79,9 +80,11 @@ final class LeftRunning {
 
         @Override
         public boolean getAsBoolean() {
-            looks++;
+            if (all.stream().allMatch(id -> kernel.vouchesFor(id.pid()))) {
+                return true;
+            }
             return directories.stream().allMatch(File::exists)
-                    && (looks % THOROUGH != 0 || all.stream().allMatch(processes::lives));
+                    && (looks++ % THOROUGH != 0 || all.stream().allMatch(processes::lives));
         }
     }
 }

@@ -28,6 +28,7 @@ final class Room {
 
     private final Processors processors;
     private final Ticker ticker;
+    private final int count;
     private int changes = CHANGES;
     private int usual;
     private int spare;
@@ -37,19 +38,20 @@ final class Room {
     Room(Processors processors, Ticker ticker) {
         this.processors = processors;
         this.ticker = ticker;
-        this.usual = EACH * processors.count();
+        this.count = processors.count();
+        this.usual = EACH * count;
     }
 
     /** @param limit how many calls that change something may be under way, whatever they do; 0 for the usual rule */
     void limitChanges(int limit) {
         changes = limit == 0 ? CHANGES : limit;
-        usual = Math.max(EACH * processors.count(), limit);
+        usual = Math.max(EACH * count, limit);
     }
 
     /** Whether that many are under way already that only an end makes room. */
     boolean isFull(boolean look, List<Call> running) {
         long same = running.stream().filter(r -> r.looksOnly() == look).count();
-        return same >= (look ? Math.min(LOOKS, LOOKS_EACH * processors.count()) : changes);
+        return same >= (look ? Math.min(LOOKS, LOOKS_EACH * count) : changes);
     }
 
     /** Whether one more may begin now. Looks give way to changes, but one of them always finds room. */

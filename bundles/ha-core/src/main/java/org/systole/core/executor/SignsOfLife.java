@@ -3,6 +3,7 @@ package org.systole.core.executor;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,13 +21,16 @@ import org.systole.api.model.ResourceId;
 import org.systole.api.process.Ticker;
 
 /**
- * Looks several times a second whether what runs on this node is still there: the processes that its start left
- * running, and what its agent can tell at a glance ({@link org.systole.api.agent.ShowsLife}). One thread looks for all,
- * and never takes more than a hundredth of a processor; with thousands of processes it looks less often.
+ * Sees whether what runs on this node is still there: the processes that its start left running, and what its agent can
+ * tell at a glance ({@link org.systole.api.agent.ShowsLife}). It looks when the kernel tells of a change, and several
+ * times a second for what the kernel does not tell. Neither takes more than a hundredth of a processor.
  */
 public final class SignsOfLife implements AutoCloseable {
     /** From one look to the next, if that costs little enough. */
     static final Duration LOOK = Duration.ofMillis(100);
+
+    /** Agents may answer with what they read so long ago: {@link org.systole.api.linux.RecentFile}. */
+    private static final Duration STALE = Duration.ofMillis(50);
 
     /** A look pauses so many times as long as it took. */
     private static final int SHARE = 100;
@@ -39,6 +43,7 @@ public final class SignsOfLife implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(SignsOfLife.class);
 
+    private final KernelEvents kernel;
     private final LeftRunning leftRunning;
     private final Consumer<ResourceId> gone;
     private final Timers timers;
@@ -48,7 +53,9 @@ public final class SignsOfLife implements AutoCloseable {
     private final Map<ResourceId, Long> told = new HashMap<>();
     private final Set<ResourceId> toSearch = new HashSet<>();
     private long nextSearch;
+    private long nextEvent;
     private boolean looking;
+    private final Set<KernelEvents.Kind> events = EnumSet.noneOf(KernelEvents.Kind.class);
 
     /** What one resource shows; an absent sign counts only once it was there. */
     private static final class Signs {
@@ -63,6 +70,7 @@ public final class SignsOfLife implements AutoCloseable {
         private Sign(BooleanSupplier there, boolean ofAgent) {
             this.there = there;
             this.ofAgent = ofAgent;
+            this.seen = !ofAgent; // processes were there when they were found
         }
 
         private boolean hasGone() {
@@ -78,7 +86,8 @@ public final class SignsOfLife implements AutoCloseable {
      */
     public SignsOfLife(OperationLedger ledger, Consumer<ResourceId> gone) {
         this(
-                new LeftRunning(ProcessTable.local(), ledger::isUnderWay),
+                ledger,
+                new KernelEvents("/usr/bin/perl"),
                 gone,
                 Timers.system("systole-signs"),
                 Ticker.system(),
@@ -86,13 +95,21 @@ public final class SignsOfLife implements AutoCloseable {
     }
 
     /** @param spent processor time of the current thread in nanoseconds: on a busy machine a look may take long */
-    SignsOfLife(LeftRunning leftRunning, Consumer<ResourceId> gone, Timers timers, Ticker ticker, LongSupplier spent) {
+    SignsOfLife(
+            OperationLedger ledger,
+            KernelEvents kernel,
+            Consumer<ResourceId> gone,
+            Timers timers,
+            Ticker ticker,
+            LongSupplier spent) {
         this.spent = spent;
-        this.leftRunning = leftRunning;
+        this.kernel = kernel;
+        this.leftRunning = new LeftRunning(ProcessTable.local(), ledger::isUnderWay, kernel);
         this.gone = gone;
         this.timers = timers;
         this.ticker = ticker;
         this.nextSearch = ticker.nanos();
+        this.nextEvent = nextSearch;
     }
 
     /** Whether a monitor that answers this found the resource running, and not failed. */
@@ -144,7 +161,8 @@ public final class SignsOfLife implements AutoCloseable {
     }
 
     private void look() {
-        List<ResourceId> lost = new ArrayList<>();
+        kernel.listen(this::heard);
+        List<ResourceId> lost;
         synchronized (this) {
             long begun = ticker.nanos();
             if (!toSearch.isEmpty() && begun - nextSearch >= 0) {
@@ -153,20 +171,47 @@ public final class SignsOfLife implements AutoCloseable {
                 nextSearch = begun + pause(before, SEARCH).toNanos();
             }
             long before = spent.getAsLong();
-            watched.forEach((resource, signs) -> {
-                boolean mayTell = !told.containsKey(resource) || begun - told.get(resource) >= APART.toNanos();
-                if (mayTell && hasLost(resource, signs)) {
-                    lost.add(resource);
-                }
-            });
-            lost.forEach(resource -> {
-                watched.remove(resource);
-                told.put(resource, begun);
-            });
+            lost = lost(begun);
             looking = false;
             lookLater(pause(before, LOOK));
         }
         lost.forEach(gone);
+    }
+
+    /** Events that come in a flock share a look. */
+    private synchronized void heard(KernelEvents.Kind kind) {
+        if (!watched.isEmpty() && events.add(kind)) {
+            long least = kind == KernelEvents.Kind.PROCESS_ENDED ? 0 : STALE.toNanos();
+            timers.after(Duration.ofNanos(Math.max(least, nextEvent - ticker.nanos())), () -> lookAfter(kind));
+        }
+    }
+
+    private void lookAfter(KernelEvents.Kind kind) {
+        List<ResourceId> lost;
+        synchronized (this) {
+            events.remove(kind);
+            long before = spent.getAsLong();
+            lost = lost(ticker.nanos());
+            nextEvent = ticker.nanos() + pause(before, Duration.ZERO).toNanos();
+        }
+        lost.forEach(gone);
+    }
+
+    /** Those that have lost something; they are watched again when a monitor has found them running. */
+    private List<ResourceId> lost(long now) {
+        List<ResourceId> lost = new ArrayList<>();
+        watched.forEach((resource, signs) -> {
+            boolean mayTell = !told.containsKey(resource) || now - told.get(resource) >= APART.toNanos();
+            if (mayTell && !signs.all.isEmpty() && hasLost(resource, signs)) {
+                lost.add(resource);
+            }
+        });
+        lost.forEach(resource -> {
+            watched.remove(resource);
+            toSearch.remove(resource);
+            told.put(resource, now);
+        });
+        return lost;
     }
 
     /** As long as it takes to keep to the share, and no shorter than this. */
@@ -197,6 +242,7 @@ public final class SignsOfLife implements AutoCloseable {
 
     @Override
     public void close() {
+        kernel.close();
         timers.close();
     }
 }

@@ -1,6 +1,7 @@
 package org.systole.core.executor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.systole.api.linux.ProcessTable;
 import org.systole.api.model.ResourceId;
 import org.systole.api.process.OperationMark;
 
@@ -23,8 +23,8 @@ class SignsOfLifeTest {
     private final List<ResourceId> gone = new ArrayList<>();
     private final List<Process> processes = new ArrayList<>();
     private final AtomicLong spent = new AtomicLong();
-    private final SignsOfLife signs = new SignsOfLife(
-            new LeftRunning(ProcessTable.local(), ledger::isUnderWay), gone::add, time, time, spent::get);
+    private final SignsOfLife signs =
+            new SignsOfLife(ledger, new KernelEvents("/no/perl/here"), gone::add, time, time, spent::get);
 
     @AfterEach
     void end() {
@@ -152,5 +152,23 @@ class SignsOfLifeTest {
         }
 
         assertThat(gone).isEmpty();
+    }
+
+    @Test
+    void theEndOfAProcessIsHeardWhileNoTimePasses() throws Exception {
+        Process server;
+        try (OperationLedger.Line start = ledger.begin("start of web.1", WEB.value())) {
+            server = daemon(start.mark());
+        }
+        try (SignsOfLife hearing =
+                new SignsOfLife(ledger, new KernelEvents("/usr/bin/perl"), gone::add, time, time, spent::get)) {
+            hearing.runs(WEB, Optional.empty());
+            look();
+            server.destroyForcibly();
+            await().atMost(Duration.ofSeconds(60)).until(() -> {
+                time.advance(Duration.ZERO);
+                return gone.contains(WEB);
+            });
+        }
     }
 }
