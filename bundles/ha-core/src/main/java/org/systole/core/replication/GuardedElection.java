@@ -142,7 +142,7 @@ final class GuardedElection extends BaseElection {
 
     private void tick() {
         View present = view;
-        if (closed || engine.halted() || present == null || !majorityOfNames(present)) {
+        if (closed || engine.halted() || present == null || isSettled() || !majorityOfNames(present)) {
             return;
         }
         if (isVotingThreadRunning()) {
@@ -169,6 +169,15 @@ final class GuardedElection extends BaseElection {
             if (over) {
                 beginSurvey();
             }
+        }
+    }
+
+    /** Somebody leads, and nobody doubts it: as nearly always. */
+    private boolean isSettled() {
+        boolean led = engine.leader() != null;
+        ticksWithoutLeader = led ? 0 : ticksWithoutLeader;
+        synchronized (lock) {
+            return led && survey == 0 && !missed;
         }
     }
 

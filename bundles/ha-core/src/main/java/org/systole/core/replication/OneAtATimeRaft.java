@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jgroups.protocols.raft.RAFT;
+import org.systole.core.transport.JGroupsLogs;
 
 /**
  * jgroups-raft's RAFT, whose state changes on one thread at a time. RAFT itself answers vote requests on other threads
@@ -15,6 +16,10 @@ import org.jgroups.protocols.raft.RAFT;
  */
 abstract class OneAtATimeRaft extends RAFT {
     static final String CLOSED = "this node has left the replicated log";
+
+    static {
+        JGroupsLogs.install(); // before the first is made: JGroups' own log writes every trace line, to drop it
+    }
 
     private final ReentrantLock turn = new ReentrantLock();
     private volatile boolean halted;

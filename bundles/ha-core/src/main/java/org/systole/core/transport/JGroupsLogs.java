@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Routes JGroups' own messages to SLF4J. They are written for JGroups' developers: warnings and errors come out as
  * such, everything below only when the logger of the class asks for it.
  */
-final class JGroupsLogs implements CustomLogFactory {
+public final class JGroupsLogs implements CustomLogFactory {
     /** Who is about to join or has just left is heard of, and the kernel's buffers are as large as they are. */
     private static final Pattern EXPECTED = Pattern.compile("JGRP0000(11|12|15)\\b");
 
@@ -22,7 +22,7 @@ final class JGroupsLogs implements CustomLogFactory {
     private JGroupsLogs() {}
 
     /** Takes effect for protocols made from now on; may be called any number of times. */
-    static void install() {
+    public static void install() {
         LogFactory.setCustomLogFactory(FACTORY);
     }
 

@@ -24,7 +24,7 @@ final class SealKeys {
     private final int active;
     private final byte[] cluster;
     private final SortedMap<Integer, byte[]> extracted = new TreeMap<>();
-    private final ConcurrentMap<ByteBuffer, SecretKeySpec> derived = new ConcurrentHashMap<>();
+    private final ConcurrentMap<ByteBuffer, LifeKey> derived = new ConcurrentHashMap<>();
 
     SealKeys(KeyRing ring, String cluster) {
         this.active = ring.active();
@@ -43,7 +43,7 @@ final class SealKeys {
     }
 
     /** The key of one sender's life; empty when there is no key of that number. */
-    Optional<SecretKeySpec> key(int number, byte[] life) {
+    Optional<LifeKey> key(int number, byte[] life) {
         byte[] pseudorandom = extracted.get(number);
         if (pseudorandom == null) {
             return Optional.empty();
@@ -52,17 +52,17 @@ final class SealKeys {
                 .put((byte) number)
                 .put(life)
                 .flip();
-        SecretKeySpec known = derived.get(id);
+        LifeKey known = derived.get(id);
         if (known != null) {
             return Optional.of(known);
         }
-        return Optional.of(new SecretKeySpec(hmac(pseudorandom, cluster, new byte[] {0}, life, new byte[] {1}), "AES"));
+        return Optional.of(new LifeKey(hmac(pseudorandom, cluster, new byte[] {0}, life, new byte[] {1})));
     }
 
     /**
      * Keeps a derived key; only called for lives that proved to know the cluster's key, so strangers cannot fill it.
      */
-    void keep(int number, byte[] life, SecretKeySpec key) {
+    void keep(int number, byte[] life, LifeKey key) {
         if (derived.size() >= MOST_DERIVED) {
             derived.clear();
         }

@@ -11,8 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.systole.core.settings.KeyRing;
 
 /**
@@ -24,7 +22,7 @@ final class SealedBox {
     private static final byte[] MAGIC = {'S', 'Y', 1};
     private static final int SENDER = 16;
     private static final int LIFE = SENDER + Long.BYTES + 8;
-    private static final int TAG_BITS = 128;
+    private static final int TAG_BITS = LifeKey.TAG_BITS;
     private static final int LONGEST_LABEL = 80;
 
     private final byte[] label;
@@ -91,16 +89,17 @@ final class SealedBox {
     byte[] seal(byte[] plain, int offset, int length) {
         SealKeys now = keys;
         long number = counter.getAndIncrement();
-        SecretKeySpec key = now.key(now.active(), life).orElseThrow();
+        LifeKey key = now.key(now.active(), life).orElseThrow();
         now.keep(now.active(), life, key);
         int header = MAGIC.length + 2 + label.length + LIFE + Long.BYTES;
         ByteBuffer box = ByteBuffer.allocate(header + length + TAG_BITS / 8);
         box.put(MAGIC).put((byte) now.active()).put((byte) label.length).put(label);
         box.put(life).putLong(number);
         try {
-            Cipher cipher = cipher(Cipher.ENCRYPT_MODE, key, number);
+            Cipher cipher = key.lend(Cipher.ENCRYPT_MODE, number);
             cipher.updateAAD(box.array(), 0, header);
             cipher.doFinal(plain, offset, length, box.array(), header);
+            key.takeBack(cipher);
             return box.array();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("a message could not be sealed with AES-256-GCM", e);
@@ -114,32 +113,26 @@ final class SealedBox {
         }
         Header header = parsed.get();
         SealKeys now = keys;
-        Optional<SecretKeySpec> key = now.key(header.key, header.life);
+        Optional<LifeKey> key = now.key(header.key, header.life);
         if (key.isEmpty()) {
-            return new Opened.Refused(header.label, Reason.KEY_NUMBER_UNKNOWN, header.key);
+            return new Opened.Refused(header.printable(), Reason.KEY_NUMBER_UNKNOWN, header.key);
         }
         byte[] plain;
         try {
-            Cipher cipher = cipher(Cipher.DECRYPT_MODE, key.get(), header.counter);
+            Cipher cipher = key.get().lend(Cipher.DECRYPT_MODE, header.counter);
             cipher.updateAAD(bytes, offset, header.length);
             plain = cipher.doFinal(bytes, offset + header.length, length - header.length);
+            key.get().takeBack(cipher);
         } catch (AEADBadTagException e) {
-            return new Opened.Refused(header.label, Reason.WRONG_KEY, header.key);
+            return new Opened.Refused(header.printable(), Reason.WRONG_KEY, header.key);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("a message could not be opened with AES-256-GCM", e);
         }
         now.keep(header.key, header.life, key.get());
         if (!guard.isNew(header.sender(), header.epoch(), header.life, header.counter)) {
-            return new Opened.Refused(header.label, Reason.REPLAY, header.key);
+            return new Opened.Refused(header.printable(), Reason.REPLAY, header.key);
         }
         return new Opened.Message(plain);
-    }
-
-    private static Cipher cipher(int mode, SecretKeySpec key, long counter) throws GeneralSecurityException {
-        byte[] nonce = ByteBuffer.allocate(12).putInt(0).putLong(counter).array();
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
-        return cipher;
     }
 
     private static byte[] digest(String text) {
@@ -150,7 +143,7 @@ final class SealedBox {
         }
     }
 
-    private record Header(int key, String label, byte[] life, long counter, int length) {
+    private record Header(int key, byte[] label, byte[] life, long counter, int length) {
         static Optional<Header> parse(byte[] bytes, int offset, int length) {
             int fixed = MAGIC.length + 2 + LIFE + Long.BYTES;
             if (length < fixed + TAG_BITS / 8
@@ -166,7 +159,7 @@ final class SealedBox {
             byte[] label = new byte[labelled];
             byte[] life = new byte[LIFE];
             box.get(label).get(life);
-            return Optional.of(new Header(key, printable(label), life, box.getLong(), fixed + labelled));
+            return Optional.of(new Header(key, label, life, box.getLong(), fixed + labelled));
         }
 
         String sender() {
@@ -177,7 +170,7 @@ final class SealedBox {
             return ByteBuffer.wrap(life).getLong(SENDER);
         }
 
-        private static String printable(byte[] label) {
+        String printable() {
             return new String(label, StandardCharsets.UTF_8).replaceAll("[^\\p{Alnum} .:@_/\\[\\]-]", "?");
         }
     }
