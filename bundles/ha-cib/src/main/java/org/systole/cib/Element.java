@@ -92,7 +92,12 @@ public final class Element {
 
     /** The first child of that name. */
     public Optional<Element> child(String childName) {
-        return children(childName).findFirst();
+        for (Element child : children) {
+            if (child.name.equals(childName)) {
+                return Optional.of(child);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The first child of that name, or an empty element of that name. */
@@ -102,7 +107,16 @@ public final class Element {
 
     /** This element and everything below, in document order. */
     public Stream<Element> descendants() {
-        return Stream.concat(Stream.of(this), children.stream().flatMap(Element::descendants));
+        List<Element> all = new ArrayList<>();
+        addTo(all);
+        return all.stream();
+    }
+
+    private void addTo(List<Element> all) {
+        all.add(this);
+        for (Element child : children) {
+            child.addTo(all);
+        }
     }
 
     /** The same with this attribute set. */

@@ -12,7 +12,7 @@ import org.systole.api.process.Deadline;
 
 /** Ends servers: asks once, waits, then kills, and is content only when the processes are gone. */
 final class ServerEnd {
-    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(5);
     private static final Duration MOST_PATIENCE = Duration.ofSeconds(30);
 
     private final ProcessTable processes;

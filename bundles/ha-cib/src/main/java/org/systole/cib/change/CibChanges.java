@@ -61,6 +61,11 @@ public final class CibChanges {
                 : judged(cib, edited, request);
     }
 
+    /** The document as the request would leave it, unjudged, which is much quicker; the same one if it does not fit. */
+    public static Element draft(Element cib, CibRequest request) {
+        return edit(cib, request) instanceof Edit.Done done ? done.cib() : cib;
+    }
+
     private static Edit edit(Element cib, CibRequest request) {
         if (needsPayload(request) && request.payload().isEmpty()) {
             return Edit.bad(request.operation() + " needs XML: give it with --xml-text, --xml-file or --xml-pipe");

@@ -254,7 +254,8 @@ public final class CibPatch {
             }
             Element added = change.children().get(0);
             boolean there = (objectsOnly || !added.id().isEmpty())
-                    && into.children().stream().anyMatch(c -> Steps.key(c).equals(Steps.key(added)));
+                    && into.children().stream()
+                            .anyMatch(c -> c.id().equals(added.id()) && c.name().equals(added.name()));
             if (there) {
                 return Optional.of("the patch creates " + change.attribute("path", "") + "/" + Steps.key(added)
                         + ", which is there already");

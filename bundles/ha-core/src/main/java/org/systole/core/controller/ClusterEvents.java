@@ -15,6 +15,7 @@ import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord;
+import org.systole.core.state.ResourceFacts;
 import org.systole.core.state.ResourceRecord;
 
 /** What an operator wants to hear of the difference between two states. */
@@ -26,18 +27,17 @@ final class ClusterEvents {
 
     private final Position position;
     private final Instant time;
-    private final Element configuration;
+    private final ResourceFacts facts;
     private final List<ClusterEvent> events = new ArrayList<>();
 
-    private ClusterEvents(Position position, Instant time, Element configuration) {
+    private ClusterEvents(Position position, Instant time, ResourceFacts facts) {
         this.position = position;
         this.time = time;
-        this.configuration = configuration;
+        this.facts = facts;
     }
 
     static List<ClusterEvent> between(ClusterState before, ClusterState after, Position position, long time) {
-        ClusterEvents found = new ClusterEvents(
-                position, Instant.ofEpochSecond(time), after.configuration().childOrEmpty("resources"));
+        ClusterEvents found = new ClusterEvents(position, Instant.ofEpochSecond(time), after.facts());
         if (before.seeded() && before != after) {
             after.nodes().values().forEach(n -> found.compare(before.node(n.node()), n));
             found.fencings(before, after);
@@ -61,16 +61,17 @@ final class ClusterEvents {
     /** The group a resource is in, and the how manieth member it is; empty for one that is in none. */
     private Map<String, String> place(String resource) {
         String id = resource.replaceFirst(":[0-9]+$", "");
-        for (Element group : configuration
-                .descendants()
-                .filter(e -> e.name().equals("group"))
-                .toList()) {
-            List<String> members = group.children("primitive").map(Element::id).toList();
-            if (members.contains(id)) {
-                return Map.of("group", group.id(), "member", String.valueOf(members.indexOf(id) + 1));
-            }
-        }
-        return Map.of();
+        return facts.group(id)
+                .map(group -> Map.of(
+                        "group",
+                        group.id(),
+                        "member",
+                        String.valueOf(group.children("primitive")
+                                        .map(Element::id)
+                                        .toList()
+                                        .indexOf(id)
+                                + 1)))
+                .orElse(Map.of());
     }
 
     private void compare(NodeRecord before, NodeRecord after) {
@@ -78,9 +79,13 @@ final class ClusterEvents {
         if (before.life() != after.life() || !before.incarnation().equals(after.incarnation())) {
             life(before, after, node);
         }
-        after.resources()
-                .forEach((id, record) -> resource(
-                        node, id.value(), Optional.ofNullable(before.resources().get(id)), record));
+        after.changedSince(before).stream()
+                .filter(after.resources()::containsKey)
+                .forEach(id -> resource(
+                        node,
+                        id.value(),
+                        Optional.ofNullable(before.resources().get(id)),
+                        after.resources().get(id)));
     }
 
     private void life(NodeRecord before, NodeRecord after, String node) {

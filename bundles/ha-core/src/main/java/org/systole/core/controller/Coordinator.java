@@ -54,7 +54,7 @@ final class Coordinator {
     /** When this node was in a majority again after it had lost it. */
     private long regained = -VIEWS_APART_MILLIS;
 
-    private List<String> said = List.of();
+    private SortedSet<String> said = new TreeSet<>();
     private ClusterState leftoversIn;
     private List<String> leftovers = List.of();
 
@@ -88,12 +88,7 @@ final class Coordinator {
         if (!planning.trouble().isEmpty()) {
             all.add(planning.trouble());
         }
-        planning.newest().stream()
-                .flatMap(p -> p.steps().stream())
-                .filter(s -> !s.blocked().isEmpty())
-                .map(Plan.Step::blocked)
-                .distinct()
-                .forEach(all::add);
+        all.addAll(planning.blocked());
         return all;
     }
 
@@ -129,7 +124,7 @@ final class Coordinator {
             ClusterEvents.between(before, known.state, known.position, known.at())
                     .forEach(e -> {
                         known.effect(new Effect.Announce(e));
-                        known.effect(Telling.of(e, known.state.configuration(), known.position.index()));
+                        known.effect(Telling.of(e, known.state.facts(), known.position.index()));
                     });
         }
     }
@@ -346,6 +341,6 @@ final class Coordinator {
         now.stream()
                 .filter(p -> !said.contains(p))
                 .forEach(p -> known.effect(new Effect.Say(Effect.Say.Level.INFO, "SY-1010 " + p)));
-        said = now;
+        said = new TreeSet<>(now);
     }
 }

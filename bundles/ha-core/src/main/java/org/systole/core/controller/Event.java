@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedSet;
 import org.systole.api.model.NodeId;
@@ -124,14 +125,15 @@ public sealed interface Event {
             IntentId since,
             String digest)
             implements Comparable<MonitorKey> {
+        private static final Comparator<MonitorKey> ORDER = Comparator.comparing(MonitorKey::resource)
+                .thenComparingLong(MonitorKey::intervalMillis)
+                .thenComparingLong(MonitorKey::timeoutMillis)
+                .thenComparing(MonitorKey::since)
+                .thenComparing(MonitorKey::digest);
+
         @Override
         public int compareTo(MonitorKey other) {
-            return java.util.Comparator.comparing(MonitorKey::resource)
-                    .thenComparing(MonitorKey::intervalMillis)
-                    .thenComparing(MonitorKey::timeoutMillis)
-                    .thenComparing(MonitorKey::since)
-                    .thenComparing(MonitorKey::digest)
-                    .compare(this, other);
+            return ORDER.compare(this, other);
         }
     }
 }

@@ -27,9 +27,8 @@ final class Forgetting {
 
     /** Before anything of the plan begins: once a service has started, little tells that its failures were others. */
     void decide(Planning planning) {
-        planning.newest().stream().flatMap(plan -> plan.steps().stream()).forEach(step -> {
-            if (step.action() instanceof Action.ClusterAction chore
-                    && chore.task() == Action.ClusterAction.Task.FORGET_FAILURES) {
+        planning.chores().forEach(chore -> {
+            if (chore.task() == Action.ClusterAction.Task.FORGET_FAILURES) {
                 known.state.node(chore.node()).attributes().keySet().stream()
                         .filter(a -> counts(a, chore.resource().value()))
                         .filter(a -> planning.knows(chore.node(), a))

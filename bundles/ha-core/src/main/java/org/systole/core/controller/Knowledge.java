@@ -80,7 +80,11 @@ final class Knowledge {
     }
 
     private int presentVoters() {
-        return (int) view.members().keySet().stream().filter(voters()::contains).count();
+        int present = 0;
+        for (NodeId voter : voters()) {
+            present += view.members().containsKey(voter) ? 1 : 0;
+        }
+        return present;
     }
 
     Votes votes() {

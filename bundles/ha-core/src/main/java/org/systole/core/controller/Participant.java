@@ -7,9 +7,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
-import org.systole.core.controller.Event.MonitorKey;
-import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.IntentId;
@@ -26,26 +25,25 @@ import org.systole.core.state.ResourceRecord;
 final class Participant {
     private static final long RESEND_MILLIS = 1000;
 
+    /** With so many operations under way, or resources watched, results are gathered, for so long. */
+    static final int MANY = 16;
+
+    static final long GATHER_MILLIS = 300;
+
     private static final Event.Execution NOT_RUN =
             new Event.Execution(true, OperationRecord.Ended.CANCELLED, 0, "not begun: no quorum", 0);
 
     private final Knowledge known;
     private final Proofs proofs;
-    private final SortedSet<IntentId> begun = new TreeSet<>();
+    private final Watching watching;
+    private final SortedMap<IntentId, ResourceId> begun = new TreeMap<>();
     private final SortedSet<IntentId> executing = new TreeSet<>();
     private final SortedMap<IntentId, Entry.Result> unsettled = new TreeMap<>();
-    private final SortedMap<MonitorKey, Event.Execution> watched = new TreeMap<>();
-    /** Of what was watched, what may be news to the state. */
-    private final SortedMap<MonitorKey, Event.Execution> unsaid = new TreeMap<>();
-
-    private final SortedSet<MonitorKey> watching = new TreeSet<>();
     private final SortedMap<IntentId, Entry.FenceResult> fenced = new TreeMap<>();
     private final SortedSet<IntentId> driving = new TreeSet<>();
     private final SortedSet<IntentId> fencingReports = new TreeSet<>();
-    private ClusterState monitorsFor;
-    private ClusterState unsaidIn;
-    private ClusterState settledIn;
-    private ClusterState begunIn;
+    private NodeRecord settledIn;
+    private NodeRecord begunIn;
     private SortedSet<String> offered = new TreeSet<>();
     private SortedSet<String> agreedOn;
     private boolean resultsUnderWay;
@@ -57,11 +55,15 @@ final class Participant {
     private boolean membershipDoubted;
     private boolean proofUnderWay;
     private long quietUntil;
+    private long gatherUntil = Long.MIN_VALUE;
     private long drainedSince = -1;
 
     Participant(Knowledge known) {
         this.known = known;
         this.proofs = new Proofs(known);
+        this.watching = new Watching(known);
+        this.settledIn = NodeRecord.unseen(known.self());
+        this.begunIn = settledIn;
     }
 
     void offered(SortedSet<String> now) {
@@ -94,13 +96,11 @@ final class Participant {
 
     void lifeBegan() {
         begun.clear();
-        begunIn = null;
+        begunIn = NodeRecord.unseen(known.self());
         unsettled.clear();
         fenced.clear();
         proofs.lifeBegan();
-        watched.clear();
-        watching.forEach(k -> known.effect(new Effect.Unwatch(k)));
-        watching.clear();
+        watching.lifeBegan();
     }
 
     /** Nothing that the log decided is begun while this node has acted alone. */
@@ -127,7 +127,7 @@ final class Participant {
     List<Entry.Result> notBegun() {
         return known.me().resources().values().stream()
                 .flatMap(r -> r.pending().stream())
-                .filter(p -> !begun.contains(p.id()))
+                .filter(p -> !begun.containsKey(p.id()))
                 .map(p -> result(p, NOT_RUN))
                 .toList();
     }
@@ -153,18 +153,21 @@ final class Participant {
     }
 
     private ResourceRecord.Pending pendingOf(IntentId id) {
-        return known.me().resources().values().stream()
-                .flatMap(r -> r.pending().stream())
+        // What an earlier life began has to be searched for.
+        Stream<ResourceId> among =
+                begun.containsKey(id) ? Stream.of(begun.get(id)) : known.me().resources().keySet().stream();
+        return among.flatMap(resource -> pending(known.me(), resource).stream())
                 .filter(p -> p.id().equals(id))
                 .findFirst()
                 .orElse(null);
     }
 
+    private static Optional<ResourceRecord.Pending> pending(NodeRecord node, ResourceId resource) {
+        return Optional.ofNullable(node.resources().get(resource)).flatMap(ResourceRecord::pending);
+    }
+
     void ended(Event.MonitorEnded e) {
-        if (watching.contains(e.key())) {
-            watched.put(e.key(), e.execution());
-            unsaid.put(e.key(), e.execution());
-        }
+        watching.ended(e);
     }
 
     void ended(Event.FencingEnded e) {
@@ -188,7 +191,7 @@ final class Participant {
                 fence();
                 proofs.decide();
             }
-            watch();
+            watching.follow();
             report();
         } else if (known.me().mayFence(known.incarnation) && known.quorate() && !proofNeeded && !suspended) {
             // To be fenced itself, and nothing else is asked of it: others may wait for what only it can do.
@@ -258,41 +261,31 @@ final class Participant {
     }
 
     private void forgetSettled() {
-        if (settledIn != known.state) {
-            settledIn = known.state;
-            SortedSet<IntentId> pending = new TreeSet<>();
-            known.me().resources().values().forEach(r -> r.pending().ifPresent(p -> pending.add(p.id())));
-            begun.retainAll(pending);
-            unsettled.keySet().retainAll(pending);
+        NodeRecord me = known.me();
+        for (ResourceId resource : me.changedSince(settledIn)) {
+            Optional<IntentId> was = pending(settledIn, resource).map(ResourceRecord.Pending::id);
+            if (was.isPresent() && !was.equals(pending(me, resource).map(ResourceRecord.Pending::id))) {
+                begun.remove(was.get());
+                unsettled.remove(was.get());
+            }
         }
+        settledIn = me;
         SortedSet<IntentId> attempts = new TreeSet<>();
         known.state.fencings().values().forEach(f -> attempts.add(f.id()));
         fenced.keySet().retainAll(attempts);
     }
 
-    /** What is to be begun follows from the state, which is looked through once. */
+    /** What is to be begun follows from the state; each record is looked at once. */
     private void operate() {
-        if (begunIn == known.state) {
-            return;
-        }
-        begunIn = known.state;
-        known.me().resources().values().forEach(r -> r.pending().ifPresent(p -> {
-            if (p.intent().incarnation().equals(known.incarnation) && begun.add(p.id())) {
+        NodeRecord me = known.me();
+        me.changedSince(begunIn).forEach(resource -> pending(me, resource).ifPresent(p -> {
+            if (p.intent().incarnation().equals(known.incarnation) && begun.putIfAbsent(p.id(), resource) == null) {
                 executing.add(p.id());
-                unwatch(p.intent().resource());
+                watching.end(resource);
                 known.effect(new Effect.Operate(p.id(), p.intent(), p.definition()));
             }
         }));
-    }
-
-    private void unwatch(ResourceId resource) {
-        for (MonitorKey key : List.copyOf(watching)) {
-            if (key.resource().equals(resource)) {
-                watching.remove(key);
-                watched.remove(key);
-                known.effect(new Effect.Unwatch(key));
-            }
-        }
+        begunIn = me;
     }
 
     private void fence() {
@@ -305,61 +298,15 @@ final class Participant {
         }
     }
 
-    /** Recurring monitors follow from the state: of what is not being operated on, by whether it is active here. */
-    private void watch() {
-        if (monitorsFor != known.state) {
-            monitorsFor = known.state;
-            SortedSet<MonitorKey> desired = desired();
-            for (MonitorKey key : List.copyOf(watching)) {
-                if (!desired.contains(key)) {
-                    watching.remove(key);
-                    watched.remove(key);
-                    known.effect(new Effect.Unwatch(key));
-                }
-            }
-            for (MonitorKey key : desired) {
-                if (watching.add(key)) {
-                    known.effect(new Effect.Watch(key));
-                }
-            }
-        }
-    }
-
-    private SortedSet<MonitorKey> desired() {
-        SortedSet<MonitorKey> keys = new TreeSet<>();
-        if (known.inMaintenance()) {
-            return keys;
-        }
-        known.me().resources().forEach((resource, record) -> {
-            if (record.pending().isEmpty() && known.me().agents().contains(record.agent())) {
-                monitors(resource, record)
-                        .forEach(m -> keys.add(new MonitorKey(
-                                resource, m.intervalMillis(), m.timeoutMillis(), record.last(), m.digest())));
-            }
-        });
-        return keys;
-    }
-
-    private List<Brain.Recurring> monitors(ResourceId resource, ResourceRecord record) {
-        return switch (record.known()) {
-            case STARTED, FAILED -> known.brain.monitors(
-                    known.state.configuration(), resource, record.definition(), false);
-            case PROMOTED, FAILED_PROMOTED -> known.brain.monitors(
-                    known.state.configuration(), resource, record.definition(), true);
-            case STOPPED -> known.state.level() >= LogLevel.STOPPED_MONITORS
-                    ? known.brain.monitorsWhileStopped(known.state.configuration(), resource)
-                    : List.of();
-            case UNHEARD, UNKNOWN, SENT, ARRIVING, STRAY -> List.of();
-        };
-    }
-
     private void report() {
         if (resultsUnderWay || known.nowMillis < quietUntil || !known.quorate()) {
             return;
         }
-        List<Entry.Result> results = new ArrayList<>(unsettled.values());
-        results.addAll(watchedNews());
-        if (!results.isEmpty()) {
+        List<Entry.Result> news = watching.news();
+        if ((!unsettled.isEmpty() || !news.isEmpty()) && !waitsForMore(news)) {
+            List<Entry.Result> results = new ArrayList<>(unsettled.values());
+            results.addAll(news);
+            gatherUntil = known.nowMillis + GATHER_MILLIS;
             resultsUnderWay = true;
             known.submit(new Entry.Results(known.self(), known.incarnation, results, known.at()), s -> {
                 resultsUnderWay = false;
@@ -369,20 +316,10 @@ final class Participant {
         fenced.values().forEach(this::reportFencing);
     }
 
-    /** All that was watched is held against each new state, but against the same one only once. */
-    private List<Entry.Result> watchedNews() {
-        if (unsaidIn != known.state) {
-            unsaidIn = known.state;
-            unsaid.putAll(watched);
-        }
-        unsaid.keySet().retainAll(watched.keySet());
-        List<Entry.Result> news = new ArrayList<>();
-        unsaid.entrySet().removeIf(one -> {
-            Optional<Entry.Result> result = news(one.getKey(), one.getValue());
-            result.ifPresent(news::add);
-            return result.isEmpty();
-        });
-        return news;
+    /** Where many results are about to follow, they share an entry. What a monitor finds wrong never waits. */
+    private boolean waitsForMore(List<Entry.Result> news) {
+        boolean many = executing.size() >= MANY || unsettled.isEmpty() && watching.count() >= MANY;
+        return many && known.nowMillis < gatherUntil && news.stream().allMatch(watching::isAsExpected);
     }
 
     private void reportFencing(Entry.FenceResult result) {
@@ -392,32 +329,6 @@ final class Participant {
                 pauseUnlessAccepted(s);
             });
         }
-    }
-
-    /** A monitor's result is news only if the state does not say so already. */
-    private Optional<Entry.Result> news(MonitorKey key, Event.Execution execution) {
-        ResourceRecord record = known.me().resources().get(key.resource());
-        if (record == null || execution.notRun() || record.pending().isPresent()) {
-            return Optional.empty();
-        }
-        if (record.certainlyInactive() && execution.ended() != OperationRecord.Ended.DONE) {
-            return Optional.empty(); // it was stopped for certain, and a look without an answer says nothing else
-        }
-        OperationRecord line = record.history().get(key.resource() + "_monitor_" + key.intervalMillis());
-        boolean same = line != null && line.rc() == execution.rc() && line.status() == execution.ended();
-        return same
-                ? Optional.empty()
-                : Optional.of(new Entry.Result(
-                        key.resource(),
-                        "monitor",
-                        key.intervalMillis(),
-                        key.since(),
-                        false,
-                        execution.ended(),
-                        execution.rc(),
-                        execution.reason(),
-                        key.digest(),
-                        execution.tookMillis()));
     }
 
     /** Why this node may leave now: it is drained and not needed for others to be, or may leave its services alone. */

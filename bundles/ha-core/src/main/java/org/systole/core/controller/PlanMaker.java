@@ -1,9 +1,6 @@
 package org.systole.core.controller;
 
-import org.systole.cib.Element;
-import org.systole.core.state.CibRendering;
-import org.systole.core.state.ClusterState;
-import org.systole.core.state.SentCopies;
+import org.systole.core.state.RenderedCib;
 import org.systole.policy.Plan;
 import org.systole.policy.SnapshotInput;
 
@@ -16,8 +13,7 @@ import org.systole.policy.SnapshotInput;
  */
 public final class PlanMaker {
     private final Brain brain;
-    private ClusterState state;
-    private Element rendered;
+    private final RenderedCib rendered = new RenderedCib();
     private SnapshotInput input;
 
     /** @param brain a policy that makes no other plans meanwhile */
@@ -27,13 +23,7 @@ public final class PlanMaker {
 
     /** Makes the plan; takes milliseconds for a dozen resources and up to seconds for thousands. */
     public Plan make(PlanRequest request) {
-        ClusterState planned = request.planned();
-        // A node that is alone sees to what is on it, and nobody will receive what it was sending.
-        ClusterState seen = request.quorate() ? SentCopies.withSenders(planned) : planned;
-        Element cib = CibRendering.again(seen, request.quorate(), state, rendered);
-        state = seen;
-        rendered = cib;
-        input = request.input(cib);
+        input = request.input(rendered.of(request.planned(), request.quorate()));
         return brain.plan(input);
     }
 

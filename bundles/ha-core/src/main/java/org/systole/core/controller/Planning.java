@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import org.systole.core.state.Life;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.systole.core.state.Intent;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.transition.UnderWay;
 import org.systole.core.transition.Walk;
+import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
 /**
@@ -30,6 +32,14 @@ import org.systole.policy.Plan;
 final class Planning {
     /** More often than this nobody needs to look, whatever is configured. */
     private static final long LEAST_RECHECK_MILLIS = 1000;
+
+    /** With so many operations under way the nodes have work, and the next plan can wait a little. */
+    private static final int BUSY = 100;
+
+    /** It waits so many times as long as the last one took, but no longer than this. */
+    private static final int REST = 5;
+
+    private static final long LONGEST_REST_MILLIS = 2000;
 
     private static final Walk NOTHING = new Walk(List.of(), new TreeMap<>(), List.of());
 
@@ -44,6 +54,9 @@ final class Planning {
     private long askedAt;
     private ClusterState base;
     private Plan plan;
+    private List<String> blocked = List.of();
+    private List<Action.ClusterAction> chores = List.of();
+    private long restsUntil = Long.MIN_VALUE;
     private Walk walk = NOTHING;
     private ClusterState lookedAt;
     private String trouble = "";
@@ -61,6 +74,8 @@ final class Planning {
         asked = null;
         base = null;
         plan = null;
+        blocked = List.of();
+        chores = List.of();
         walk = NOTHING;
         lookedAt = null;
         returning = Returning.NOTHING;
@@ -78,9 +93,14 @@ final class Planning {
         return base == known.state ? Optional.ofNullable(plan) : Optional.empty();
     }
 
-    /** The newest plan, perhaps for a state that has passed. */
-    Optional<Plan> newest() {
-        return Optional.ofNullable(plan);
+    /** What blocks steps of the newest plan, which may be for a state that has passed. */
+    List<String> blocked() {
+        return blocked;
+    }
+
+    /** The steps of that plan that are the cluster's own. */
+    List<Action.ClusterAction> chores() {
+        return chores;
     }
 
     /** Why there is no plan although one is due; empty if all is well. */
@@ -92,7 +112,8 @@ final class Planning {
     void ask() {
         SortedSet<NodeId> present = known.present();
         SortedSet<NodeId> early = leaving.early();
-        boolean changed = asked != known.state || !askedPresent.equals(present) || !askedEarly.equals(early);
+        boolean changed =
+                asked != known.state && !rests() || !askedPresent.equals(present) || !askedEarly.equals(early);
         if (underWay.isEmpty() && (changed || isOld(known.nowMillis - askedAt))) {
             asked = known.state;
             askedPresent = present;
@@ -109,6 +130,14 @@ final class Planning {
             underWay = Optional.of(request);
             known.effect(new Effect.MakePlan(request));
         }
+    }
+
+    /** Only while operations end and nothing else happens: a failure, which is counted in an attribute, ends it. */
+    private boolean rests() {
+        return known.nowMillis < restsUntil
+                && base != null
+                && UnderWay.isSameCluster(base, known.state)
+                && base.tickets() == known.state.tickets() && known.state.nodes().values().stream().noneMatch(n -> n.life() == Life.UNCLEAN);
     }
 
     /** Failures are forgotten and rules come true although nothing changes: {@code cluster-recheck-interval}. */
@@ -139,6 +168,18 @@ final class Planning {
             return false;
         }
         plan = event.plan().get();
+        blocked = plan.steps().stream()
+                .map(Plan.Step::blocked)
+                .filter(why -> !why.isEmpty())
+                .distinct()
+                .toList();
+        chores = plan.steps().stream()
+                .map(Plan.Step::action)
+                .filter(Action.ClusterAction.class::isInstance)
+                .map(Action.ClusterAction.class::cast)
+                .toList();
+        boolean busy = plan.steps().stream().filter(Plan.Step::inFlight).count() >= BUSY;
+        restsUntil = known.nowMillis + (busy ? Math.min(LONGEST_REST_MILLIS, REST * (known.nowMillis - askedAt)) : 0);
         base = event.request().state();
         returning = returning.after(plan, base);
         known.brain.configuration(Element.of("cib").and(known.state.configuration()));

@@ -10,11 +10,11 @@ import org.systole.core.command.ClusterAccess.Answer;
 import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.access.Rights;
 import org.systole.core.controller.Event.Submission.How;
-import org.systole.core.state.CibRendering;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.RenderedCib;
 
 /** What operators ask of the coordinator: evaluated against the newest state, then put through the log. */
 final class Requests {
@@ -29,6 +29,7 @@ final class Requests {
     private final Knowledge known;
     private final AttributeChanges attributes;
     private final NodeChanges nodes;
+    private final RenderedCib rendered = new RenderedCib();
 
     Requests(Knowledge known) {
         this.known = known;
@@ -98,7 +99,7 @@ final class Requests {
             configure(ticket, change, Optional.of(v.caller()), EVALUATIONS);
             return;
         }
-        Optional<Answer.Refused> no = refusal(Optional.of(v.caller()), v.verb(), CibRendering.cib(known.state, true));
+        Optional<Answer.Refused> no = refusal(Optional.of(v.caller()), v.verb(), rendered.of(known.state, true));
         no.ifPresentOrElse(refused -> known.effect(new Effect.Reply(ticket, refused)), () -> asked(ticket, v.verb()));
     }
 
@@ -200,7 +201,7 @@ final class Requests {
 
     /** @param caller who may not do everything; empty for administrators */
     private void configure(long ticket, Verb.ChangeConfiguration verb, Optional<Caller> caller, int evaluationsLeft) {
-        Element before = CibRendering.cib(known.state, true);
+        Element before = rendered.of(known.state, true);
         Optional<Answer.Refused> no = refusal(caller, verb, before);
         if (no.isPresent()) {
             known.effect(new Effect.Reply(ticket, no.get()));

@@ -4,6 +4,7 @@ import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
 import org.systole.core.controller.Effect.Say;
 import org.systole.core.controller.Effect.Say.Level;
+import org.systole.core.state.ResourceFacts;
 
 /**
  * How the log tells what happens in the cluster: in one line each, with a code that {@code docs/messages.md} explains.
@@ -13,8 +14,8 @@ final class Telling {
     private Telling() {}
 
     /** @param index place in the log, as the same may happen again, and a mere repetition is held back */
-    static Say of(ClusterEvent event, Element configuration, long index) {
-        Element group = group(event, configuration);
+    static Say of(ClusterEvent event, ResourceFacts facts, long index) {
+        Element group = facts.group(event.details().getOrDefault("group", "")).orElseGet(() -> Element.of("none"));
         boolean part = !group.id().isEmpty() && !isLast(event, group);
         String all = group.id().isEmpty() || part ? "" : ", and with it all of " + group.id();
         String text = event.title() + all + " (" + index + ")";
@@ -39,16 +40,6 @@ final class Telling {
     /** Somebody is being fenced or switched on, which is announced as what it is about. */
     private static boolean isAttempt(ClusterEvent event) {
         return event.title().startsWith(ClusterEvents.FENCING) || event.title().startsWith(ClusterEvents.UNFENCING);
-    }
-
-    private static Element group(ClusterEvent event, Element configuration) {
-        String id = event.details().getOrDefault("group", "");
-        return configuration
-                .childOrEmpty("resources")
-                .descendants()
-                .filter(e -> !id.isEmpty() && e.name().equals("group") && e.id().equals(id))
-                .findFirst()
-                .orElseGet(() -> Element.of("none"));
     }
 
     private static boolean isLast(ClusterEvent event, Element group) {

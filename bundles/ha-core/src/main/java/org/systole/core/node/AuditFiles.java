@@ -12,9 +12,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -33,10 +35,14 @@ final class AuditFiles {
     private static final long LARGEST = 1L << 20;
     private static final int LONGEST = 2000;
     private static final int PARTS = 7;
+    private static final int RECENT = 500;
     private static final String OLDER = ".1";
 
     private final Path directory;
     private final NodeId self;
+
+    /** The last lines that were written of each node: others ask for these after every change. */
+    private final SortedMap<NodeId, Deque<String>> recent = new TreeMap<>();
 
     /** The newest number of each node; read from the files when it is asked for. */
     private SortedMap<NodeId, Long> newest;
@@ -135,6 +141,11 @@ final class AuditFiles {
         // a line that was cut off must not take this one with it
         Files.writeString(file, "\n" + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         newest.put(node, number(line));
+        Deque<String> lately = recent.computeIfAbsent(node, n -> new ArrayDeque<>());
+        lately.add(line);
+        if (lately.size() > RECENT) {
+            lately.remove();
+        }
     }
 
     /**
@@ -150,7 +161,9 @@ final class AuditFiles {
             if (node.getValue() <= last) {
                 continue;
             }
-            for (String line : lines(node.getKey())) {
+            Deque<String> lately = recent.get(node.getKey());
+            boolean atHand = lately != null && number(lately.getFirst()) <= last;
+            for (String line : atHand ? lately : lines(node.getKey())) {
                 if (number(line) > last && lacking.length() < most) {
                     lacking.append(node.getKey()).append('\t').append(line).append('\n');
                 }

@@ -41,12 +41,11 @@ final class CallMeta {
     }
 
     private static Optional<CloneSet> clone(Configuration configuration, ResourceId copy) {
-        return configuration.primitive(copy).flatMap(primitive -> configuration.resources().stream()
-                .filter(CloneSet.class::isInstance)
-                .map(CloneSet.class::cast)
-                .filter(clone ->
-                        clone.primitives().anyMatch(inside -> inside.id().equals(primitive.id())))
-                .findFirst());
+        return configuration
+                .resource(copy)
+                .flatMap(r -> r instanceof CloneSet clone
+                        ? Optional.of(clone)
+                        : r.parent().flatMap(parent -> clone(configuration, parent)));
     }
 
     /** Copies that are all the same have no number of their own: there is one at most on a node. */

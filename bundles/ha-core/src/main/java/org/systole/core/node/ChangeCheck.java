@@ -21,6 +21,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
+import org.systole.cib.change.CibChanges;
 import org.systole.cib.view.Bundle;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Primitive;
@@ -33,8 +34,8 @@ import org.systole.core.controller.PolicyBrain;
 import org.systole.core.node.ParameterCheck.Finding;
 import org.systole.core.node.ParameterCheck.Question;
 import org.systole.core.node.ParameterCheck.Sheet;
-import org.systole.core.state.CibRendering;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.RenderedCib;
 
 /**
  * Asks, before a change of the configuration is committed, the agents of the nodes that may run what it changes. Nodes
@@ -54,6 +55,10 @@ final class ChangeCheck {
     private static final Set<Operation> NEVER =
             Set.of(Operation.DELETE, Operation.DELETE_ALL, Operation.ERASE, Operation.BUMP);
 
+    /** The sections that parameters come from. */
+    private static final List<String> CHECKED = List.of("resources", "rsc_defaults", "nodes");
+
+    private final RenderedCib rendered = new RenderedCib();
     private final NodeId self;
     private final LocalCheck local;
     private final Dispatch dispatch;
@@ -116,9 +121,18 @@ final class ChangeCheck {
                         List.of("the agents could not be asked about this change: " + Dispatch.messageOf(e))));
     }
 
+    private synchronized Element cib(NodeSnapshot now) {
+        return rendered.of(now.state(), true);
+    }
+
     /** What to ask each node. */
-    private static Map<NodeId, List<Question>> sheets(NodeSnapshot now, CibRequest request) {
-        Element cib = CibRendering.cib(now.state(), true);
+    private Map<NodeId, List<Question>> sheets(NodeSnapshot now, CibRequest request) {
+        Element cib = cib(now);
+        Element draft = CibChanges.draft(cib, request).childOrEmpty("configuration");
+        if (CHECKED.stream()
+                .allMatch(s -> draft.child(s).equals(now.state().configuration().child(s)))) {
+            return Map.of();
+        }
         Brain.Edited edited = new PolicyBrain().edit(cib, request);
         boolean same = edited.code() != 0
                 || edited.cib().childOrEmpty("configuration").equals(cib.childOrEmpty("configuration"));

@@ -3,6 +3,8 @@ package org.systole.core.node;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -17,7 +19,7 @@ import org.systole.core.membership.Membership;
 import org.systole.core.state.NodeRecord;
 
 /**
- * Asks the nodes in view what their wall clocks show, when the view changes and every few seconds. The answer is taken
+ * Asks the nodes in view what their wall clocks show, when they come and every few seconds. The answer is taken
  * to be of the middle between question and answer; one that took long says too little and is dropped. Nodes of earlier
  * versions do not know the question, and their clocks stay unknown.
  */
@@ -25,6 +27,11 @@ final class ClockRounds implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ClockRounds.class);
     private static final Duration EVERY = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** So many are asked each time; in a large cluster more, so that each has its turn within so many times. */
+    private static final int AT_ONCE = 4;
+
+    private static final int ROUNDS = 4;
 
     private final NodeId self;
     private final Dispatch dispatch;
@@ -34,7 +41,9 @@ final class ClockRounds implements AutoCloseable {
         made.setDaemon(true);
         return made;
     });
-    private volatile Set<NodeId> present = Set.of();
+
+    /** The nodes in view, in the order in which they are asked next; of the thread alone. */
+    private final Deque<NodeId> turn = new ArrayDeque<>();
 
     ClockRounds(NodeId self, Dispatch dispatch, Consumer<Event> tell) {
         this.self = self;
@@ -49,19 +58,28 @@ final class ClockRounds implements AutoCloseable {
     }
 
     private void present(Set<NodeId> nodes) {
-        present = Set.copyOf(nodes);
+
         try {
-            thread.execute(this::ask);
+            thread.execute(() -> {
+                turn.retainAll(nodes);
+                for (NodeId node : nodes) {
+                    if (!node.equals(self) && !turn.contains(node)) {
+                        turn.add(node);
+                        ask(node);
+                    }
+                }
+            });
         } catch (RejectedExecutionException e) {
             log.debug("The view changed while this node was leaving.");
         }
     }
 
     private void ask() {
-        for (NodeId node : present) {
-            if (!node.equals(self)) {
-                ask(node);
-            }
+        int count = Math.min(turn.size(), Math.max(AT_ONCE, (turn.size() + ROUNDS - 1) / ROUNDS));
+        for (int i = 0; i < count; i++) {
+            NodeId node = turn.remove();
+            turn.add(node);
+            ask(node);
         }
     }
 

@@ -21,6 +21,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -40,6 +41,10 @@ import org.systole.core.state.ClusterState;
 final class LocalCib implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LocalCib.class);
     private static final long LOOK_SECONDS = 3;
+
+    /** Of changes that follow each other faster only the last is written: the log needs the disk. */
+    private static final long APART_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private static final String BEFORE = "# before ";
 
     private final Path copy;
@@ -57,6 +62,8 @@ final class LocalCib implements AutoCloseable {
             // What comes after the end is not written.
             new ThreadPoolExecutor.DiscardPolicy());
 
+    private final AtomicBoolean due = new AtomicBoolean();
+    private volatile long lookedNanos = System.nanoTime() - APART_NANOS;
     private Element written;
     private byte[] content;
     private String trouble = "";
@@ -84,8 +91,16 @@ final class LocalCib implements AutoCloseable {
     void applied(ClusterState state) {
         ClusterState before = newest.getAndSet(state);
         boolean changed = before == null || before.configuration() != state.configuration();
-        if (changed) {
-            thread.execute(this::look);
+        if (changed && !due.getAndSet(true)) {
+            long pause = Math.max(0, lookedNanos + APART_NANOS - System.nanoTime());
+            thread.schedule(
+                    () -> {
+                        lookedNanos = System.nanoTime();
+                        due.set(false);
+                        look();
+                    },
+                    pause,
+                    TimeUnit.NANOSECONDS);
         }
     }
 

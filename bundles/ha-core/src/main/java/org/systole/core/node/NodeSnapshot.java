@@ -14,9 +14,9 @@ import org.systole.core.console.Votes;
 import org.systole.core.controller.NodeController;
 import org.systole.core.membership.Membership.View;
 import org.systole.core.replication.ReplicatedLog.Leadership;
-import org.systole.core.state.CibRendering;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.RenderedCib;
 import org.systole.core.transport.LostNetwork;
 import org.systole.policy.Plan;
 
@@ -67,7 +67,7 @@ record NodeSnapshot(
     }
 
     /** The form that commands read; made on the reader's thread. */
-    ClusterAccess.Snapshot forCommands(List<String> local) {
+    ClusterAccess.Snapshot forCommands(List<String> local, RenderedCib rendered) {
         TreeMap<NodeId, java.util.SortedSet<String>> agents = new TreeMap<>();
         state.nodes().values().stream()
                 .filter(n -> !n.agents().isEmpty())
@@ -80,7 +80,7 @@ record NodeSnapshot(
                 .toList();
         return new ClusterAccess.Snapshot(
                         self,
-                        cib(),
+                        cib(rendered),
                         leadership,
                         quorate,
                         new TreeSet<>(view.members().keySet()),
@@ -92,8 +92,8 @@ record NodeSnapshot(
     }
 
     /** Right after an election the log names who coordinated before; without quorum there is nobody else to name. */
-    private Element cib() {
-        Element cib = CibRendering.cib(state, quorate);
+    private Element cib(RenderedCib rendered) {
+        Element cib = rendered.of(state, quorate);
         boolean passed = quorate && !state.coordinator().equals(leadership.leader());
         return passed ? cib.without("dc-uuid") : cib;
     }

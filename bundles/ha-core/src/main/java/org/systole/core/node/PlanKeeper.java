@@ -107,12 +107,13 @@ final class PlanKeeper implements AutoCloseable {
         if (now == me) {
             return;
         }
-        NodeRecord was = me;
+        NodeRecord was = me == null ? NodeRecord.unseen(files.self()) : me;
         me = now;
         StringBuilder lines = new StringBuilder();
         long seen = calls;
-        now.resources().forEach((resource, record) -> {
-            if (was == null || was.resources().get(resource) != record) {
+        now.changedSince(was).forEach(resource -> {
+            var record = now.resources().get(resource);
+            if (record != null) {
                 record.history().values().stream()
                         .filter(o -> o.call() > seen && o.at() >= started && isWorthTelling(o))
                         .forEach(o -> lines.append(words.operation(resource, o)));

@@ -1,10 +1,8 @@
 package org.systole.core.node;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -12,15 +10,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
-import org.systole.cib.Element;
-import org.systole.core.controller.PolicyBrain;
-import org.systole.core.replication.ReplicatedLog.Position;
-import org.systole.core.state.Applier;
-import org.systole.core.state.CibRendering;
+import org.systole.core.controller.ImaginedLoss;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Entry;
-import org.systole.core.transition.Walk;
-import org.systole.policy.SnapshotInput;
 
 /**
  * Plans, while the cluster is calm, what would be done if another node were lost, and throws the plans away. A JVM runs
@@ -32,18 +23,16 @@ final class Rehearsal implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Rehearsal.class);
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
-    /** After so many plans the code is as quick as it gets. */
-    private static final int ENOUGH = 40;
+    /** After so many losses the code is as quick as it gets. */
+    private static final int ENOUGH = 8;
 
     /** The same as a sum of what was planned: each plan for many resources runs the code many times. */
-    private static final int ENOUGH_RESOURCES = 2000;
+    private static final int ENOUGH_RESOURCES = 400;
 
-    private static final int PLANS_PER_LOOK = 10;
+    private static final int PLANS_PER_LOOK = 2;
 
     /** Looks without news before the first plan: a cluster that starts needs its processors for that. */
     private static final int CALM_LOOKS = 3;
-
-    private static final Position LATER = new Position(Long.MAX_VALUE, Long.MAX_VALUE);
 
     private final Supplier<NodeSnapshot> now;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -97,31 +86,17 @@ final class Rehearsal implements AutoCloseable {
         if (others.isEmpty()) {
             return;
         }
-        PolicyBrain brain = new PolicyBrain(); // which keeps what it planned last, and need not do so afterwards
+
         Iterator<NodeId> turn = others.iterator();
         for (int plan = 0; plan < PLANS_PER_LOOK && !isEnough(); plan++) {
             turn = turn.hasNext() ? turn : others.iterator();
-            loss(snapshot, turn.next(), brain);
+            ImaginedLoss.of(turn.next(), snapshot.self(), snapshot.state(), snapshot.view());
             plans++;
             resources += snapshot.state().node(snapshot.self()).resources().size();
         }
     }
 
-    /** The same way that the coordinator goes: the entry, the state it makes, the plan, what is due of it. */
-    private static void loss(NodeSnapshot snapshot, NodeId node, PolicyBrain brain) {
-        ClusterState state = snapshot.state();
-        Entry lost = new Entry.Lost(
-                state.coordinatorTerm(), node, state.node(node).incarnation(), "rehearsal", state.time());
-        ClusterState without = Applier.apply(state, LATER, lost).state();
-        TreeSet<NodeId> present = new TreeSet<>(snapshot.view().members().keySet());
-        present.remove(node);
-        Element cib = CibRendering.cib(without, true);
-        brain.configuration(cib);
-        SnapshotInput input = new SnapshotInput(cib, true, Instant.ofEpochSecond(state.time()));
-        Walk.of(brain.plan(input), without, present, brain, state.time());
-    }
-
-    /** How many plans were made so far. */
+    /** How many losses were planned for so far. */
     int plans() {
         return plans;
     }

@@ -47,6 +47,7 @@ import org.systole.core.state.Incarnation;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.RenderedCib;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
 final class RunningNode implements ClusterAccess, AutoCloseable {
@@ -96,6 +97,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
     private final LogTrouble logTrouble;
     private final AtomicLong tickets = new AtomicLong();
     private final CompletableFuture<Left> left = new CompletableFuture<>();
+    private final RenderedCib rendered = new RenderedCib();
     private volatile NodeSnapshot now;
     private volatile Shown shown;
 
@@ -325,7 +327,9 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
                 .toList();
         Shown last = shown;
         if (last == null || !last.of().shows(taken) || !last.local().equals(local)) {
-            last = new Shown(taken, local, taken.forCommands(local));
+            synchronized (rendered) {
+                last = new Shown(taken, local, taken.forCommands(local, rendered));
+            }
             shown = last;
         }
         return last.snapshot();

@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -68,6 +69,11 @@ final class VersionFiles implements ConfigurationVersions, AutoCloseable {
 
     private ClusterState before = ClusterState.empty();
 
+    /** What that directory holds; of the thread that writes. */
+    private TreeSet<CibVersion> kept = new TreeSet<>();
+
+    private Path listed;
+
     /** @param base the node's directory */
     VersionFiles(Path base) {
         this(base, log::warn);
@@ -109,13 +115,21 @@ final class VersionFiles implements ConfigurationVersions, AutoCloseable {
                 out.write(Xml.compact(state.configuration()).getBytes(StandardCharsets.UTF_8));
             }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-            List<CibVersion> all = versions();
-            for (CibVersion old : all.subList(0, Math.max(0, all.size() - KEPT))) {
-                Files.deleteIfExists(file(old));
-            }
+            removeOldest(version.version());
         } catch (IOException e) {
             report.accept("Version " + state.version() + " of the configuration could not be kept in " + file + " (" + e
                     + "); the cluster does not depend on it, but systole config cannot go back to it");
+        }
+    }
+
+    private void removeOldest(CibVersion added) throws IOException {
+        if (!directory.equals(listed)) {
+            kept = new TreeSet<>(versions());
+            listed = directory;
+        }
+        kept.add(added);
+        while (kept.size() > KEPT) {
+            Files.deleteIfExists(file(kept.pollFirst()));
         }
     }
 

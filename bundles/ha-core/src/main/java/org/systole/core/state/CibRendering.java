@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,9 +50,8 @@ public final class CibRendering {
         this.state = state;
         this.beingFenced = state.beingFenced();
         this.before = before;
-        boolean alike = before != null
-                && before.configuration() == state.configuration()
-                && before.clusterId().equals(state.clusterId());
+        boolean alike = before != null && before.clusterId().equals(state.clusterId());
+
         if (alike) {
             rendered.childOrEmpty("status").children().forEach(n -> earlier.put(n.attribute("uname", ""), n));
         }
@@ -63,8 +63,7 @@ public final class CibRendering {
 
     /** The whole {@code <cib>}. */
     public static Element cib(ClusterState state, boolean haveQuorum) {
-        // A node that is alone sees to what is on it, and nobody will receive what it was sending.
-        return again(haveQuorum ? SentCopies.withSenders(state) : state, haveQuorum, null, null);
+        return new RenderedCib().of(state, haveQuorum);
     }
 
     /**
@@ -115,6 +114,7 @@ public final class CibRendering {
         boolean fenced = beingFenced.contains(node.node());
         boolean switchedOn = state.beingSwitchedOn(node.node());
         boolean same = known != null
+                && before.configuration() == state.configuration()
                 && fenced == known.attribute(FENCED).isPresent()
                 && switchedOn == known.attribute(SWITCHED_ON).isPresent();
         if (same && before.nodes().get(node.node()) == node) {
@@ -145,7 +145,11 @@ public final class CibRendering {
         if (!node.attributes().isEmpty()) {
             children.add(attributes(id, node));
         }
-        if (!node.resources().isEmpty()) {
+        if (known != null && before.node(node.node()).resources() == node.resources()) {
+            known.child("lrm")
+                    .map(lrm -> lrm.id().equals(id) ? lrm : lrm.with("id", id))
+                    .ifPresent(children::add);
+        } else if (!node.resources().isEmpty()) {
             Map<String, Element> histories = histories(known);
             children.add(Element.of("lrm", "id", id)
                     .and(Element.of("lrm_resources")
@@ -188,7 +192,7 @@ public final class CibRendering {
     }
 
     private static Map<String, Element> histories(Element nodeState) {
-        Map<String, Element> histories = new TreeMap<>();
+        Map<String, Element> histories = new LinkedHashMap<>();
         if (nodeState != null) {
             nodeState
                     .childOrEmpty("lrm")

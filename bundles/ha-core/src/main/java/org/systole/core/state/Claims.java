@@ -32,11 +32,9 @@ final class Claims {
                 ? Optional.empty()
                 : state.nodes().values().stream()
                         .filter(node -> !intent.isProbe() || node.node().equals(intent.node()))
-                        .flatMap(node -> node.resources().entrySet().stream()
-                                .filter(r -> !r.getValue().certainlyInactive())
+                        .flatMap(node -> node.resources(Unusual.OUTDATED, state.facts()).entrySet().stream()
                                 .filter(r -> !state.facts().sameResource(r.getKey(), intent.resource()))
-                                .flatMap(r -> definitions(r.getValue())
-                                        .filter(d -> !isConfigured(state, r.getKey(), d))
+                                .flatMap(r -> outdated(state.facts(), r.getKey(), r.getValue())
                                         .flatMap(d -> shared(
                                                 wanted, of(d), node.node().equals(intent.node())))
                                         .filter(name -> !state.facts().keeps(r.getKey(), name, wanted.get(name)))
@@ -51,9 +49,10 @@ final class Claims {
                 record.definition().stream(), record.pending().flatMap(ResourceRecord.Pending::definition).stream());
     }
 
-    /** Nearly all run as configured and give nothing up. */
-    private static boolean isConfigured(ClusterState state, ResourceId resource, Definition definition) {
-        return state.facts().definition(resource).filter(definition::equals).isPresent();
+    /** Those of them that are not the configured one. Nearly all run as configured and give nothing up. */
+    static Stream<Definition> outdated(ResourceFacts facts, ResourceId resource, ResourceRecord record) {
+        return definitions(record)
+                .filter(d -> facts.definition(resource).filter(d::equals).isEmpty());
     }
 
     private static Map<String, String> of(Definition definition) {

@@ -91,7 +91,8 @@ public record ClusterState(
 
     /** The node's record; one never seen if the name is new. */
     public NodeRecord node(NodeId node) {
-        return nodes.getOrDefault(node, NodeRecord.unseen(node));
+        NodeRecord record = nodes.get(node);
+        return record == null ? NodeRecord.unseen(node) : record;
     }
 
     /** The node that has sent the resource to this one and not stopped it yet; empty for none. */
@@ -154,7 +155,11 @@ public record ClusterState(
 
     /** Up to which {@link LogLevel} every node knows the log, also those that are away. */
     public int level() {
-        return nodes.values().stream().mapToInt(NodeRecord::level).min().orElse(LogLevel.FIRST);
+        int least = nodes.isEmpty() ? LogLevel.FIRST : Integer.MAX_VALUE;
+        for (NodeRecord node : nodes.values()) {
+            least = Math.min(least, node.level());
+        }
+        return least;
     }
 
     public boolean fencingEnabled() {

@@ -282,13 +282,7 @@ final class History {
         ResourceRecord record = node.resources().get(resource);
         NodeRecord next = node;
         if (record != null && record.pending().isEmpty()) {
-            TreeMap<ResourceId, ResourceRecord> all = new TreeMap<>(node.resources());
-            if (record.certainlyInactive()) {
-                all.remove(resource);
-            } else {
-                all.put(resource, record.doubted());
-            }
-            next = node.withResources(all);
+            next = record.certainlyInactive() ? node.without(resource) : node.with(resource, record.doubted());
         }
         TreeMap<String, String> attributes = new TreeMap<>(next.attributes());
         attributes

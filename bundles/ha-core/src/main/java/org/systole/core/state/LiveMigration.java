@@ -82,11 +82,8 @@ final class LiveMigration {
         after.nodes().forEach((name, now) -> {
             NodeRecord was = before.node(name);
             if (was != now) {
-                Stream.of(was, now).forEach(n -> n.resources().forEach((id, record) -> {
-                    if (record.known() == Known.SENT || record.known() == Known.ARRIVING || record.sends()) {
-                        moving.add(id);
-                    }
-                }));
+                moving.addAll(was.resources(Unusual.MIGRATING, after.facts()).keySet());
+                moving.addAll(now.resources(Unusual.MIGRATING, after.facts()).keySet());
             }
         });
         return moving;

@@ -89,9 +89,12 @@ public record NodeRecord(
         Objects.requireNonNull(life);
         Objects.requireNonNull(barredBoot);
         Objects.requireNonNull(why);
-        resources = Collections.unmodifiableSortedMap(new TreeMap<>(resources));
+        resources = ResourceRecords.of(resources);
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
-        agents = Collections.unmodifiableSortedSet(new TreeSet<>(agents));
+        // Hundreds, handed on from one record to the next: a set that is sealed already is taken as it is.
+        if (Collections.unmodifiableSortedSet(agents) != agents) {
+            agents = Collections.unmodifiableSortedSet(new TreeSet<>(agents));
+        }
     }
 
     /** One that knows the first level of the log. */
@@ -215,17 +218,23 @@ public record NodeRecord(
                 .allMatch(r -> r.certainlyInactive() && r.pending().isEmpty());
     }
 
+    /** The resources whose record came, went, or is another one; costs what has changed, not what there is. */
+    public SortedSet<ResourceId> changedSince(NodeRecord before) {
+        return ResourceRecords.of(resources).changedSince(ResourceRecords.of(before.resources));
+    }
+
+    /** The records of that kind; those that have not changed are not looked at again. */
+    public SortedMap<ResourceId, ResourceRecord> resources(Unusual kind, ResourceFacts facts) {
+        return ResourceRecords.of(resources).unusual(kind, facts);
+    }
+
     NodeRecord with(ResourceId resource, ResourceRecord record) {
-        TreeMap<ResourceId, ResourceRecord> all = new TreeMap<>(resources);
-        all.put(resource, record);
-        return new NodeRecord(node, incarnation, life, barredBoot, why, all, attributes, agents, level);
+        return withResources(ResourceRecords.of(resources).with(resource, record));
     }
 
     /** The same with nothing known of the resource, as if it had never been asked for here. */
     NodeRecord without(ResourceId resource) {
-        TreeMap<ResourceId, ResourceRecord> all = new TreeMap<>(resources);
-        all.remove(resource);
-        return withResources(all);
+        return withResources(ResourceRecords.of(resources).without(resource));
     }
 
     NodeRecord withResources(SortedMap<ResourceId, ResourceRecord> all) {

@@ -1,7 +1,6 @@
 package org.systole.core.state;
 
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.systole.api.model.ResourceId;
@@ -56,8 +55,9 @@ final class Orphans {
         if (state.level() < LogLevel.DEFINITIONS) {
             return state;
         }
-        boolean none = state.nodes().values().stream().noneMatch(n -> n.resources().entrySet().stream()
-                .anyMatch(r -> isGone(state, r.getKey(), r.getValue())));
+        boolean none = state.nodes().values().stream()
+                .noneMatch(n -> n.resources(Unusual.UNCONFIGURED, state.facts()).entrySet().stream()
+                        .anyMatch(r -> isGone(state, r.getKey(), r.getValue())));
         return none ? state : state.mapNodes(node -> forgotten(state, node));
     }
 
@@ -69,7 +69,7 @@ final class Orphans {
 
     private static NodeRecord forgotten(ClusterState state, NodeRecord node) {
         NodeRecord next = node;
-        for (var entry : new TreeMap<>(node.resources()).entrySet()) {
+        for (var entry : node.resources(Unusual.UNCONFIGURED, state.facts()).entrySet()) {
             if (isGone(state, entry.getKey(), entry.getValue())) {
                 next = History.forgotten(next, entry.getKey());
             }

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.ResourceId;
@@ -20,8 +21,11 @@ public final class ResourceFacts {
     private final SortedMap<String, Fact> facts;
     private final SortedSet<String> agents;
     private final Element configuration;
+    private final Object identity = new Object();
     /** Read when it is needed; threads may read it twice. */
     private volatile Configuration view;
+
+    private volatile SortedMap<String, Element> groups;
 
     private ResourceFacts(SortedMap<String, Fact> facts, Element configuration) {
         this.facts = Collections.unmodifiableSortedMap(facts);
@@ -41,6 +45,11 @@ public final class ResourceFacts {
         return new ResourceFacts(new FactReader(configuration).read(), configuration);
     }
 
+    /** Stands for these facts where something is remembered of them, and keeps no configuration in memory. */
+    Object identity() {
+        return identity;
+    }
+
     /** The agents of all resources. */
     SortedSet<String> agents() {
         return agents;
@@ -54,6 +63,23 @@ public final class ResourceFacts {
     /** What the resource is operated with by the configuration, for no node in particular. */
     Optional<Definition> definition(ResourceId resource) {
         return primitive(resource).map(Primitive::definition);
+    }
+
+    /** The group that has this id, or a member of this id. */
+    public Optional<Element> group(String id) {
+        if (groups == null) {
+            SortedMap<String, Element> all = new TreeMap<>();
+            configuration
+                    .childOrEmpty("resources")
+                    .descendants()
+                    .filter(e -> e.name().equals("group"))
+                    .forEach(group -> {
+                        all.put(group.id(), group);
+                        group.children("primitive").forEach(member -> all.put(member.id(), group));
+                    });
+            groups = all;
+        }
+        return Optional.ofNullable(groups.get(id));
     }
 
     /** The resource as it is configured. */

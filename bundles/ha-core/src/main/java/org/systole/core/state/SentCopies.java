@@ -25,7 +25,7 @@ public final class SentCopies {
     public static ClusterState withSenders(ClusterState state) {
         ClusterState seen = state;
         for (NodeRecord sender : state.nodes().values()) {
-            for (var entry : sender.resources().entrySet()) {
+            for (var entry : sender.resources(Unusual.MIGRATING, state.facts()).entrySet()) {
                 Optional<NodeId> target = target(state, sender, entry.getKey());
                 if (target.isPresent()) {
                     seen = withSender(seen, sender.node(), target.get(), entry.getKey());
@@ -59,7 +59,7 @@ public final class SentCopies {
     public static List<Intent> stops(ClusterState state, long at) {
         List<Intent> stops = new ArrayList<>();
         for (NodeRecord sender : state.nodes().values()) {
-            sender.resources().forEach((resource, sent) -> {
+            sender.resources(Unusual.MIGRATING, state.facts()).forEach((resource, sent) -> {
                 boolean arrived = target(state, sender, resource)
                         .map(to -> state.node(to).resources().get(resource))
                         .filter(there -> there.known() == Known.STARTED

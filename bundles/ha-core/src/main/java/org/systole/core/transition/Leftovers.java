@@ -11,6 +11,7 @@ import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.Unusual;
 
 /**
  * What the configuration does not have any more and no plan speaks of, as nothing is written of it in the operation
@@ -28,7 +29,7 @@ public final class Leftovers {
         List<Intent> probes = new ArrayList<>();
         for (NodeRecord node : state.nodes().values()) {
             if (node.online() && present.contains(node.node()) && stops(node)) {
-                node.resources().forEach((id, record) -> {
+                node.resources(Unusual.UNCONFIGURED, state.facts()).forEach((id, record) -> {
                     if (unheard(state, id, record) && record.definition().isPresent()) {
                         probes.add(probe(node, id, at));
                     }
@@ -54,8 +55,9 @@ public final class Leftovers {
     public static List<String> problems(ClusterState state) {
         List<String> problems = new ArrayList<>();
         for (NodeRecord node : state.nodes().values()) {
-            node.resources().forEach((id, record) -> obstacle(state, node, id, record)
-                    .ifPresent(why -> problems.add(id + " may still run on " + node.node() + ": " + why)));
+            node.resources(Unusual.UNCONFIGURED, state.facts())
+                    .forEach((id, record) -> obstacle(state, node, id, record)
+                            .ifPresent(why -> problems.add(id + " may still run on " + node.node() + ": " + why)));
         }
         return problems;
     }

@@ -35,9 +35,7 @@ public final class UnderWay {
         this.plan = plan;
         this.base = base;
         this.now = now;
-        this.sameCluster = base.configuration() == now.configuration()
-                && base.nodes().keySet().equals(now.nodes().keySet())
-                && now.nodes().values().stream().allMatch(n -> sameNode(base.node(n.node()), n));
+        this.sameCluster = isSameCluster(base, now);
         plan.steps().stream().filter(this::isDone).toList().forEach(this::done);
     }
 
@@ -59,6 +57,13 @@ public final class UnderWay {
             }
             one.after().stream().filter(seen::add).forEach(before::add);
         }
+    }
+
+    /** Whether configuration and nodes are the same in both, whatever has become of resources. */
+    public static boolean isSameCluster(ClusterState base, ClusterState now) {
+        return base.configuration() == now.configuration()
+                && base.nodes().keySet().equals(now.nodes().keySet())
+                && now.nodes().values().stream().allMatch(n -> sameNode(base.node(n.node()), n));
     }
 
     /** Steps that ended as they should since the plan was made. */
@@ -99,8 +104,8 @@ public final class UnderWay {
     }
 
     private boolean byPlan(NodeRecord node, ResourceId resource) {
-        return plan.steps().stream()
-                .filter(s -> done.contains(s.id()))
+        return done.stream()
+                .map(plan.steps()::get)
                 .anyMatch(s -> s.action() instanceof Action.ResourceAction o
                         && o.node().equals(node.node())
                         && o.resource().equals(resource));

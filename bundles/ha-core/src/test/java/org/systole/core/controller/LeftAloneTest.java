@@ -69,7 +69,7 @@ class LeftAloneTest {
         household.resources(SERVICE + POWER + MACHINE).calm();
 
         assertThat(household.running()).hasSize(3).anyMatch(r -> r.endsWith("ocf:x:Y {ip=3}"));
-        assertThat(household.planning.newest().orElseThrow().placement()).hasSize(3);
+        assertThat(household.planning.current().orElseThrow().placement()).hasSize(3);
     }
 
     @ParameterizedTest
@@ -93,7 +93,7 @@ class LeftAloneTest {
                 .calm();
 
         assertThat(household.running()).as(resource).hasSize(2).noneMatch(r -> r.endsWith("{ip=4}"));
-        assertThat(household.planning.newest().orElseThrow().reasons())
+        assertThat(household.planning.current().orElseThrow().reasons())
                 .filteredOn(r -> r.resource().value().equals("b"))
                 .extracting(r -> r.sentence())
                 .as(resource)

@@ -11,6 +11,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.controller.Effect.Say;
 import org.systole.core.controller.Effect.Say.Level;
+import org.systole.core.state.ResourceFacts;
 
 /** A group that comes or goes is told in one line, whatever it has in it. */
 class TellingTest {
@@ -19,7 +20,10 @@ class TellingTest {
                 "test",
                 "<configuration><resources><group id='web'><primitive id='ip'/><primitive id='fs'/></group>"
                         + "<primitive id='lone'/></resources></configuration>");
-        return Telling.of(new ClusterEvent("1", Instant.EPOCH, kind, "n1", "r", title, "", details), configuration, 9);
+        return Telling.of(
+                new ClusterEvent("1", Instant.EPOCH, kind, "n1", "r", title, "", details),
+                ResourceFacts.of(configuration),
+                9);
     }
 
     @Test

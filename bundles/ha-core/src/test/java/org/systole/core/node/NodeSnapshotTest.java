@@ -14,6 +14,7 @@ import org.systole.core.replication.ReplicatedLog.Position;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.RenderedCib;
 
 class NodeSnapshotTest {
     private static final NodeId OURS = new NodeId("node1");
@@ -32,7 +33,7 @@ class NodeSnapshotTest {
                 List.of(),
                 100,
                 new Votes(1, 1));
-        return snapshot.forCommands(List.of()).cib().attribute("dc-uuid", "none");
+        return snapshot.forCommands(List.of(), new RenderedCib()).cib().attribute("dc-uuid", "none");
     }
 
     @Test

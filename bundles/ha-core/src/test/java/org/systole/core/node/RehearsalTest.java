@@ -99,7 +99,7 @@ class RehearsalTest {
     void endsWhenItWasDoneOftenEnoughAndChangesNothing() {
         ClusterState before = state;
         looks(100);
-        assertThat(rehearsal.plans()).isBetween(40, 50);
+        assertThat(rehearsal.plans()).isBetween(8, 10);
         assertThat(state).isSameAs(before);
     }
 }

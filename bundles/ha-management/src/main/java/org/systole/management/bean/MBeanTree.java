@@ -1,5 +1,6 @@
 package org.systole.management.bean;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.management.InstanceAlreadyExistsException;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
@@ -89,7 +91,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
     public void seen(ClusterView view, List<Event> news) {
         // Nearly always nothing has changed, and there may be thousands of resources.
         boolean same = view.nodes() == last.nodes() && view.resources() == last.resources();
-        if (!same) {
+        if (!same && !beans(view).equals(beans(last))) {
             follow(view);
         }
         news.forEach(e -> events.event(Names.of("Events"), e));
@@ -97,6 +99,18 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
             tellStates(view);
         }
         last = view;
+    }
+
+    /** What the names of its beans are made of. */
+    private static List<String> beans(ClusterView view) {
+        return Stream.concat(
+                        view.nodes().stream().map(NodeView::name),
+                        view.resources().stream().map(MBeanTree::key))
+                .toList();
+    }
+
+    private static String key(ResourceView resource) {
+        return resource.kind() + " " + resource.id();
     }
 
     private void follow(ClusterView view) {
@@ -138,12 +152,12 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
                 nodes.get(name).changed(name, sequence, view.taken(), "State", before, node.state());
             }
         }
-        Map<ObjectName, String> roles = new TreeMap<>();
-        last.resources().forEach(r -> roles.put(Names.resource(r), r.role()));
+        Map<String, String> roles = new HashMap<>();
+        last.resources().forEach(r -> roles.put(key(r), r.role()));
         for (ResourceView resource : view.resources()) {
-            ObjectName name = Names.resource(resource);
-            String before = roles.getOrDefault(name, resource.role());
+            String before = roles.getOrDefault(key(resource), resource.role());
             if (!before.equals(resource.role())) {
+                ObjectName name = Names.resource(resource);
                 resources.get(name).changed(name, sequence, view.taken(), "Role", before, resource.role());
             }
         }

@@ -1,5 +1,7 @@
 package org.systole.management.event;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,12 +23,18 @@ public final class ClusterWatch implements AutoCloseable {
     /** How many events are kept for those who ask later. */
     private static final int EVENTS = 1000;
 
+    /** A large cluster that keeps changing is left alone so many times as long as a look at it took. */
+    private static final int REST = 20;
+
+    private static final long LONGEST_REST_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final Console console;
     private final EventLog events = new EventLog(EVENTS);
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread;
     private volatile ClusterView view;
     private boolean failing;
+    private long restsUntil = System.nanoTime();
 
     /** Told on the watch's thread; must not block. */
     public interface Listener {
@@ -59,7 +67,8 @@ public final class ClusterWatch implements AutoCloseable {
 
     /** Begins to look; a listener added before misses nothing. */
     public void start(Duration interval) {
-        thread.scheduleWithFixedDelay(this::look, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+                this::lookUnlessResting, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     public void listen(Listener listener) {
@@ -72,6 +81,16 @@ public final class ClusterWatch implements AutoCloseable {
 
     public EventLog events() {
         return events;
+    }
+
+    private void lookUnlessResting() {
+        if (System.nanoTime() - restsUntil >= 0) {
+            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+            long before = threads.getCurrentThreadCpuTime();
+            look();
+            restsUntil = System.nanoTime()
+                    + Math.min(LONGEST_REST_NANOS, REST * (threads.getCurrentThreadCpuTime() - before));
+        }
     }
 
     /** Takes a view now. */

@@ -72,7 +72,7 @@ final class CrmAttribute implements Command {
             throw new UsageError("'" + words.operands().get(0) + "' is not understood; the name is given with -n");
         }
         PairById pair = new PairById(session, words.value("id").orElse(""));
-        boolean creates = words.has("update") && words.has("name") && !pair.exists();
+        boolean creates = words.has("id") && words.has("update") && words.has("name") && !pair.exists();
         if (words.has("id") && !creates) {
             return words.has("update")
                     ? pair.set(words.value("update").orElse(""))

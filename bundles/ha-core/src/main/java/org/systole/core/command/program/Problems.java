@@ -2,6 +2,8 @@ package org.systole.core.command.program;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.NodeLine;
@@ -13,6 +15,7 @@ import org.systole.core.console.Order;
 final class Problems {
     private final Snapshot snapshot;
     private final ClusterReport report;
+    private Set<String> activeCopies;
     private final List<Problem> found = new ArrayList<>();
 
     private Problems(Snapshot snapshot, ClusterReport report) {
@@ -96,9 +99,15 @@ final class Problems {
 
     /** A clone may have more instances than there are nodes to run them. */
     private boolean spareCopy(Instance instance) {
-        return report.resources().stream()
-                .filter(ClusterReport.Clone.class::isInstance)
-                .anyMatch(c -> c.instances().stream().anyMatch(i -> i.id().equals(instance.id()) && i.active()));
+        if (activeCopies == null) {
+            activeCopies = report.resources().stream()
+                    .filter(ClusterReport.Clone.class::isInstance)
+                    .flatMap(c -> c.instances().stream())
+                    .filter(Instance::active)
+                    .map(Instance::id)
+                    .collect(Collectors.toSet());
+        }
+        return activeCopies.contains(instance.id());
     }
 
     private void leftover(String id) {

@@ -69,7 +69,7 @@ public final class Steps {
                     .filter(t -> !t.isEmpty())
                     .forEach(out::add);
             next.forEach(s -> done.add(s.id()));
-            left.removeAll(next);
+            left.removeIf(s -> done.contains(s.id()));
         }
         return out;
     }

@@ -1,0 +1,172 @@
+package org.systole.core.controller;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.systole.api.model.ResourceId;
+import org.systole.core.controller.Event.MonitorKey;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.Known;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.OperationRecord;
+import org.systole.core.state.ResourceRecord;
+
+/**
+ * The recurring monitors of this node, and what of their answers is news. They follow from the state: of what is not
+ * being operated on, by whether it is active here. Only resources whose record has changed are looked at again.
+ */
+final class Watching {
+    private final Knowledge known;
+    private final SortedMap<ResourceId, SortedSet<MonitorKey>> watching = new TreeMap<>();
+    private final SortedMap<MonitorKey, Event.Execution> watched = new TreeMap<>();
+
+    /** Of what was watched, what may be news to the state. */
+    private final SortedMap<MonitorKey, Event.Execution> unsaid = new TreeMap<>();
+
+    private ClusterState followed;
+
+    Watching(Knowledge known) {
+        this.known = known;
+    }
+
+    /** How many resources are watched. */
+    int count() {
+        return watching.size();
+    }
+
+    void lifeBegan() {
+        List.copyOf(watching.keySet()).forEach(this::end);
+        followed = null;
+    }
+
+    void ended(Event.MonitorEnded e) {
+        if (keys(e.key().resource()).contains(e.key())) {
+            watched.put(e.key(), e.execution());
+            unsaid.put(e.key(), e.execution());
+        }
+    }
+
+    private SortedSet<MonitorKey> keys(ResourceId resource) {
+        return watching.getOrDefault(resource, Collections.emptySortedSet());
+    }
+
+    /** Ends the monitors of a resource on which an operation begins. */
+    void end(ResourceId resource) {
+        watch(resource, Collections.emptySortedSet());
+    }
+
+    /** Begins and ends monitors as the state has it. */
+    void follow() {
+        if (followed != known.state) {
+            SortedSet<ResourceId> changed = changed();
+            followed = known.state;
+            boolean leftAlone = known.inMaintenance();
+            changed.forEach(resource -> watch(resource, leftAlone ? Collections.emptySortedSet() : desired(resource)));
+        }
+    }
+
+    private SortedSet<ResourceId> changed() {
+        NodeRecord me = known.me();
+        if (followed != null
+                && followed.configuration() == known.state.configuration()
+                && followed.level() == known.state.level()
+                && followed.node(known.self()).agents().equals(me.agents())) {
+            return me.changedSince(followed.node(known.self()));
+        }
+        SortedSet<ResourceId> all = new TreeSet<>(watching.keySet());
+        all.addAll(me.resources().keySet());
+        return all;
+    }
+
+    private void watch(ResourceId resource, SortedSet<MonitorKey> desired) {
+        SortedSet<MonitorKey> before = keys(resource);
+        for (MonitorKey key : before) {
+            if (!desired.contains(key)) {
+                watched.remove(key);
+                unsaid.remove(key);
+                known.effect(new Effect.Unwatch(key));
+            } else if (watched.containsKey(key)) {
+                unsaid.put(key, watched.get(key)); // the record may have lost it
+            }
+        }
+        for (MonitorKey key : desired) {
+            if (!before.contains(key)) {
+                known.effect(new Effect.Watch(key));
+            }
+        }
+        watching.compute(resource, (r, old) -> desired.isEmpty() ? null : desired);
+    }
+
+    private SortedSet<MonitorKey> desired(ResourceId resource) {
+        SortedSet<MonitorKey> keys = new TreeSet<>();
+        ResourceRecord record = known.me().resources().get(resource);
+        if (record != null && record.pending().isEmpty() && known.me().agents().contains(record.agent())) {
+            monitors(resource, record)
+                    .forEach(m -> keys.add(new MonitorKey(
+                            resource, m.intervalMillis(), m.timeoutMillis(), record.last(), m.digest())));
+        }
+        return keys;
+    }
+
+    private List<Brain.Recurring> monitors(ResourceId resource, ResourceRecord record) {
+        return switch (record.known()) {
+            case STARTED, FAILED -> known.brain.monitors(
+                    known.state.configuration(), resource, record.definition(), false);
+            case PROMOTED, FAILED_PROMOTED -> known.brain.monitors(
+                    known.state.configuration(), resource, record.definition(), true);
+            case STOPPED -> known.state.level() >= LogLevel.STOPPED_MONITORS
+                    ? known.brain.monitorsWhileStopped(known.state.configuration(), resource)
+                    : List.of();
+            case UNHEARD, UNKNOWN, SENT, ARRIVING, STRAY -> List.of();
+        };
+    }
+
+    /** What monitors have found and the state does not say. */
+    List<Entry.Result> news() {
+        List<Entry.Result> news = new ArrayList<>();
+        unsaid.entrySet().removeIf(one -> {
+            Optional<Entry.Result> result = news(one.getKey(), one.getValue());
+            result.ifPresent(news::add);
+            return result.isEmpty();
+        });
+        return news;
+    }
+
+    /** A monitor's result is news only if the state does not say so already. */
+    private Optional<Entry.Result> news(MonitorKey key, Event.Execution execution) {
+        ResourceRecord record = known.me().resources().get(key.resource());
+        if (record == null || execution.notRun() || record.pending().isPresent()) {
+            return Optional.empty();
+        }
+        if (record.certainlyInactive() && execution.ended() != OperationRecord.Ended.DONE) {
+            return Optional.empty(); // it was stopped for certain, and a look without an answer says nothing else
+        }
+        OperationRecord line = record.history().get(key.resource() + "_monitor_" + key.intervalMillis());
+        boolean same = line != null && line.rc() == execution.rc() && line.status() == execution.ended();
+        return same
+                ? Optional.empty()
+                : Optional.of(new Entry.Result(
+                        key.resource(),
+                        "monitor",
+                        key.intervalMillis(),
+                        key.since(),
+                        false,
+                        execution.ended(),
+                        execution.rc(),
+                        execution.reason(),
+                        key.digest(),
+                        execution.tookMillis()));
+    }
+
+    /** Whether that piece of news only says that what was started runs. */
+    boolean isAsExpected(Entry.Result result) {
+        return result.rc() == 0 && known.me().resources().get(result.resource()).known() == Known.STARTED;
+    }
+}

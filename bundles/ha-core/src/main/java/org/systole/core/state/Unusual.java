@@ -1,0 +1,24 @@
+package org.systole.core.state;
+
+import org.systole.api.model.ResourceId;
+
+/** What few records are and rules ask for with every entry: {@link NodeRecord#resources(Unusual, ResourceFacts)}. */
+public enum Unusual {
+    /** It is being sent to another node, was sent, or is expected. */
+    MIGRATING,
+
+    /** The configuration does not have it. */
+    UNCONFIGURED,
+
+    /** It may run, or is being started, with something else than is configured. */
+    OUTDATED;
+
+    boolean holds(ResourceFacts facts, ResourceId id, ResourceRecord record) {
+        return switch (this) {
+            case MIGRATING -> record.known() == Known.SENT || record.known() == Known.ARRIVING || record.sends();
+            case UNCONFIGURED -> facts.of(id).isEmpty();
+            case OUTDATED -> !record.certainlyInactive()
+                    && Claims.outdated(facts, id, record).findAny().isPresent();
+        };
+    }
+}
