@@ -124,7 +124,7 @@ public final class Detector {
         List<Loss> losses = new ArrayList<>();
         SortedMap<String, Detour> detours = new TreeMap<>();
         peers.forEach((node, peer) -> {
-            peer.judge(now);
+            peer.judge(awakeSince, now);
             for (int network = 0; network < settings.networks(); network++) {
                 Way way = peer.ways().get(network);
                 if (settings.physical().contains(node) && way.beginsLook(now)) {
