@@ -16,9 +16,6 @@ final class HttpLogin extends Authenticator {
     private static final int FORBIDDEN = 403;
     private static final int TOO_MANY = 429;
 
-    /** The attribute of an exchange from which Jolokia takes whom to act for. */
-    private static final String SUBJECT = "org.jolokia.jaasSubject";
-
     private final Logins logins;
 
     HttpLogin(Logins logins) {
@@ -47,7 +44,8 @@ final class HttpLogin extends Authenticator {
         if (!attempt.account().get().readsAll()) {
             return new Failure(FORBIDDEN); // the beans show everything
         }
-        exchange.setAttribute(SUBJECT, CallingUser.subject(user, from));
+        // Not as an attribute of the exchange, where Jolokia looks: Java's server shares those among all requests.
+        CallingUser.serve(user, from);
         return new Success(new HttpPrincipal(user, REALM));
     }
 

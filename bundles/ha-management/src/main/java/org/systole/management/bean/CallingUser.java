@@ -13,7 +13,14 @@ import javax.security.auth.Subject;
 public final class CallingUser {
     private static final Optional<Method> CURRENT = current();
 
+    private static final ThreadLocal<Subject> SERVED = new ThreadLocal<>();
+
     private CallingUser() {}
+
+    /** This thread acts for that user until it is told of the next one. */
+    public static void serve(String user, String from) {
+        SERVED.set(subject(user, from));
+    }
 
     /** Where a user came from. */
     private record Address(String getName) implements Principal {}
@@ -34,7 +41,7 @@ public final class CallingUser {
     }
 
     private static Optional<String> of(Class<? extends Principal> kind) {
-        return subject().stream()
+        return Optional.ofNullable(SERVED.get()).or(CallingUser::subject).stream()
                 .flatMap(s -> s.getPrincipals(kind).stream())
                 .map(Principal::getName)
                 .findFirst();
