@@ -72,5 +72,9 @@ class JmxPageIT {
 
         await().atMost(NodeUnderTest.SOON).until(() -> crmMonShows("Started n1"));
         assertThat(node.printed()).doesNotContain("Exception");
+        assertThat(node.base().resolve("var/log/systole.log"))
+                .content()
+                .as("requests and answers may hold secrets")
+                .doesNotContain("/jolokia/exec", "\"request\":");
     }
 }

@@ -93,7 +93,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
     private static final class Log implements LogHandler {
         @Override
         public void debug(String message) {
-            log.debug("{}", message);
+            // These are whole requests and answers, secrets included, and the log file keeps every detail.
         }
 
         @Override
@@ -108,7 +108,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
 
         @Override
         public boolean isDebug() {
-            return log.isDebugEnabled();
+            return false;
         }
     }
 
