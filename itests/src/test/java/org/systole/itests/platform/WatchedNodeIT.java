@@ -59,7 +59,8 @@ class WatchedNodeIT {
             port = free.getLocalPort();
         }
         Files.writeString(
-                node.base().resolve("management.conf"), "jolokia.port=0\njmx.port=0\nmetrics.port=" + port + "\n");
+                node.base().resolve("management.conf"),
+                "jolokia.port=0\njmx.port=0\nconsole.port=0\nmetrics.port=" + port + "\n");
         node.start();
         node.awaitPrinted("n1 is online");
         try (DatagramSocket station = new DatagramSocket(0, loopback)) {

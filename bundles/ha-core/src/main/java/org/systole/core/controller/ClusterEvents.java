@@ -18,7 +18,7 @@ import org.systole.core.state.OperationRecord;
 import org.systole.core.state.ResourceRecord;
 
 /** What an operator wants to hear of the difference between two states. */
-final class ClusterEvents {
+public final class ClusterEvents {
     /** What the title of an attempt begins with. */
     static final String FENCING = "fencing ";
 
@@ -35,7 +35,7 @@ final class ClusterEvents {
         this.configuration = configuration;
     }
 
-    static List<ClusterEvent> between(ClusterState before, ClusterState after, Position position, long time) {
+    public static List<ClusterEvent> between(ClusterState before, ClusterState after, Position position, long time) {
         ClusterEvents found = new ClusterEvents(
                 position, Instant.ofEpochSecond(time), after.configuration().childOrEmpty("resources"));
         if (before.seeded() && before != after) {
@@ -74,6 +74,9 @@ final class ClusterEvents {
     }
 
     private void compare(NodeRecord before, NodeRecord after) {
+        if (before == after) {
+            return;
+        }
         String node = after.node().value();
         if (before.life() != after.life() || !before.incarnation().equals(after.incarnation())) {
             life(before, after, node);

@@ -128,7 +128,7 @@ final class Coordinator {
         if (known.coordinating()) {
             ClusterEvents.between(before, known.state, known.position, known.at())
                     .forEach(e -> {
-                        known.effect(new Effect.Announce(e));
+                        known.effect(new Effect.Announce(e, true));
                         known.effect(Telling.of(e, known.state.configuration(), known.position.index()));
                     });
         }

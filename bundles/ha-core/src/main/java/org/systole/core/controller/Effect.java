@@ -147,7 +147,12 @@ public sealed interface Effect {
     }
 
     /** Tells the notifiers. */
-    record Announce(ClusterEvent event) implements Effect {
+    record Announce(ClusterEvent event, boolean logged) implements Effect {
+        /** What no other node can read off the log. */
+        public Announce(ClusterEvent event) {
+            this(event, false);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.announce(this);

@@ -33,6 +33,7 @@ final class Dispatch {
     static final byte OUTLIVE = 'O';
     static final byte AUDIT = 'A';
     static final byte REPORTS = 'R';
+    static final byte ALERTS = 'N';
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -10,6 +10,7 @@ import org.systole.core.replication.ReplicatedLog.Position;
 import org.systole.core.replication.ReplicatedLog.StateMachine;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
 import org.systole.core.state.StateCodec;
 import org.systole.core.state.Verdict;
@@ -19,6 +20,7 @@ final class LogMachine implements StateMachine {
     private static final Logger log = LoggerFactory.getLogger(LogMachine.class);
 
     private final BiConsumer<Position, ClusterState> listener;
+    private Steps steps = (position, time, before, after) -> {};
     private ClusterState state = ClusterState.empty();
 
     /** @param listener told each new state with its position; must only queue */
@@ -26,11 +28,26 @@ final class LogMachine implements StateMachine {
         this.listener = listener;
     }
 
+    /** Told what each single entry did, and nothing of snapshots; must only queue. */
+    interface Steps {
+        void applied(Position position, long time, ClusterState before, ClusterState after);
+    }
+
+    /** Before the log starts. */
+    LogMachine telling(Steps each) {
+        steps = each;
+        return this;
+    }
+
     @Override
     public byte[] apply(Position position, byte[] entry) {
+        ClusterState before = state;
+        long time = state.time();
         Verdict verdict;
         try {
-            Applier.Applied applied = Applier.apply(state, position, EntryCodec.decode(entry));
+            Entry decoded = EntryCodec.decode(entry);
+            time = decoded.at();
+            Applier.Applied applied = Applier.apply(state, position, decoded);
             state = applied.state();
             verdict = applied.verdict();
         } catch (RuntimeException e) {
@@ -39,6 +56,7 @@ final class LogMachine implements StateMachine {
             verdict = new Verdict(false, "the entry cannot be applied: " + e.getMessage());
         }
         listener.accept(position, state);
+        steps.applied(position, time, before, state);
         return verdict.encode();
     }
 

@@ -281,8 +281,9 @@ final class NodeEdge implements Effect.Visitor<Void> {
 
     @Override
     public Void announce(Effect.Announce effect) {
-        ClusterState state = parts.now().get().state();
-        parts.alerts().announce(effect.event(), state.configuration());
+        if (!effect.logged()) { // AlertRounds reads the others off the log, on every node
+            parts.alerts().announce(effect.event(), parts.now().get().state().configuration());
+        }
         return null;
     }
 

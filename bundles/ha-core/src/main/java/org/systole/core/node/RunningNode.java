@@ -68,6 +68,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
     private final PlanFiles planFiles;
     private final PlanKeeper plans;
     private final AuditRounds audit;
+    private final AlertRounds alerts;
     private final boolean witness;
     private final Dispatch dispatch;
     private final SignsOfLife signs;
@@ -138,6 +139,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         this.plans = new PlanKeeper(planFiles);
         this.dispatch = new Dispatch(settings.self(), link.log(), link.messenger());
         this.audit = new AuditRounds(new AuditFiles(settings.base(), settings.self()), dispatch);
+        this.alerts = new AlertRounds(plugIns.alerts(), settings.base(), this::now, link.log()::leadership, dispatch);
         this.seedSearch = new SeedSearch(settings, this::now, dispatch, this::tell);
         NodeController controller = new NodeController(
                 ControllerSettings.of(settings.self(), settings.nodes(), settings.initdead()),
@@ -173,8 +175,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
             }
         });
         this.outliving = new Outliving(settings.self(), settings.nodes(), this::now, dispatch, link);
-        this.reports =
-                new ReportRounds(settings.self(), dispatch, LiveFacts.folder(settings, this::now, this::snapshot));
+        this.reports = reportRounds();
         this.traits =
                 new DriverTraits(plugIns.fencing(), () -> now.state().configuration(), this::sbdDisks, this::offer);
         this.clocks = new ClockRounds(settings.self(), dispatch, this::tell);
@@ -188,6 +189,10 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
                 () -> TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
                 settings.deadtime(),
                 watchdog);
+    }
+
+    private ReportRounds reportRounds() {
+        return new ReportRounds(settings.self(), dispatch, LiveFacts.folder(settings, this::now, this::snapshot));
     }
 
     private void use(Duration keepalive, Duration deadtime) {
@@ -226,15 +231,17 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         link.membership().listen(view -> tell(new Event.ViewChanged(view)));
         clocks.start(link.membership());
         audit.start(link.membership());
+        alerts.start();
         link.log()
                 .start(
                         new LogMachine((position, state) -> {
-                            settingsKeeper.applied(state);
-                            localCib.applied(state);
-                            versions.applied(state);
-                            plans.applied(state);
-                            loop.tellState(new Event.StateAdvanced(position, state));
-                        }),
+                                    settingsKeeper.applied(state);
+                                    localCib.applied(state);
+                                    versions.applied(state);
+                                    plans.applied(state);
+                                    loop.tellState(new Event.StateAdvanced(position, state));
+                                })
+                                .telling(alerts::applied),
                         logTrouble);
     }
 
@@ -272,6 +279,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
             case Dispatch.SEED -> CompletableFuture.completedFuture(seedSearch.own());
             case Dispatch.PLANS -> MergedPlans.answer(planFiles, body);
             case Dispatch.AUDIT -> audit.answer(from, body);
+            case Dispatch.ALERTS -> CompletableFuture.completedFuture(alerts.answer(body));
             case Dispatch.REPORTS -> reports.answer(body);
             case Dispatch.KEYS -> link.answerKeys(body);
             case Dispatch.OUTLIVE -> CompletableFuture.completedFuture(outliving.answer(body));
@@ -466,5 +474,6 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         edge.close();
         link.close();
         plugIns.close();
+        alerts.close();
     }
 }

@@ -58,6 +58,9 @@ public final class LogLevel {
     /** The cluster has users of its own. */
     public static final int USERS = 3;
 
+    /** Coordinators let the others know which alerts they have sent. */
+    public static final int ALERT_MARKS = 3;
+
     /** What this version knows. */
     public static final int NEWEST = 3;
 

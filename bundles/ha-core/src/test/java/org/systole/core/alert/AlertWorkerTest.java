@@ -17,6 +17,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.command.TestMessages.Told;
 import org.systole.core.registry.Offers;
+import org.systole.core.replication.ReplicatedLog.Position;
 
 class AlertWorkerTest {
     private final List<Notifier.Request> sent = new CopyOnWriteArrayList<>();
@@ -142,5 +143,76 @@ class AlertWorkerTest {
         assertThat(sent).hasSize(3);
         assertThat(worker.test(alerts(), "", false)).extracting(Told::outcome).containsOnly("would be told");
         assertThat(sent).hasSize(3);
+    }
+
+    private static void log(AlertWorker node, String cluster, int term, int index) throws Xml.Malformed {
+        node.logged(
+                cluster,
+                new Position(term, index),
+                List.of(event(index, ClusterEvent.Kind.NODE_JOINED, "node1")),
+                collecting("1h"));
+    }
+
+    @Test
+    void theNextCoordinatorGoesOnWhereTheLastOneStoppedAndSendsItsDigest() throws Xml.Malformed {
+        notifiers.add(bell, Map.of(Notifier.TYPE, "bell"));
+        try (AlertWorker first = new AlertWorker(notifiers)) {
+            first.join(() -> true, () -> worker.takeMarks(first.marks()));
+            log(worker, "c", 1, 1);
+            log(first, "c", 1, 1);
+            await().atMost(Duration.ofSeconds(30)).until(() -> !worker.marks().isEmpty());
+        }
+        log(worker, "c", 1, 2);
+        log(worker, "c", 2, 3);
+
+        worker.join(() -> true, () -> {});
+        worker.resume();
+
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            assertThat(titles("ben")).containsExactly("node.joined 1", "node.joined 2", "node.joined 3");
+            assertThat(titles("ana")).containsExactly("node.joined 1, and 1 more");
+        });
+    }
+
+    @Test
+    void marksCountOnlyForTheirOwnClusterAndNeverGoBack() throws Xml.Malformed {
+        notifiers.add(bell, Map.of(Notifier.TYPE, "bell"));
+        worker.takeMarks("9 900 0 earlier a r2\n\0\0 nonsense\n1 2 0 c a r2\n1 1 0 c a r2\n7 7 7 c a r2");
+        worker.join(() -> true, () -> {});
+        for (int index = 1; index <= 3; index++) {
+            log(worker, "c", 1, index);
+        }
+
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(titles("ben")).containsExactly("node.joined 3"));
+    }
+
+    @Test
+    void aFullDigestWaitsNoLonger() throws Xml.Malformed {
+        notifiers.add(bell, Map.of(Notifier.TYPE, "bell"));
+        worker.join(() -> true, () -> {});
+        for (int index = 0; index <= Outbox.FULL_DIGEST; index++) {
+            log(worker, "c", 1, index);
+        }
+
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(titles("ana")).containsExactly("node.joined 0, and 199 more"));
+    }
+
+    @Test
+    void aMegabyteWithTerminalCodesComesAsShortText() throws Xml.Malformed {
+        notifiers.add(bell, Map.of(Notifier.TYPE, "bell"));
+        String said = "\033[31m<\"gr\u00f6\u00dfer\">\033[0m\007 " + "\ud83d\ude00".repeat(1 << 18);
+
+        worker.announce(
+                new ClusterEvent("1", Instant.EPOCH, ClusterEvent.Kind.RESOURCE_FAILED, "", "", said, said, Map.of()),
+                collecting("0"));
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> !sent.isEmpty());
+        ClusterEvent told = sent.get(0).event();
+        assertThat(List.of(told.title(), told.text())).allSatisfy(text -> assertThat(text)
+                .hasSizeLessThan(10_000)
+                .startsWith("<\"gr\u00f6\u00dfer\"> ")
+                .endsWith("\ud83d\ude00..."));
     }
 }

@@ -39,7 +39,7 @@ final class Trap {
         add(pdu, RESOURCE, event.resource(), LONG);
         add(pdu, OPERATION, operation(event.kind()), SHORT);
         add(pdu, DESCRIPTION, description(event), LONG);
-        add(pdu, ATTRIBUTE_NAME, "event", LONG);
+        add(pdu, ATTRIBUTE_NAME, "event " + event.id(), LONG);
         add(pdu, ATTRIBUTE_VALUE, event.kind().key(), LONG);
     }
 
