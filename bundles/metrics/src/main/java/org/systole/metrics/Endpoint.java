@@ -1,7 +1,10 @@
 package org.systole.metrics;
 
+import com.sun.net.httpserver.Authenticator;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -12,8 +15,12 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.management.login.HttpLogin;
+import org.systole.management.login.Logins;
 
 /** Metrics and health over HTTP. Only answers; nothing can be changed here. */
 final class Endpoint implements AutoCloseable {
@@ -34,8 +41,10 @@ final class Endpoint implements AutoCloseable {
     private final HttpServer http;
     private final ExecutorService workers;
     private final Watch watch;
+    private final Optional<Supplier<Logins>> logins;
 
-    private Endpoint(HttpServer http, ExecutorService workers, Watch watch) {
+    private Endpoint(HttpServer http, ExecutorService workers, Watch watch, Optional<Supplier<Logins>> logins) {
+        this.logins = logins;
         this.http = http;
         this.workers = workers;
         this.watch = watch;
@@ -44,10 +53,14 @@ final class Endpoint implements AutoCloseable {
     /**
      * Serves from now on.
      *
+     * @param logins empty where guests may read; gives null while management has not opened
      * @throws IOException where the port is taken, or the address is not this node's
      */
-    static Endpoint open(InetSocketAddress address, Watch watch) throws IOException {
-        HttpServer http = HttpServer.create(address, 0);
+    static Endpoint open(
+            InetSocketAddress address, Optional<SSLContext> tls, Optional<Supplier<Logins>> logins, Watch watch)
+            throws IOException {
+        HttpServer http = tls.isPresent() ? HttpsServer.create(address, 0) : HttpServer.create(address, 0);
+        tls.ifPresent(context -> ((HttpsServer) http).setHttpsConfigurator(new HttpsConfigurator(context)));
         ExecutorService workers =
                 new ThreadPoolExecutor(0, THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
                     Thread thread = new Thread(task, "systole-metrics-answer");
@@ -55,7 +68,7 @@ final class Endpoint implements AutoCloseable {
                     return thread;
                 });
         http.setExecutor(workers);
-        Endpoint endpoint = new Endpoint(http, workers, watch);
+        Endpoint endpoint = new Endpoint(http, workers, watch, logins);
         http.createContext("/", endpoint::answer);
         http.start();
         return endpoint;
@@ -125,7 +138,22 @@ final class Endpoint implements AutoCloseable {
         send(exchange, health.status(), (health.text() + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
+    private static Optional<Health> refusal(Logins known, HttpExchange exchange) {
+        if (known == null) {
+            return Optional.of(new Health(503, "nobody can log in before the node's management has opened"));
+        }
+        return new HttpLogin(known, "the metrics", (user, from) -> {}).authenticate(exchange)
+                        instanceof Authenticator.Failure failure
+                ? Optional.of(new Health(failure.getResponseCode(), "log in as a user who may see all of the cluster"))
+                : Optional.empty();
+    }
+
     private void metrics(HttpExchange exchange) throws IOException {
+        Optional<Health> refusal = logins.flatMap(known -> refusal(known.get(), exchange));
+        if (refusal.isPresent()) {
+            say(exchange, refusal.get());
+            return;
+        }
         Sheet.Format format = Sheet.Format.accepted(header(exchange, "Accept"));
         boolean packed = header(exchange, "Accept-Encoding").contains("gzip");
         exchange.getResponseHeaders().set("Content-Type", format.contentType());

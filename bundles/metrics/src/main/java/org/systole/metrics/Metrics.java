@@ -4,14 +4,17 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodeProcess;
 import org.systole.core.command.ClusterAccess;
+import org.systole.management.login.Logins;
 
 /**
  * Serves metrics and health of this node, with or without a cluster around it. The port is opened when the node has
@@ -37,7 +40,12 @@ public final class Metrics {
     private final Pauses pauses = new Pauses();
     private final Watch watch;
     private final Thread thread;
+    private final ClusterAccess cluster;
     private volatile Endpoint endpoint;
+
+    /** Comes later than the metrics, which need it only where guests may not read. */
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL)
+    private volatile Logins logins;
 
     @Activate
     public Metrics(@Reference ClusterAccess cluster, @Reference NodeProcess process) {
@@ -46,6 +54,7 @@ public final class Metrics {
 
     Metrics(ClusterAccess cluster, MetricsSettings settings) {
         this.settings = settings;
+        this.cluster = cluster;
         this.watch = new Watch(cluster, Clock.systemUTC(), pauses);
         this.thread = new Thread(this::run, "systole-metrics");
         thread.setDaemon(true);
@@ -80,7 +89,13 @@ public final class Metrics {
     private boolean open(boolean told) {
         InetSocketAddress address = new InetSocketAddress(settings.address(), settings.port());
         try {
-            endpoint = Endpoint.open(address, watch);
+            Protection protection = settings.protection();
+            endpoint = Endpoint.open(
+                    address,
+                    protection.tls(
+                            settings.address(), () -> cluster.snapshot().self().value()),
+                    protection.guests() ? Optional.empty() : Optional.of(() -> logins),
+                    watch);
             log.info(
                     "Metrics are at port {} of {}.",
                     settings.port(),

@@ -21,11 +21,12 @@ import org.systole.api.text.FileText;
  * @param address {@code metrics.address}, this machine only unless set
  * @param problems what in the file makes no sense, in sentences; the usual values are used instead
  */
-record MetricsSettings(int port, InetAddress address, List<String> problems) {
+record MetricsSettings(int port, InetAddress address, Protection protection, List<String> problems) {
     /** That of {@code ha_cluster_exporter}, so that what scrapes it goes on. */
     static final int PORT = 9664;
 
-    private static final List<String> KNOWN = List.of("metrics.port", "metrics.address");
+    private static final List<String> KNOWN =
+            List.of("metrics.port", "metrics.address", "metrics.guests", "metrics.certificate", "metrics.key");
     private static final int LAST_PORT = 65535;
 
     MetricsSettings {
@@ -46,8 +47,12 @@ record MetricsSettings(int port, InetAddress address, List<String> problems) {
                 .stream()
                         .filter(name -> name.startsWith("metrics.") && !KNOWN.contains(name))
                         .forEach(name -> problems.add(
-                                file + ": unknown setting " + name + "; there is " + String.join(" and ", KNOWN)));
-        return new MetricsSettings(port(file, read, problems), address(file, read, problems), problems);
+                                file + ": unknown setting " + name + "; there is " + String.join(", ", KNOWN)));
+        return new MetricsSettings(
+                port(file, read, problems),
+                address(file, read, problems),
+                Protection.of(file, read, problems),
+                problems);
     }
 
     private static int port(Path file, Properties read, List<String> problems) {

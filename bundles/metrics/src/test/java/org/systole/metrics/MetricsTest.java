@@ -32,8 +32,10 @@ class MetricsTest {
 
     private final FakeCluster cluster = new FakeCluster();
     private final int port = Scraped.freePort();
-    private final Metrics metrics =
-            new Metrics(cluster, new MetricsSettings(port, InetAddress.getLoopbackAddress(), List.of()));
+    private final Metrics metrics = new Metrics(
+            cluster,
+            new MetricsSettings(
+                    port, InetAddress.getLoopbackAddress(), new Protection(true, "", "", Path.of("")), List.of()));
 
     @TempDir
     Path directory;
@@ -159,6 +161,28 @@ class MetricsTest {
         assertThat(bad.problems()).hasSize(3).anyMatch(p -> p.contains("unknown setting metrics.prt"));
         Files.writeString(file, "metrics.port=0\nmetrics.address=0.0.0.0\n");
         assertThat(MetricsSettings.of(file))
-                .isEqualTo(new MetricsSettings(0, InetAddress.getByName("0.0.0.0"), List.of()));
+                .isEqualTo(new MetricsSettings(
+                        0, InetAddress.getByName("0.0.0.0"), new Protection(true, "", "", directory), List.of()));
+    }
+
+    @Test
+    void whereGuestsMayNotReadLoadBalancersStillDo() throws IOException, InterruptedException {
+        metrics.end();
+        Path file =
+                Files.writeString(directory.resolve("management.conf"), "metrics.guests=never\nmetrics.port=" + port);
+        assertThat(MetricsSettings.of(file).problems())
+                .singleElement()
+                .asString()
+                .contains("no is used");
+        cluster.group("web", "node1");
+        Metrics closed = new Metrics(cluster, MetricsSettings.of(file));
+        try {
+            await().atMost(SOON)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> Scraped.of(port, "/health/ready").status() == 200);
+            assertThat(Scraped.of(port, "/metrics").text()).startsWith("nobody can log in");
+        } finally {
+            closed.end();
+        }
     }
 }

@@ -17,8 +17,8 @@ import org.systole.boot.NodeProcess;
 import org.systole.core.console.Console;
 import org.systole.core.console.Insight;
 import org.systole.management.event.ClusterWatch;
+import org.systole.management.login.Certificates;
 import org.systole.management.login.Logins;
-import org.systole.web.http.Certificates;
 import org.systole.web.http.WebServer;
 import org.systole.web.show.Live;
 

@@ -15,6 +15,8 @@ import org.jolokia.jvmagent.JolokiaServer;
 import org.jolokia.jvmagent.JolokiaServerConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.management.bean.CallingUser;
+import org.systole.management.login.HttpLogin;
 import org.systole.management.login.Logins;
 
 /** MBeans over HTTP, by Jolokia, on loopback, for whoever may see all of the cluster. */
@@ -85,7 +87,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
 
         @Override
         public Authenticator getAuthenticator() {
-            return new HttpLogin(logins);
+            return new HttpLogin(logins, "Jolokia", CallingUser::serve);
         }
     }
 

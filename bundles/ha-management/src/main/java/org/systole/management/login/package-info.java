@@ -4,7 +4,7 @@
  * {@link org.systole.management.login.Logins}.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 package org.systole.management.login;
 
 import org.osgi.annotation.bundle.Export;

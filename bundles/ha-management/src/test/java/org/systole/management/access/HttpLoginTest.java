@@ -27,6 +27,7 @@ import org.systole.core.console.Role;
 import org.systole.management.bean.CallingUser;
 import org.systole.management.login.AdminPassword;
 import org.systole.management.login.FakeAccounts;
+import org.systole.management.login.HttpLogin;
 import org.systole.management.login.Logins;
 
 class HttpLoginTest {
@@ -51,7 +52,7 @@ class HttpLoginTest {
                     exchange.getResponseBody().write(user.getBytes(StandardCharsets.UTF_8));
                     exchange.close();
                 })
-                .setAuthenticator(new HttpLogin(logins));
+                .setAuthenticator(new HttpLogin(logins, "Jolokia", CallingUser::serve));
         http.start();
         try {
             assertThat(List.of(ask(http, "vic"), ask(http, "ana")))

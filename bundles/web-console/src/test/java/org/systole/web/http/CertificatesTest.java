@@ -25,6 +25,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.management.login.Certificates;
 
 class CertificatesTest {
     private static final char[] STORE = "systole".toCharArray();

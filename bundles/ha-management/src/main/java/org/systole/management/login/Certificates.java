@@ -1,4 +1,4 @@
-package org.systole.web.http;
+package org.systole.management.login;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -93,8 +93,9 @@ public final class Certificates {
             byte[] digest = MessageDigest.getInstance("SHA-256")
                     .digest(store.getCertificate("console").getEncoded());
             log.info(
-                    "The console has a certificate of its own; browsers ask whether to trust it. Its fingerprint"
+                    "{} is a certificate of the node's own; browsers ask whether to trust it. Its fingerprint"
                             + " (SHA-256) is {}.",
+                    file,
                     HexFormat.ofDelimiter(":").withUpperCase().formatHex(digest));
             return context(store);
         } catch (GeneralSecurityException e) {

@@ -1,4 +1,4 @@
-package org.systole.management.access;
+package org.systole.management.login;
 
 import com.sun.net.httpserver.Authenticator;
 import com.sun.net.httpserver.HttpExchange;
@@ -6,19 +6,26 @@ import com.sun.net.httpserver.HttpPrincipal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
-import org.systole.management.bean.CallingUser;
-import org.systole.management.login.Logins;
+import java.util.function.BiConsumer;
 
-/** Basic authentication; loopback only, so nothing of it crosses a wire. */
-final class HttpLogin extends Authenticator {
+/** Basic authentication; for whoever may see all of the cluster. Only for loopback or TLS. */
+public final class HttpLogin extends Authenticator {
     private static final String REALM = "systole";
     private static final int UNKNOWN = 401;
     private static final int FORBIDDEN = 403;
     private static final int TOO_MANY = 429;
 
     private final Logins logins;
+    private final String entrance;
+    private final BiConsumer<String, String> admitted;
 
-    HttpLogin(Logins logins) {
+    /**
+     * @param entrance what it guards, for the log
+     * @param admitted told name and address, on the thread that goes on to answer
+     */
+    public HttpLogin(Logins logins, String entrance, BiConsumer<String, String> admitted) {
+        this.entrance = entrance;
+        this.admitted = admitted;
         this.logins = logins;
     }
 
@@ -33,7 +40,7 @@ final class HttpLogin extends Authenticator {
         }
         String user = given.get()[0];
         String from = exchange.getRemoteAddress().getAddress().getHostAddress();
-        Logins.Attempt attempt = logins.logIn(user, given.get()[1], from, "Jolokia");
+        Logins.Attempt attempt = logins.logIn(user, given.get()[1], from, entrance);
         if (attempt.seconds() > 0) {
             exchange.getResponseHeaders().set("Retry-After", String.valueOf(attempt.seconds()));
             return new Failure(TOO_MANY);
@@ -42,10 +49,10 @@ final class HttpLogin extends Authenticator {
             return ask(exchange);
         }
         if (!attempt.account().get().readsAll()) {
-            return new Failure(FORBIDDEN); // the beans show everything
+            return new Failure(FORBIDDEN); // beans and metrics show everything
         }
         // Not as an attribute of the exchange, where Jolokia looks: Java's server shares those among all requests.
-        CallingUser.serve(user, from);
+        admitted.accept(user, from);
         return new Success(new HttpPrincipal(user, REALM));
     }
 
