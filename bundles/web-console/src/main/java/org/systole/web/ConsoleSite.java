@@ -2,6 +2,9 @@ package org.systole.web;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +41,17 @@ final class ConsoleSite implements WebServer.Site {
     private final Entrance entrance;
     private final ConsoleSettings settings;
     private final Screens screens;
+    private final Path reports;
 
-    ConsoleSite(Console console, Insight insight, Live live, EventLog events, Logins logins, ConsoleSettings settings) {
+    ConsoleSite(
+            Console console,
+            Insight insight,
+            Live live,
+            EventLog events,
+            Logins logins,
+            ConsoleSettings settings,
+            Path base) {
+        this.reports = base.resolve("var/reports");
         this.console = console;
         this.insight = insight;
         this.live = live;
@@ -101,6 +113,7 @@ final class ConsoleSite implements WebServer.Site {
         if (path.equals("/api/live")) {
             return Response.events(out -> live.tell(
                     () -> entrance.sees(request),
+                    request.query("brief").equals("yes"),
                     (event, data) -> out.send("event: " + event + "\ndata: " + data + "\n\n")));
         }
         if (!entrance.sees(request)) {
@@ -113,6 +126,7 @@ final class ConsoleSite implements WebServer.Site {
         }
         return switch (path) {
             case "/api/resource" -> Response.json(OK, Stories.of(insight.story(request.query("id"))));
+            case "/api/report" -> report(Screens.archive(request.query("name")));
             case "/api/events" -> Response.json(OK, Stories.of(events.since(since(request))));
             case "/api/events.csv" -> Response.of(
                             OK,
@@ -124,6 +138,15 @@ final class ConsoleSite implements WebServer.Site {
                     .map(json -> Response.json(OK, json))
                     .orElseGet(() -> says(NOT_FOUND, "There is nothing at " + path + "."));
         };
+    }
+
+    private Response report(String name) throws IOException {
+        try {
+            return Response.of(OK, "application/gzip", Files.readAllBytes(reports.resolve(name)))
+                    .with("Content-Disposition", "attachment; filename=\"" + name + "\"");
+        } catch (NoSuchFileException e) {
+            return says(NOT_FOUND, "This node has no " + name + "; it keeps only its newest reports. Make another.");
+        }
     }
 
     /** The newest event that the page knows. */

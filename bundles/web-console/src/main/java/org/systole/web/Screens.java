@@ -33,11 +33,12 @@ final class Screens {
             "lost", "--node-fail",
             "standby", "--node-standby");
 
-    /** The whole configuration, with the secrets in it. */
-    private static final Set<String> WITH_SECRETS = Set.of("/api/configuration", "/api/review");
+    /** The whole configuration, with the secrets in it, and the logs of all nodes. */
+    private static final Set<String> WITH_SECRETS = Set.of("/api/configuration", "/api/review", "/api/report");
 
     static final String CLOSED =
-            "Only administrators edit the configuration here; 'cibadmin --query' shows the part that others may see.";
+            "Only administrators make reports and edit the configuration here; 'cibadmin --query' shows the part"
+                    + " that others may see.";
 
     private final Insight insight;
     private final EventLog events;
@@ -81,12 +82,31 @@ final class Screens {
             case "/api/apply" -> Optional.of(apply(form, runner));
             case "/api/rollback" -> Optional.of(
                     carry(List.of("systole", "config", "rollback", version(form)), "", form, runner));
+            case "/api/test-message" -> Optional.of(carry(List.of("systole", "notify", "test"), "", form, runner));
+            case "/api/report" -> Optional.of(report(form, runner));
             case "/api/difference" -> {
                 List<String> words = List.of("systole", "config", "diff", version(form));
                 yield Optional.of(answer(Order.line(words), runner.run(words, "")));
             }
             default -> Optional.empty();
         };
+    }
+
+    private static String report(Map<String, String> form, Runner runner) {
+        List<String> words = List.of("systole", "report", "--output", archive(form.getOrDefault("name", "")));
+        String plan = "Collects logs, states and plans of the last three hours from every node that answers, with"
+                + " known secrets masked. The cluster is not changed.";
+        return answer(
+                Order.line(words),
+                form.getOrDefault("run", "").equals("yes") ? runner.run(words, "") : new Reply(0, plan, ""));
+    }
+
+    /** The name, if it is that of a report and of nothing else. */
+    static String archive(String name) {
+        if (!name.matches("systole-report-[0-9-]{1,40}\\.tar\\.gz")) {
+            throw new IllegalArgumentException("'" + name + "' is no name of a report.");
+        }
+        return name;
     }
 
     private static String version(Map<String, String> form) {

@@ -48,7 +48,7 @@ public final class WebConsole {
         this.server = settings.port() == 0
                 ? Optional.empty()
                 : open(
-                        new ConsoleSite(console, insight, live, watch.events(), logins, settings),
+                        new ConsoleSite(console, insight, live, watch.events(), logins, settings, process.base()),
                         settings,
                         process.base(),
                         console.view().node());

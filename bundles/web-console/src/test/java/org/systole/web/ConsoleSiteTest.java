@@ -64,7 +64,7 @@ class ConsoleSiteTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Optional.empty(),
                 patience,
-                new ConsoleSite(shown, shown, from, new EventLog(9), logins, settings));
+                new ConsoleSite(shown, shown, from, new EventLog(9), logins, settings, base));
     }
 
     @AfterEach
@@ -427,5 +427,19 @@ class ConsoleSiteTest {
                 .map(Thread::getName)
                 .filter(n -> n.startsWith("systole-console"))
                 .toList();
+    }
+
+    @Test
+    void administratorsFetchReportsAndNoOtherFiles() throws IOException {
+        Files.writeString(
+                Files.createDirectories(base.resolve("var/reports")).resolve("systole-report-1.tar.gz"), "packed");
+        String address = "/api/report?name=systole-report-1.tar.gz";
+        String cookie = logIn();
+
+        assertThat(get(address, cookie)).contains("attachment").endsWith("packed");
+        assertThat(get(address, "")).contains("403 Forbidden");
+        assertThat(get(address, logIn("user=vic&password=correct+horse"))).contains("403 Forbidden");
+        assertThat(get(address.replace('1', '2'), cookie)).contains("Make another");
+        assertThat(get("/api/report?name=../admin.password", cookie)).contains("is no name of a report");
     }
 }

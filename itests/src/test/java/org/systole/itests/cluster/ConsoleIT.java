@@ -29,7 +29,7 @@ import org.systole.testbed.Bed;
  * docs/console.md: {@code -Dconsole.pictures=../docs/images}.
  */
 @Tag("cluster")
-@Timeout(value = 6, unit = TimeUnit.MINUTES)
+@Timeout(value = 9, unit = TimeUnit.MINUTES)
 class ConsoleIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Path PICTURES = Path.of(System.getProperty("console.pictures", "target/console"));
@@ -68,6 +68,10 @@ class ConsoleIT {
                 thePageOutlivesItsNode();
                 screens.theFailoverIsToldServiceByService("node1");
                 everybodyCanUseIt("console-failover", false);
+                screens.eachButtonDoesWhatItsCommandDoes();
+                screens.eventsAreFilteredAndExportedAndAServiceTellsItsStory();
+                everybodyCanUseIt("console-service", false);
+                itFollowsTheClusterBehindAProxyThatBuffers(names.get("node2"));
             }
         }
     }
@@ -145,6 +149,8 @@ class ConsoleIT {
         screens.fencingSaysWhatTheCheckSays();
         everybodyCanUseIt("console-fencing", false);
         screens.show("overview");
+        screens.aTestMessageIsDelivered();
+        screens.aReportOfAllNodesIsDownloaded();
     }
 
     /**
@@ -208,5 +214,22 @@ class ConsoleIT {
         awaitShown("!location.host.startsWith('node1') && document.getElementById('seen')"
                 + ".textContent.includes('node1 stopped answering')");
         awaitShown("document.getElementById('problems').textContent.includes('ode node1 is')");
+    }
+
+    private void itFollowsTheClusterBehindAProxyThatBuffers(String node) throws IOException, InterruptedException {
+        Files.writeString(
+                work.resolve("nginx.conf"),
+                "daemon off; master_process off; pid nginx.pid; events {}"
+                        + " http { access_log off; server { listen 127.0.0.1:8080; location / { proxy_pass https://"
+                        + node
+                        + ":7630; proxy_ignore_headers X-Accel-Buffering; proxy_buffer_size 1m; proxy_buffers 4 1m; } } }");
+        try (Servers servers = new Servers(cluster.bed()::onClient, work)) {
+            servers.start("nginx", 8080, "/usr/sbin/nginx -p $PWD -e stderr -c nginx.conf");
+            browser.open("http://127.0.0.1:8080/");
+            awaitShown("location.port === '8080' && document.querySelectorAll('#matrix tbody tr').length > 0");
+            cluster.ask("node2", "crm_attribute -n cluster-name -v proxied");
+            awaitShown("document.getElementById('cluster').textContent === 'proxied'");
+            awaitShown("performance.getEntriesByType('resource').some(asked => asked.name.endsWith('brief=yes'))");
+        }
     }
 }

@@ -1,9 +1,11 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -154,5 +156,79 @@ final class OtherScreens {
         assertThat(browser.ask("return document.querySelector('.services').textContent"))
                 .contains("ran again")
                 .doesNotContain("does not run");
+    }
+
+    private void press(String button, String plan) throws InterruptedException {
+        browser.ask("document.getElementById('" + button + "').click(); return 0");
+        awaitShown.accept(PLAN + ".includes('" + plan + "')");
+        confirm();
+        awaitShown.accept(STATUS + " === 'Done.'");
+    }
+
+    void aTestMessageIsDelivered() throws IOException, InterruptedException {
+        cluster.ask(
+                "node1",
+                "printf '#!/bin/sh\\ncat >> /var/tmp/told\\n' > /etc/systole/tell; chmod 755 /etc/systole/tell");
+        cluster.configure(
+                "alerts",
+                "<alert id='tell' path='command'><instance_attributes id='t'>"
+                        + "<nvpair id='t-p' name='program' value='/etc/systole/tell'/></instance_attributes></alert>");
+        press("test-message", "would be told");
+        assertThat(cluster.ask("node1", "cat /var/tmp/told")).containsOnlyOnce("This is a test message");
+        close();
+    }
+
+    void aReportOfAllNodesIsDownloaded() throws InterruptedException {
+        press("report", "Collects logs");
+        assertThat(browser.ask("const got = await fetch(document.querySelector('dialog a[download]').href);"
+                        + " const tar = await new Response(got.body.pipeThrough(new DecompressionStream('gzip'))).text();"
+                        + " return tar.match(/systole-report-[0-9-]+[/][a-z0-9.]+/g)"))
+                .contains("/report.txt", "/node1", "/node2", "/node3");
+        close();
+    }
+
+    /** Presses a button of the overview or of the service "records", then waits until the command succeeds. */
+    private void order(String key, String proof) throws InterruptedException {
+        String open = key.endsWith("records") ? "await (await import('./details.js')).service('records'), " : "";
+        awaitShown.accept(open + "document.querySelector('[data-key=\"" + key + "\"]').click(), true");
+        awaitShown.accept("document.querySelector('dialog button.main')?.disabled === false");
+        confirm();
+        awaitShown.accept(STATUS + " === 'Done.'");
+        close();
+        await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> cluster.ask("node2", proof));
+    }
+
+    /** With node2 at work, and node3 in standby. */
+    void eachButtonDoesWhatItsCommandDoes() throws InterruptedException {
+        show("overview");
+        String records = "crm_mon -1 -r | grep records_server | grep ";
+        order("online node3", "crm_resource --wait && crm_mon -1 | grep 'Online:.*node3'");
+        order("move records", "crm_resource --wait && cibadmin -Q -o constraints | grep cli-prefer-records");
+        order("stop records", records + "Stopped");
+        order("unmanage records", records + "unmanaged");
+        order("start records", records + "-v disabled");
+        order("manage records", records + "Started");
+        cluster.ask(
+                "node2",
+                "crm_resource --wait && crm_resource --fail -r records_server"
+                        + " -N $(crm_resource --locate --quiet -r records_server) && crm_resource --wait");
+        order("cleanup records", "systole history audit | grep 'web.*--cleanup'");
+        order("maintain node3", "crm_attribute -N node3 -n maintenance -G | grep true");
+        order("maintain ", "crm_attribute -n maintenance-mode -G | grep true");
+        order("resume node3", "crm_attribute -N node3 -n maintenance -G | grep false");
+        order("resume ", "crm_attribute -n maintenance-mode -G | grep false");
+    }
+
+    void eventsAreFilteredAndExportedAndAServiceTellsItsStory() throws InterruptedException {
+        browser.ask("const sift = document.getElementById('sift'); sift.value = 'records_disk';"
+                + " sift.dispatchEvent(new Event('input')); return 0");
+        awaitShown.accept(
+                "[...document.querySelectorAll('.events li')]" + ".every(e => e.textContent.includes('records_disk'))");
+        assertThat(browser.ask("return (await fetch(document.getElementById('export').href)).text()"))
+                .contains("records_disk")
+                .doesNotContain("mail_disk");
+        browser.ask("location.hash = '#service/records'; return 0");
+        awaitShown.accept(
+                "/records-near-the-archive.*of records_disk/s" + ".test(document.querySelector('.story').textContent)");
     }
 }

@@ -39,9 +39,9 @@ public record Response(int status, String type, Map<String, String> headers, byt
         return new Response(status, type, Map.of(), body, NONE);
     }
 
-    /** Events for as long as the browser listens. */
+    /** Events for as long as the browser listens; proxies are asked not to hold them back. */
     public static Response events(Stream stream) {
-        return new Response(200, "text/event-stream", Map.of(), new byte[0], stream);
+        return new Response(200, "text/event-stream", Map.of("X-Accel-Buffering", "no"), new byte[0], stream);
     }
 
     boolean streams() {

@@ -48,13 +48,16 @@ public final class Live implements AutoCloseable {
     /**
      * Tells a page everything once, then what changes, and every few seconds that nothing does. Returns when who looks
      * may see more or less than before, so that the page asks again.
+     *
+     * @param brief for a page behind a proxy that hands on only whole answers: returns after a few seconds
      */
-    public void tell(BooleanSupplier administrator, Page page) throws IOException, InterruptedException {
+    public void tell(BooleanSupplier administrator, boolean brief, Page page) throws IOException, InterruptedException {
         boolean all = administrator.getAsBoolean();
         Changes changes = new Changes();
         come();
         try {
             Board seen = null;
+            long end = System.nanoTime() + TICK.toNanos() / 2;
             while (administrator.getAsBoolean() == all && !closed()) {
                 Board now = await(seen, TICK);
                 Map<String, Object> message = Json.object("now", System.currentTimeMillis(), "age", age());
@@ -63,6 +66,9 @@ public final class Live implements AutoCloseable {
                 }
                 page.send(now == seen ? "tick" : "change", Json.of(message));
                 seen = now;
+                if (brief && seen != null && System.nanoTime() - end > 0) {
+                    return;
+                }
             }
         } finally {
             go();

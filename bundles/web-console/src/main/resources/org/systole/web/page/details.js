@@ -49,7 +49,7 @@ export async function service(id) {
     orders(known), more);
   box.addEventListener("close", () => history.replaceState(null, "", here + before), { once: true });
   if (!whoAmI().token) {
-    more.replaceChildren(el("p", {}, "Operations, reasons and constraints are for administrators. ",
+    more.replaceChildren(el("p", {}, "Operations, reasons and constraints need a login. ",
       el("button", { type: "button", class: "link", onclick: () => logIn(() => service(id)) }, "Log in")), command(`systole why ${quoted(id)}`));
     return;
   }

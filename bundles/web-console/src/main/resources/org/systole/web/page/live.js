@@ -4,9 +4,11 @@ import { byId } from "./dom.js";
 import { setClock, span } from "./words.js";
 
 const SILENT = 9000; // the node says something every 3 s
+const HELD_BACK = 5000;
 const parts = new Map();
 let source;
 let heard = 0; // when the node was heard last
+let opened = 0; // when the stream was
 let current = 0; // of when the newest data is
 let session = { others: [] };
 let node = "";
@@ -14,6 +16,7 @@ let looking = false;
 let changed = () => {};
 let stay = () => false; // whether something would be lost with the page
 let elsewhere = ""; // the node that would show the page if it did not stay
+let brief = false; // whether something between us and the node holds a stream back until it ends
 let round = 0; // of connections; what belongs to an earlier one is over
 
 // A page that was shown by a node that is gone brings its login along, where nobody else reads it.
@@ -42,11 +45,13 @@ export async function connect(listener = changed) {
   const mine = ++round;
   const again = (after) => setTimeout(() => mine === round && connect(), after);
   source?.close();
+  let same;
   try {
     await comeAlong();
     const answer = await fetch("api/session", { signal: AbortSignal.timeout(10000) });
     const said = await answer.json();
     if (!answer.ok) throw new Error(said.error);
+    same = brief && said.token === session.token;
     session = said;
     elsewhere = "";
     node = session.node;
@@ -57,7 +62,13 @@ export async function connect(listener = changed) {
   }
   if (mine !== round) return;
   const known = [...parts.keys()];
-  source = new EventSource("api/live");
+  source = new EventSource(brief ? "api/live?brief=yes" : "api/live");
+  opened = Date.now();
+  setTimeout(() => {
+    if (mine !== round || brief || heard >= opened) return;
+    brief = true;
+    connect();
+  }, HELD_BACK);
   let first = true;
   source.addEventListener("change", (event) => {
     const news = hear(event);
@@ -73,7 +84,7 @@ export async function connect(listener = changed) {
     source.close();
     again(1000);
   });
-  changed(new Set(["session"]));
+  if (!same) changed(new Set(["session"]));
 }
 
 function hear(event) {
@@ -112,7 +123,8 @@ async function findAnother() {
   try {
     const here = await answers(location.origin).catch(() => "");
     if (here) {
-      connect();
+      // A stream that was just opened has its time.
+      if (Date.now() - opened > SILENT) connect();
     } else {
       const found = await Promise.any(session.others.filter((url) => url !== location.origin).map(answers));
       const login = session.passage ? `#passage=${session.passage}` : "";

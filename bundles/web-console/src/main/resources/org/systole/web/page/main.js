@@ -5,7 +5,7 @@ import { byId, command, el, fill } from "./dom.js";
 import { drawEvents } from "./events.js";
 import { cameFrom, connect, part, told, watch, whoAmI } from "./live.js";
 import * as matrix from "./matrix.js";
-import { button, logIn, logOut } from "./orders.js";
+import { button, logIn, logOut, report, testMessage } from "./orders.js";
 import * as screens from "./screens.js";
 import { ago, plural } from "./words.js";
 
@@ -95,6 +95,9 @@ function who() {
 }
 
 byId("login").addEventListener("click", () => (whoAmI().token ? logOut() : logIn()));
+for (const [id, deed] of [["test-message", testMessage], ["report", report]]) {
+  byId(id).addEventListener("click", () => (whoAmI().token ? deed() : logIn(deed)));
+}
 byId("filter").addEventListener("input", matrix.draw);
 matrix.onDetails(service);
 setInterval(watch, 1000);

@@ -129,3 +129,14 @@ export function button(wish, more = {}, outcome = {}) {
   const grave = GRAVE.has(wish.verb) ? "small grave" : "small";
   return el("button", { type: "button", class: grave, "data-key": `${wish.verb} ${wish.object}`, onclick: press, ...more }, label(wish.verb));
 }
+
+export const testMessage = () => propose("Test the alerts", "api/test-message", {}, { failed: "Not everybody was told; the reason stands above." });
+
+/** Has the node make the archive, then offers it. */
+export function report() {
+  const name = `systole-report-${new Date().toISOString().slice(0, 19).replace("T", "-").replaceAll(":", "")}.tar.gz`;
+  const link = el("a", { class: "button", href: `api/report?name=${name}`, download: name }, "Download");
+  const proposed = propose("Make a report", "api/report", { name }, { done: () => go.replaceWith(link) });
+  const go = dialog().querySelector("button.main");
+  return proposed;
+}
