@@ -19,7 +19,7 @@ import org.systole.core.state.ResourceFacts;
 import org.systole.core.state.ResourceRecord;
 
 /** What an operator wants to hear of the difference between two states. */
-final class ClusterEvents {
+public final class ClusterEvents {
     /** What the title of an attempt begins with. */
     static final String FENCING = "fencing ";
 
@@ -36,7 +36,7 @@ final class ClusterEvents {
         this.facts = facts;
     }
 
-    static List<ClusterEvent> between(ClusterState before, ClusterState after, Position position, long time) {
+    public static List<ClusterEvent> between(ClusterState before, ClusterState after, Position position, long time) {
         ClusterEvents found = new ClusterEvents(position, Instant.ofEpochSecond(time), after.facts());
         if (before.seeded() && before != after) {
             after.nodes().values().forEach(n -> found.compare(before.node(n.node()), n));
@@ -75,6 +75,9 @@ final class ClusterEvents {
     }
 
     private void compare(NodeRecord before, NodeRecord after) {
+        if (before == after) {
+            return;
+        }
         String node = after.node().value();
         if (before.life() != after.life() || !before.incarnation().equals(after.incarnation())) {
             life(before, after, node);
