@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.systole.cli.shadow.CrmShadow;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.words.Syntax;
@@ -23,6 +24,10 @@ public final class Main {
         Path target = Path.of(arguments[3]);
         share(target.resolve("share"), version, date);
         system(target.resolve("system"), sources, version, date);
+        String page = Files.readString(sources.resolve("docs/plugins.md"));
+        for (Map.Entry<String, String> file : PlugInTemplate.of(page).entrySet()) {
+            write(target.resolve("share/plugin-template").resolve(file.getKey()), file.getValue());
+        }
     }
 
     /** Every command there is, by name. */

@@ -72,6 +72,8 @@ class PluginsPageIT {
                         "node1:1",
                         "n1:1"));
         for (Map.Entry<String, String> file : PAGE.files().entrySet()) {
+            assertThat(Shipped.home().resolve("share/plugin-template").resolve(file.getKey()))
+                    .hasContent(file.getValue());
             shell.write(file.getKey(), file.getValue());
         }
         shell.write(
