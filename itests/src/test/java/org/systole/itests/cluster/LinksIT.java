@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.page.Page;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
@@ -45,9 +46,7 @@ class LinksIT {
             packetsOnTheFirstNetwork(1400); // a switch passes less than the devices say
             String old = Files.readString(file("node3"));
 
-            onEveryNode("echo '2 sha1 " + NEW + "' >> " + FILE);
-            onEveryNode("sed -i 's/^auth .*/auth 2/' " + FILE);
-            onEveryNode("sed -i '/^1 /d' " + FILE);
+            theKeyIsChangedAsTheManualSays();
             aLargeMessageArrives();
             packetsOnTheFirstNetwork(1500);
             for (String node : cluster.bed().nodes()) {
@@ -61,6 +60,19 @@ class LinksIT {
             aNodeWithTheOldKeyStaysOutUntilItHasTheNewOne(old);
             assertThat(console("node1") + console("node3")).doesNotContain(NEW);
         }
+    }
+
+    private void theKeyIsChangedAsTheManualSays() {
+        List<String> lines = Page.of("platform.md").commands().stream()
+                .filter(block -> block.contains("new-key"))
+                .findFirst()
+                .orElseThrow()
+                .replace("/root/", "/var/tmp/")
+                .replace("$(openssl rand -hex 20)", NEW)
+                .lines()
+                .toList();
+        cluster.bed().nodes().forEach(node -> cluster.ask(node, lines.get(1)));
+        lines.stream().skip(2).forEach(step -> onEveryNode(lines.get(0) + " && " + step));
     }
 
     private static String twoKindsOfAddresses(Bed bed, String haCf) {

@@ -1,6 +1,7 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -16,7 +17,7 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
 import org.systole.testbed.story.Workspace;
 
-/** A cluster that is being updated: one of three nodes is of an earlier version, and gets the new one at the end. */
+/** A cluster that is being updated: one of three nodes is of an earlier version, gets the new one, and goes back. */
 @Tag("cluster")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class MixedVersionsIT {
@@ -89,6 +90,30 @@ class MixedVersionsIT {
             assertThat(LogText.of(lamps.bed(), node))
                     .containsPattern("operation=\"start\" resource=\"fourth\"[^>]*>" + OF_LEVEL_2);
         }
+        backAgainWhenNothingNewIsInUse();
+    }
+
+    private void backAgainWhenNothingNewIsInUse() {
+        lamps.stop(OLD);
+        lamps.ask("crm_ticket", "-t", "north", "--grant", "--force");
+        released.install(lamps.bed(), OLD);
+        lamps.start(OLD);
+        String why = "refuses node1: its version of Systole is too old, as this cluster uses tickets";
+        await().atMost(ClusterUnderTest.SOON)
+                .untilAsserted(() -> assertThat(console(OLD)).contains(why));
+        await().untilAsserted(
+                        () -> assertThat(console("node2") + console("node3")).contains(why));
+        assertThat(lamps.ask("crm_ticket", "-t", "north", "-G", "granted")).contains("true");
+
+        lamps.ask("crm_ticket", "-t", "north", "--cleanup", "--force");
+        lamps.awaitOnline();
+        lamps.awaitLit("node3:first.green", "node1:fourth.white");
+        lamps.move("first", OLD);
+        lamps.awaitLit("node1:first.green", "node1:fourth.white");
+    }
+
+    private String console(String node) throws IOException {
+        return Files.readString(lamps.bed().nodeProcess(node).orElseThrow().console());
     }
 
     /** Who has the longer log is elected: the others leave in turn, and who left first comes back first. */

@@ -24,6 +24,8 @@ import org.systole.testbed.story.Workspace;
 
 /** Nodes with the settings that come with the distribution, without fencing, and with nothing to run at first. */
 final class PlainCluster implements AutoCloseable {
+    static final String KEY = "0123456789abcdef0123456789abcdef01234567";
+
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String BASE = "/var/lib/systole";
     private static final Pattern STARTED = Pattern.compile("(r\\d+)\\s.*Started (\\S+)");
@@ -79,15 +81,9 @@ final class PlainCluster implements AutoCloseable {
         try {
             List<String> members = bed.nodes().subList(0, nodes);
             for (String node : members) {
-                Files.createDirectories(bed.inside(node, "/etc/systole"));
-                Files.writeString(bed.inside(node, "/etc/systole/key"), "0123456789abcdef0123456789abcdef01234567");
-                cluster.ask(
-                        node,
-                        "systole configure --interface eth0 " + BASE + " "
-                                + bed.addresses().multicast() + " @/etc/systole/key " + String.join(" ", members));
+                cluster.setUp(node, members, bed.addresses().multicast(), KEY);
                 Path haCf = bed.inside(node, BASE + "/ha.cf");
                 Files.writeString(haCf, settings.apply(bed, Files.readString(haCf)));
-                Files.writeString(bed.inside(node, BASE + "/cib.xml"), EMPTY);
                 preparation.prepare(bed.inside(node, BASE));
             }
             members.parallelStream().forEach(bed::startNode);
@@ -97,6 +93,17 @@ final class PlainCluster implements AutoCloseable {
             bed.close();
             throw e;
         }
+    }
+
+    /** Makes a machine one of these nodes; spare machines become a second cluster so. */
+    void setUp(String node, List<String> members, String group, String key) throws IOException {
+        Files.createDirectories(bed.inside(node, "/etc/systole"));
+        Files.writeString(bed.inside(node, "/etc/systole/key"), key);
+        ask(
+                node,
+                "systole configure --interface eth0 " + BASE + " " + group + " @/etc/systole/key "
+                        + String.join(" ", members));
+        Files.writeString(bed.inside(node, BASE + "/cib.xml"), EMPTY);
     }
 
     Bed bed() {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.systole.core.joining.Join.Stop;
+import org.systole.core.membership.IncarnationSource;
 import org.systole.core.replication.Newcomer;
 import org.systole.core.settings.NodeDirectory;
 
@@ -40,6 +41,7 @@ final class NewNode {
                 Path aside = log.resolveSibling("raft.before-" + System.currentTimeMillis());
                 Files.move(log, aside, StandardCopyOption.ATOMIC_MOVE);
             }
+            new IncarnationSource(base.resolve("var")).disown();
             Path before = base.resolve("ha.cf");
             if (Files.exists(before)) {
                 Files.copy(before, base.resolve("ha.cf.before"), StandardCopyOption.REPLACE_EXISTING);

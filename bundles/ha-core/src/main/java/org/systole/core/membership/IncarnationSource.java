@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
+import org.systole.api.model.NodeId;
 import org.systole.core.state.Incarnation;
 
 /**
@@ -18,6 +19,8 @@ import org.systole.core.state.Incarnation;
  */
 public final class IncarnationSource {
     private static final int START_TIME_AFTER_NAME = 19;
+    private static final String UUID_FILE = "node-uuid";
+    private static final String NAME_FILE = "node-name";
 
     private final Path var;
     private final Path proc;
@@ -45,8 +48,33 @@ public final class IncarnationSource {
         return new Incarnation(uuid(), boot(), counter);
     }
 
+    /**
+     * Writes down whose directory this is. Under another name its log would vote without what that node acknowledged.
+     *
+     * @throws IOException if it is another node's
+     */
+    public synchronized void claim(NodeId self) throws IOException {
+        Path file = Files.createDirectories(var).resolve(NAME_FILE);
+        if (!Files.exists(file)) {
+            write(file, self.value());
+        }
+        String owner = Files.readString(file).strip();
+        if (!owner.equals(self.value())) {
+            throw new IOException(var + " was written by " + owner + ", but this node is " + self
+                    + ". If the disk is a copy, remove " + var + ": the node fetches everything from the others."
+                    + " If the machine was renamed, give it its name back, or type 'systole replace " + owner + " "
+                    + self + "' on another node");
+        }
+    }
+
+    /** Forgets which node this was: the next one to start here is a new one, of any name. */
+    public synchronized void disown() throws IOException {
+        Files.deleteIfExists(var.resolve(UUID_FILE));
+        Files.deleteIfExists(var.resolve(NAME_FILE));
+    }
+
     private String uuid() throws IOException {
-        Path file = var.resolve("node-uuid");
+        Path file = var.resolve(UUID_FILE);
         if (!Files.exists(file)) {
             write(file, UUID.randomUUID().toString());
         }

@@ -45,14 +45,26 @@ public final class JoinGuard extends Protocol {
 
     private final NodeId self;
     private final Supplier<Collection<NodeId>> nodes;
+    private final Supplier<Passport> passport;
     private final Map<String, Long> reported = new LinkedHashMap<>();
     private volatile View view;
 
     /** @param nodes the names that may be members, as far as this node knows now */
     public JoinGuard(NodeId self, Supplier<Collection<NodeId>> nodes) {
+        this(self, nodes, () -> Passport.MISSING);
+    }
+
+    /** @param passport this node's, as it is now */
+    public JoinGuard(NodeId self, Supplier<Collection<NodeId>> nodes, Supplier<Passport> passport) {
+        this.passport = passport;
         this.self = self;
         this.nodes = nodes;
         setId(ID);
+    }
+
+    /** Its counterpart below discovery, which shows the passport and keeps other clusters out. */
+    public Protocol border() {
+        return new Border(passport);
     }
 
     @Override
@@ -103,14 +115,17 @@ public final class JoinGuard extends Protocol {
             return false;
         }
         return switch (header.getType()) {
-            case GMS.GmsHeader.JOIN_REQ, GMS.GmsHeader.JOIN_REQ_WITH_STATE_TRANSFER -> refusesJoin(header.getMember());
+            case GMS.GmsHeader.JOIN_REQ, GMS.GmsHeader.JOIN_REQ_WITH_STATE_TRANSFER -> refusesJoin(
+                    header.getMember(), Border.shownIn(message));
             case GMS.GmsHeader.MERGE_REQ -> refuses(List.of(message.getSrc()));
             default -> false;
         };
     }
 
-    private boolean refusesJoin(Address joiner) {
-        Optional<String> objection = objection(joiner);
+    private boolean refusesJoin(Address joiner, Passport shown) {
+        Optional<String> objection = objection(joiner).or(() -> passport.get()
+                .objectionTo(shown)
+                .map(why -> self + " refuses " + MemberAddress.nameOf(joiner) + ": " + why));
         if (objection.isEmpty()) {
             return false;
         }
@@ -180,7 +195,8 @@ public final class JoinGuard extends Protocol {
 
     private String sameName(MemberAddress joiner, MemberAddress present) {
         if (Objects.equals(joiner.incarnation().uuid(), present.incarnation().uuid())) {
-            return self + " still sees an earlier life of " + joiner.node() + "; it can join when that one is gone";
+            return self + " still sees an earlier life of " + joiner.node() + "; it can join when that one is gone."
+                    + " If this lasts, two machines run with copies of one disk: end one";
         }
         return self + " refuses a second node named " + joiner.node() + ": one with that name is a member already"
                 + " (uuid " + present.incarnation().uuid() + ", the new one "

@@ -7,7 +7,10 @@ import java.util.function.Supplier;
 import org.jgroups.Header;
 import org.jgroups.util.Bits;
 
-/** Tells a node that wanted to merge why it was refused. Public because JGroups makes it by reflection. */
+/**
+ * Tells a node that wanted to merge why it was refused; {@link Border} sends its text in one, too. Public because
+ * JGroups makes it by reflection.
+ */
 public final class Refusal extends Header {
     static final short MAGIC = 2410;
 

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.Membership;
 import org.systole.core.replication.ReplicatedLog;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Incarnation;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
@@ -29,6 +30,9 @@ interface ClusterLink extends AutoCloseable {
 
     /** Lets these nodes into the view from now on. */
     default void belonging(Collection<NodeId> nodes) {}
+
+    /** Takes in each state as it is applied, to know who goes with it; never waits. */
+    default void applied(ClusterState state) {}
 
     /** Goes by these times from now on. */
     default void use(Duration keepalive, Duration deadtime) {}

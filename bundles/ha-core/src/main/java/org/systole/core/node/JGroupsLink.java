@@ -9,9 +9,11 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.IncarnationSource;
 import org.systole.core.membership.Membership;
+import org.systole.core.membership.Passport;
 import org.systole.core.replication.ClusterNode;
 import org.systole.core.replication.ReplicatedLog;
 import org.systole.core.settings.NodeSettings;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Incarnation;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
@@ -37,6 +39,7 @@ final class JGroupsLink implements ClusterLink {
      */
     static JGroupsLink open(NodeSettings settings) throws IOException {
         IncarnationSource lives = new IncarnationSource(settings.base().resolve("var"));
+        lives.claim(settings.self());
         Incarnation first = lives.next();
         ClusterNode node = ClusterNode.open(settings, first);
         KeyRounds keys = new KeyRounds(
@@ -73,6 +76,11 @@ final class JGroupsLink implements ClusterLink {
     @Override
     public List<LostNetwork> lostNetworks() {
         return node.lostNetworks();
+    }
+
+    @Override
+    public void applied(ClusterState state) {
+        node.show(() -> Passport.of(state));
     }
 
     @Override

@@ -229,6 +229,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         link.log()
                 .start(
                         new LogMachine((position, state) -> {
+                            link.applied(state);
                             settingsKeeper.applied(state);
                             localCib.applied(state);
                             versions.applied(state);

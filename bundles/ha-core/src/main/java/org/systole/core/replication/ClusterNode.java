@@ -11,15 +11,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.JGroupsMembership;
 import org.systole.core.membership.JoinGuard;
 import org.systole.core.membership.Membership;
+import org.systole.core.membership.Passport;
 import org.systole.core.membership.Precedence;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Incarnation;
 import org.systole.core.transport.ClusterChannel;
 import org.systole.core.transport.JGroupsMessenger;
@@ -58,6 +61,7 @@ public final class ClusterNode implements AutoCloseable {
     private volatile NodeSettings timed;
 
     private volatile Collection<NodeId> belonging;
+    private volatile Supplier<Passport> passport = () -> Passport.of(ClusterState.empty());
     private volatile ClusterChannel channel;
     private volatile boolean closed;
     private volatile boolean failed;
@@ -157,6 +161,11 @@ public final class ClusterNode implements AutoCloseable {
         if (now != null) {
             now.use(keepalive, deadtime);
         }
+    }
+
+    /** Shows this to other nodes from now on, and judges theirs by it. */
+    public void show(Supplier<Passport> own) {
+        passport = own;
     }
 
     /** Lets these nodes into the view from now on. */
@@ -274,8 +283,9 @@ public final class ClusterNode implements AutoCloseable {
         MemberAddress self =
                 new MemberAddress(settings.self(), incarnation, store.disk().toString());
         NodeSettings begun = timed;
-        ClusterChannel next = new ClusterChannel(
-                begun, self, new JoinGuard(settings.self(), () -> belonging), replicated.protocols());
+        JoinGuard guard = new JoinGuard(settings.self(), () -> belonging, () -> passport.get());
+        ClusterChannel next = new ClusterChannel(begun, self, guard, replicated.protocols());
+        next.screen(guard.border());
         next.use(keys);
         next.nodes(belonging);
         membership.attach(next, incarnation);

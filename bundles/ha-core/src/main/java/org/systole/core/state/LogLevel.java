@@ -1,5 +1,7 @@
 package org.systole.core.state;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedSet;
 import org.systole.cib.Element;
 
@@ -62,6 +64,28 @@ public final class LogLevel {
     public static final int NEWEST = 3;
 
     private LogLevel() {}
+
+    /** Something of an operator's making that only nodes of this level can keep. */
+    public record Use(int level, String what) {}
+
+    /** What would be lost or misread if a node came that knows less than all do now. */
+    public static List<Use> inUse(ClusterState state) {
+        List<Use> uses = new ArrayList<>();
+        if (!state.tickets().children().isEmpty()) {
+            uses.add(new Use(TICKETS, "tickets"));
+        }
+        if (!state.secrets().all().isEmpty()) {
+            uses.add(new Use(SECRETS, "values of cibsecret"));
+        }
+        if (!state.users().all().isEmpty()) {
+            uses.add(new Use(USERS, "users of its own"));
+        }
+        if (!state.roll().equals(Roll.NONE)) {
+            uses.add(new Use(NODES_CHANGE, "nodes or times that were changed while it ran"));
+        }
+        uses.removeIf(use -> use.level() > state.level());
+        return uses;
+    }
 
     /** The level a node says it knows, by what it offers. */
     static int said(SortedSet<String> offered) {

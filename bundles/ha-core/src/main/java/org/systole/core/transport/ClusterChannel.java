@@ -19,6 +19,7 @@ import org.jgroups.Message;
 import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jgroups.stack.Protocol;
+import org.jgroups.stack.ProtocolStack;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
@@ -154,6 +155,11 @@ public final class ClusterChannel implements AutoCloseable {
                 detours.listen(network, own);
             }
         }
+    }
+
+    /** Has everything pass this protocol, between the seal and discovery; before {@link #connect}. */
+    public void screen(Protocol border) {
+        channel.getProtocolStack().insertProtocolInStack(border, seal, ProtocolStack.Position.ABOVE);
     }
 
     /**

@@ -1,12 +1,15 @@
 package org.systole.core.joining;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +24,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.core.membership.IncarnationSource;
 import org.systole.core.replication.Newcomer;
 import org.systole.core.settings.LocalNetwork;
 
@@ -105,6 +112,67 @@ class JoinTest implements Reception.Household {
         assertThat(directory.resolve("base")).doesNotExist();
         objection = Optional.empty();
         assertThat(join(reception.token().text())).as("the token is still good").isZero();
+    }
+
+    @Test
+    void aMachineThatJoinsAgainMayHaveAnotherName() throws IOException {
+        IncarnationSource lives = new IncarnationSource(directory.resolve("base/var"));
+        lives.claim(new NodeId("n3"));
+        String before = lives.next().uuid();
+        assertThatThrownBy(() -> lives.claim(new NodeId("n4"))).hasMessageContaining("systole replace n3 n4");
+
+        assertThat(join("-", "--again")).as(said()).isZero();
+
+        lives.claim(new NodeId("n4"));
+        assertThat(lives.next().uuid()).isNotEqualTo(before);
+    }
+
+    private SealedTalk talk() throws IOException {
+        return new SealedTalk(new Socket("127.0.0.1", reception.token().port()), reception.token(), true);
+    }
+
+    private static Element hello(long secondsAhead) {
+        return Element.of(
+                "hello", "name", "n4", "time", String.valueOf(System.currentTimeMillis() / 1000 + secondsAhead));
+    }
+
+    private ServerSocket atTheNodesPort() throws IOException {
+        return new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aJoinThatWasInterruptedIsTypedAgain(int steps) throws IOException {
+        try (ServerSocket door = atTheNodesPort();
+                SealedTalk talk = talk()) {
+            Element ready =
+                    Element.of("ready", "addresses", door.getInetAddress().getHostAddress());
+            for (Element step : List.of(hello(0), ready).subList(0, steps)) {
+                talk.say(step);
+                assertThat(talk.hear().name()).isIn("welcome", "files");
+            }
+        }
+        assertThat(join("-")).as(said()).isZero();
+        assertThat(directory.resolve("base/ha.cf")).exists();
+    }
+
+    @Test
+    void aWrongClockAndPortsThatAreClosedOrTakenAreNamed() throws IOException {
+        try (SealedTalk talk = talk()) {
+            talk.say(hello(600));
+            assertThat(talk.hear().attribute("text", "")).containsPattern("its clock is \\d+ s ahead");
+        }
+        try (SealedTalk talk = talk()) {
+            talk.say(hello(0));
+            talk.hear();
+            talk.say(Element.of("ready", "addresses", "127.0.0.1"));
+            assertThat(talk.hear().attribute("text", "")).contains(port + " of 127.0.0.1 cannot be reached");
+        }
+        try (ServerSocket taken = atTheNodesPort()) {
+            assertThat(join("-")).isEqualTo(77);
+            assertThat(said()).contains("needs TCP port " + taken.getLocalPort());
+        }
+        assertThat(added).isEmpty();
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.IncarnationSource;
+import org.systole.core.membership.Passport;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
@@ -35,6 +36,7 @@ final class TestCluster implements AutoCloseable {
     private final int port = PORTS.getAndIncrement();
     private final Map<NodeId, Member> members = new TreeMap<>();
     private final LogStore.Limits limits;
+    private Optional<Passport> passport = Optional.empty();
 
     TestCluster(Path base, int size, LogStore.Limits limits) {
         this.base = base;
@@ -87,6 +89,11 @@ final class TestCluster implements AutoCloseable {
                 new KeyRing(1, new TreeMap<>(Map.of(1, "secret".getBytes(StandardCharsets.UTF_8)))));
     }
 
+    /** What the nodes show that are started from now on. */
+    void startWith(Passport shown) {
+        passport = Optional.of(shown);
+    }
+
     Member start(int number) {
         return start(number, FileOperations.REAL);
     }
@@ -109,6 +116,7 @@ final class TestCluster implements AutoCloseable {
             NodeSettings settings = settings(name);
             ClusterNode node = ClusterNode.open(
                     settings, new IncarnationSource(settings.base().resolve("var")).next(), files, limits);
+            passport.ifPresent(shown -> node.show(() -> shown));
             Member member = new Member(node);
             members.put(name, member);
             return member;

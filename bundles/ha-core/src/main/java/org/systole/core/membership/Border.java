@@ -1,0 +1,102 @@
+package org.systole.core.membership;
+
+import java.util.Iterator;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jgroups.Address;
+import org.jgroups.Message;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.MERGE3;
+import org.jgroups.protocols.PING;
+import org.jgroups.protocols.TCPPING;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.stack.Protocol;
+import org.jgroups.util.MessageBatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.core.transport.MemberAddress;
+
+/**
+ * Keeps two clusters apart that have one key and one network. The messages by which nodes find each other carry a
+ * {@link Passport}; nothing more is heard of whoever has shown that of another cluster. It stands below discovery.
+ */
+final class Border extends Protocol {
+    private static final Logger LOG = LoggerFactory.getLogger(Border.class);
+    private static final short ID = 2406;
+    private static final int MOST_STRANGERS = 4096;
+    private static final short[] SEEKING = {
+        ClassConfigurator.getProtocolId(PING.class),
+        ClassConfigurator.getProtocolId(TCPPING.class),
+        ClassConfigurator.getProtocolId(MERGE3.class),
+        ClassConfigurator.getProtocolId(GMS.class)
+    };
+
+    static {
+        ClassConfigurator.addProtocol(ID, Border.class);
+    }
+
+    private final Supplier<Passport> own;
+    private final Set<Address> strangers = ConcurrentHashMap.newKeySet();
+
+    Border(Supplier<Passport> own) {
+        this.own = own;
+        setId(ID);
+    }
+
+    static Passport shownIn(Message message) {
+        Refusal text = message.getHeader(ID);
+        return text == null ? Passport.MISSING : Passport.parse(text.reason());
+    }
+
+    @Override
+    public Object down(Message message) {
+        for (short protocol : SEEKING) {
+            if (message.getHeader(protocol) != null) {
+                // The first release drops a message with an unknown kind of header, and ignores this one under our id.
+                message.putHeader(ID, new Refusal(own.get().text()));
+            }
+        }
+        return down_prot.down(message);
+    }
+
+    @Override
+    public Object up(Message message) {
+        return isForeign(message) ? null : up_prot.up(message);
+    }
+
+    @Override
+    public void up(MessageBatch batch) {
+        for (Iterator<Message> each = batch.iterator(); each.hasNext(); ) {
+            if (isForeign(each.next())) {
+                each.remove();
+            }
+        }
+        if (!batch.isEmpty()) {
+            up_prot.up(batch);
+        }
+    }
+
+    private boolean isForeign(Message message) {
+        if (strangers.contains(message.getSrc())) {
+            return true;
+        }
+        Passport shown = shownIn(message);
+        if (shown.cluster().isEmpty() || !shown.isForeignTo(own.get())) {
+            return false;
+        }
+        if (strangers.size() >= MOST_STRANGERS) {
+            strangers.clear();
+        }
+        if (strangers.add(message.getSrc())) {
+            LOG.warn(
+                    "SY-1130 {} has this cluster's key, but its log belongs to another cluster ({}, here {}); it is"
+                            + " ignored. Give each cluster a key and a multicast group or port of its own. If the two are"
+                            + " to be one, end the node with the wrong log and move its var/raft away",
+                    MemberAddress.nameOf(message.getSrc()),
+                    shown.cluster(),
+                    own.get().cluster());
+        }
+        return true;
+    }
+}

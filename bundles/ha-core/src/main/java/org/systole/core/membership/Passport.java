@@ -1,0 +1,56 @@
+package org.systole.core.membership;
+
+import java.util.List;
+import java.util.Optional;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.LogLevel;
+
+/**
+ * What a node shows to others before they share a view.
+ *
+ * @param cluster the id of the cluster whose log it has; empty while it has none
+ * @param knows the highest {@link LogLevel} that its version knows
+ * @param needs the level that a node must know to go on with that log
+ * @param uses why that level is needed, for people
+ */
+public record Passport(String cluster, int knows, int needs, String uses) {
+    /** Stands for nodes of the first release, which show none. */
+    static final Passport MISSING = new Passport("", LogLevel.FIRST, LogLevel.FIRST, "");
+
+    /** Of a node of this version whose log has come to this state. */
+    public static Passport of(ClusterState state) {
+        List<LogLevel.Use> uses = LogLevel.inUse(state);
+        return new Passport(
+                state.clusterId(),
+                LogLevel.NEWEST,
+                uses.stream().mapToInt(LogLevel.Use::level).max().orElse(LogLevel.FIRST),
+                String.join(", ", uses.stream().map(LogLevel.Use::what).toList()));
+    }
+
+    /** Lines that a later version adds are passed over. */
+    static Passport parse(String text) {
+        String[] lines = text.split("\n", -1);
+        return new Passport(lines[0], Integer.parseInt(lines[1]), Integer.parseInt(lines[2]), lines[3]);
+    }
+
+    String text() {
+        return cluster + "\n" + knows + "\n" + needs + "\n" + uses;
+    }
+
+    boolean isForeignTo(Passport other) {
+        return !cluster.isEmpty() && !other.cluster.isEmpty() && !cluster.equals(other.cluster);
+    }
+
+    /** Why the version of a node that wants to join does not go with this one. */
+    Optional<String> objectionTo(Passport joiner) {
+        if (joiner.knows < needs) {
+            return Optional.of("its version of Systole is too old, as this cluster uses " + uses
+                    + ". Install the version of the other nodes there");
+        }
+        if (knows < joiner.needs) {
+            return Optional.of("its log is too new, as it uses " + joiner.uses
+                    + ". Install its version of Systole on the node that refuses it");
+        }
+        return Optional.empty();
+    }
+}
