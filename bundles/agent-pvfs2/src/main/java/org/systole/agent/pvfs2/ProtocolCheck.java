@@ -8,6 +8,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
 
@@ -48,7 +49,15 @@ final class ProtocolCheck {
     }
 
     /** @param detail what the check said; empty when the server answered */
-    record Verdict(Outcome outcome, String detail) {}
+    record Verdict(Outcome outcome, String detail) {
+        /** How the evidence of a time-out names a program that waits for a processor or a disk. */
+        private static final Pattern HELD_UP = Pattern.compile("processes: [^;]* [RD]( in |[,;]|$)");
+
+        /** Whether the check itself did not get on, so that the server may never have been asked. */
+        boolean checkWasHeldUp() {
+            return HELD_UP.matcher(detail).find();
+        }
+    }
 
     Verdict ask(Duration limit) throws InterruptedException {
         if (program.isEmpty()) {

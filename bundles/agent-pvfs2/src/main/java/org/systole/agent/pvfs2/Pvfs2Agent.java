@@ -206,7 +206,9 @@ public final class Pvfs2Agent implements ResourceAgent {
         Optional<ServerActivity> before = ServerActivity.of(machine.processes(), server.id());
         Duration first = askBy.left().compareTo(HANGS_AFTER) < 0 ? askBy.left() : HANGS_AFTER;
         Verdict verdict = call.steps().take("ask the server", () -> check.ask(first));
-        if (verdict.outcome() == Outcome.SILENT && !askBy.passed() && !hangs(server, before)) {
+        if (verdict.outcome() == Outcome.SILENT
+                && !askBy.passed()
+                && (verdict.checkWasHeldUp() || !hangs(server, before))) {
             verdict = call.steps().take("ask longer, as it is at work", () -> check.ask(askBy.left()));
         }
         if (verdict.outcome() == Outcome.REFUSED && machine.processes().lives(server.id()) && !askBy.passed()) {

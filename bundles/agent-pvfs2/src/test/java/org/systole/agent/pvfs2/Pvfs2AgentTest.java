@@ -182,6 +182,21 @@ class Pvfs2AgentTest implements ResourceAgentContract {
         assertThat(result.steps()).extracting(Step::what).containsExactly("ask the server");
     }
 
+    /** As on a machine that is too busy: the server is idle because nobody has asked it yet. */
+    @Test
+    void aCheckThatWantsAProcessorSaysNothingOfTheServer() throws Exception {
+        calls().start();
+        Path slow = server.dir.resolve("slow-once");
+        Files.writeString(slow, "#!/bin/sh\n[ -e \"$0.asked\" ] && exit 0\n: > \"$0.asked\"\nwhile :; do :; done\n");
+        assertThat(slow.toFile().setExecutable(true)).isTrue();
+        server.suspend(); // idle for certain
+
+        Result result = calls().with("check_path", slow.toString())
+                .within(Duration.ofMinutes(1))
+                .monitor();
+        assertThat(result.status()).as(result.reason()).isEqualTo(Status.OK);
+    }
+
     @Test
     void warnsBeforeTheStorageIsFull() throws Exception {
         calls().start();
