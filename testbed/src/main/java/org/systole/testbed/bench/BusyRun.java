@@ -51,6 +51,9 @@ public final class BusyRun {
         String busy = "for i in $(seq " + processes + "); do (while :; do :; done) & done; sleep " + time.toSeconds()
                 + "; cat /proc/loadavg; kill $(jobs -p)";
         Programs.Ended ended = cluster.bed().exec(time.plus(LIMIT), "node5", "bash", "-c", busy);
+        if (ended.output().isBlank()) {
+            throw new BedException("the busy processes ended before their time");
+        }
         List<String> since = views(cluster);
         since.subList(0, before).clear();
         List<String> touched = operations.news().stream()

@@ -1,6 +1,5 @@
 package org.systole.core.controller;
 
-import org.systole.core.state.Life;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.systole.cib.Element;
 import org.systole.cib.view.Text;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Intent;
+import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.transition.UnderWay;
 import org.systole.core.transition.Walk;
@@ -137,7 +137,8 @@ final class Planning {
         return known.nowMillis < restsUntil
                 && base != null
                 && UnderWay.isSameCluster(base, known.state)
-                && base.tickets() == known.state.tickets() && known.state.nodes().values().stream().noneMatch(n -> n.life() == Life.UNCLEAN);
+                && base.tickets() == known.state.tickets()
+                && known.state.nodes().values().stream().noneMatch(n -> n.life() == Life.UNCLEAN);
     }
 
     /** Failures are forgotten and rules come true although nothing changes: {@code cluster-recheck-interval}. */

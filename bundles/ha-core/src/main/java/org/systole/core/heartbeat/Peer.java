@@ -17,7 +17,8 @@ final class Peer {
     private long deadtime;
     private final List<Way> ways;
     private String home = "";
-    private long since = -1; private long backSince;
+    private long since = -1;
+    private long backSince;
     private SortedSet<NodeId> gone = new TreeSet<>();
 
     Peer(int networks, long deadtime) {
@@ -45,7 +46,8 @@ final class Peer {
             since = now;
             ways.forEach(Way::beginAnew);
         }
-        backSince = silence(now) > Detector.SHORTEST ? now : backSince; home = beat.home();
+        backSince = silence(now) > Detector.SHORTEST ? now : backSince;
+        home = beat.home();
         gone = new TreeSet<>();
         beat.others().forEach((node, heard) -> {
             if (heard.gone()) {
@@ -71,11 +73,12 @@ final class Peer {
     }
 
     /**
- * Right after one of the two stood still, all networks look as if they had been lost.
- *
- * @param awakeSince when this node last did
- */
-void judge(long awakeSince, long now) { boolean there = isThere(now) && now - since >= BEGINNING && now - Math.max(backSince, awakeSince) >= LATELY;
+     * Right after one of the two stood still, all networks look as if they had been lost.
+     *
+     * @param awakeSince when this node last did
+     */
+    void judge(long awakeSince, long now) {
+        boolean there = isThere(now) && now - since >= BEGINNING && now - Math.max(backSince, awakeSince) >= LATELY;
         ways.forEach(way -> way.judge(there, now));
     }
 

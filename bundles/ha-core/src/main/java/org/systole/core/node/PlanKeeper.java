@@ -58,7 +58,8 @@ final class PlanKeeper implements AutoCloseable {
     private long calls;
 
     PlanKeeper(PlanFiles files) {
-        this.files = files; thread.prestartCoreThread(); // here, not by the log's thread, which has precedence
+        this.files = files;
+        thread.prestartCoreThread(); // here, not by the log's thread, which has precedence
 
         this.words = new PacemakerWords(
                 files.self(), ZoneId.systemDefault(), ProcessHandle.current().pid());

@@ -78,11 +78,9 @@ final class StandstillNews {
         String id = kind.key() + "." + now.time() + "."
                 + (resource.isEmpty() ? now.self().value() : resource);
         String member = resource.replaceFirst(":[0-9]+$", "");
-        Map<String, String> details = configuration
-                .childOrEmpty("resources")
-                .descendants()
-                .filter(e -> e.name().equals("group") && e.children("primitive").anyMatch(p -> p.id().equals(member)))
-                .findFirst()
+        Map<String, String> details = now.state()
+                .facts()
+                .group(member)
                 .map(group -> Map.of("group", group.id()))
                 .orElse(Map.of());
         announce.accept(

@@ -82,8 +82,8 @@ final class VersionFiles implements ConfigurationVersions, AutoCloseable {
     VersionFiles(Path base, Consumer<String> report) {
         this.versions = base.resolve("var").resolve("versions");
         this.directory = versions;
-        this.report = report; thread.execute(() -> {}); // begins it here, not by the log's thread, which has precedence
-
+        this.report = report;
+        thread.execute(() -> {}); // begins it here, not by the log's thread, which has precedence
     }
 
     /** Takes in each state as it is applied; never waits. Called on the log's thread. */

@@ -58,17 +58,20 @@ class DetectorTest {
     }
 
     @Test
-void aNodeThatStoodStillForAMomentHasLostNoNetwork() {
-for (int pause = 1000; pause < 2500; pause += 150) {
-Wires wires = calm(5, ALL);
-wires.paused.add(N2);
-wires.run(pause);
-wires.paused.clear();
-wires.run(1000);
-assertThat(wires.judged.values()).as("after %d ms", pause).allSatisfy(j -> assertThat(j.losses()).isEmpty());
-}}
+    void aNodeThatStoodStillForAMomentHasLostNoNetwork() {
+        for (int pause = 1000; pause < 2500; pause += 150) {
+            Wires wires = calm(5, ALL);
+            wires.paused.add(N2);
+            wires.run(pause);
+            wires.paused.clear();
+            wires.run(1000);
+            assertThat(wires.judged.values()).as("after %d ms", pause).allSatisfy(j -> assertThat(j.losses())
+                    .isEmpty());
+        }
+    }
 
-@Test void twoOfTwoAreNoMajority() {
+    @Test
+    void twoOfTwoAreNoMajority() {
         Wires wires = calm(2, ALL);
         wires.off.add(N2);
 
