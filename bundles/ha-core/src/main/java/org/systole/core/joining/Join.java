@@ -35,6 +35,9 @@ public final class Join {
 
     private static final int DATAGRAM = 65_535;
 
+    /** More than a jumbo frame holds, less than a socket takes without waiting. */
+    private static final int LARGE = 10_000;
+
     private final LocalNetwork network;
     private final InputStream in;
     private final PrintStream out;
@@ -105,6 +108,7 @@ public final class Join {
         String name = asked.node().isPresent() ? asked.node().get() : hostName();
         try (Socket socket = connect(token);
                 SealedTalk talk = new SealedTalk(socket, token, true)) {
+            tryLargeMessages(talk, token);
             talk.say(Element.of("hello", "name", name, "level", String.valueOf(LogLevel.NEWEST))
                     .with("time", String.valueOf(System.currentTimeMillis() / 1000)));
             Element welcome = answer(talk);
@@ -136,6 +140,20 @@ public final class Join {
                         ? "systemctl start systole"
                         : "systole node --base " + asked.base())
                 + (asked.node().isPresent() ? " --node " + name : ""));
+    }
+
+    /** Small ones have come through by now. Of the node's files nothing would, after the cluster has taken it. */
+    private static void tryLargeMessages(SealedTalk talk, Token token) throws IOException, Stop {
+        talk.say(Element.of("echo", "text", "x".repeat(LARGE)));
+        try {
+            talk.hear(CONNECT_MILLIS);
+        } catch (SocketTimeoutException e) {
+            throw new Stop(
+                    JoinWords.REFUSED,
+                    "small messages get to " + token.address() + " and back, but one of " + LARGE + " bytes does not."
+                            + " Have the switches pass packets as large as the MTU of the devices, or set a smaller"
+                            + " one: ip link set DEVICE mtu N");
+        }
     }
 
     private static Socket connect(Token token) throws IOException {

@@ -118,6 +118,10 @@ public final class Reception implements AutoCloseable {
     /** Whether the machine is a node now. */
     private boolean receive(SealedTalk talk) throws IOException {
         Element hello = talk.hear();
+        while (hello.name().equals("echo")) {
+            talk.say(hello);
+            hello = talk.hear();
+        }
         String called = hello.attribute("name", "");
         Optional<String> objection = objection(hello, called);
         if (objection.isPresent()) {

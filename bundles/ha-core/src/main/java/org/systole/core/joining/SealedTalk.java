@@ -95,6 +95,14 @@ final class SealedTalk implements AutoCloseable {
         }
     }
 
+    /** Waits so many milliseconds for the next message. */
+    Element hear(int millis) throws IOException {
+        socket.setSoTimeout(millis);
+        Element heard = hear();
+        socket.setSoTimeout(PATIENCE_MILLIS);
+        return heard;
+    }
+
     /** Waits for the next message. */
     Element hear() throws IOException {
         int length;

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -173,6 +174,20 @@ class JoinTest implements Reception.Household {
             assertThat(said()).contains("needs TCP port " + taken.getLocalPort());
         }
         assertThat(added).isEmpty();
+    }
+
+    @Test
+    void aWayThatLosesLargeMessagesIsNamed() throws Exception {
+        try (ServerSocket narrow = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            Token token = Token.at("127.0.0.1", narrow.getLocalPort());
+            CompletableFuture<Integer> code = CompletableFuture.supplyAsync(() -> join(token.text()));
+            try (SealedTalk talk = new SealedTalk(narrow.accept(), token, false)) {
+                assertThat(talk.hear().attribute("text", "")).hasSizeGreaterThan(9000); // and the answer is lost
+                assertThat(code.get()).isEqualTo(77);
+            }
+        }
+        assertThat(said()).contains("10000 bytes does not", "mtu");
+        assertThat(directory.resolve("base")).doesNotExist();
     }
 
     @Test
