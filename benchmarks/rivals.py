@@ -161,7 +161,7 @@ def running(cluster, cib):
     nodes = [Node(name, address) for name, address in NODES.items()]
     try:
         cluster.begin(nodes, cib)
-        until(cluster.name + " is online", lambda: online(cluster, nodes[0]), nodes, pause=0.25)
+        until(cluster.name + " is online", lambda: online(cluster, nodes[0]), nodes, pause=0.05 * len(nodes))
         yield nodes
     finally:
         for node in nodes:

@@ -52,7 +52,7 @@ final class Coordinator {
     private boolean inMajority;
     private boolean wasInMajority;
     /** When this node was in a majority again after it had lost it. */
-    private long regained = -VIEWS_APART_MILLIS;
+    private long regained = Long.MIN_VALUE;
 
     private SortedSet<String> said = new TreeSet<>();
     private ClusterState leftoversIn;
@@ -239,7 +239,8 @@ final class Coordinator {
      * the first pieces that make a majority must not fence the others.
      */
     private boolean mayFollow() {
-        return known.nowMillis - regained < VIEWS_APART_MILLIS;
+        // Beyond five nodes the pieces look for each other less often.
+        return known.nowMillis < regained + known.stretched(VIEWS_APART_MILLIS);
     }
 
     /**

@@ -96,6 +96,11 @@ final class Knowledge {
         return state.roll().called() ? state.roll().voters() : settings.voters();
     }
 
+    /** A time that is made for five nodes, longer in proportion where there are more. */
+    long stretched(long millis) {
+        return millis * Math.max(5, voters().size()) / 5;
+    }
+
     /** How many of them make a majority. */
     int majority() {
         return votes().needed();

@@ -306,7 +306,7 @@ final class Participant {
         if ((!unsettled.isEmpty() || !news.isEmpty()) && !waitsForMore(news)) {
             List<Entry.Result> results = new ArrayList<>(unsettled.values());
             results.addAll(news);
-            gatherUntil = known.nowMillis + GATHER_MILLIS;
+            gatherUntil = known.nowMillis + known.stretched(GATHER_MILLIS);
             resultsUnderWay = true;
             known.submit(new Entry.Results(known.self(), known.incarnation, results, known.at()), s -> {
                 resultsUnderWay = false;
@@ -316,9 +316,12 @@ final class Participant {
         fenced.values().forEach(this::reportFencing);
     }
 
-    /** Where many results are about to follow, they share an entry. What a monitor finds wrong never waits. */
+    /** Where many results are about to follow, as of probes, they share an entry. A failed monitor never waits. */
     private boolean waitsForMore(List<Entry.Result> news) {
-        boolean many = executing.size() >= MANY || unsettled.isEmpty() && watching.count() >= MANY;
+        boolean probing = !executing.isEmpty()
+                && !unsettled.isEmpty()
+                && unsettled.values().stream().allMatch(r -> r.operation().equals("monitor"));
+        boolean many = probing || executing.size() >= MANY || unsettled.isEmpty() && watching.count() >= MANY;
         return many && known.nowMillis < gatherUntil && news.stream().allMatch(watching::isAsExpected);
     }
 

@@ -17,6 +17,9 @@ public record Passport(String cluster, int knows, int needs, String uses) {
     /** Stands for nodes of the first release, which show none. */
     static final Passport MISSING = new Passport("", LogLevel.FIRST, LogLevel.FIRST, "");
 
+    /** Of a node of this version that has applied nothing yet. */
+    public static final Passport WITHOUT_LOG = of(ClusterState.empty());
+
     /** Of a node of this version whose log has come to this state. */
     public static Passport of(ClusterState state) {
         List<LogLevel.Use> uses = LogLevel.inUse(state);

@@ -22,7 +22,6 @@ import org.systole.core.membership.Passport;
 import org.systole.core.membership.Precedence;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
-import org.systole.core.state.ClusterState;
 import org.systole.core.state.Incarnation;
 import org.systole.core.transport.ClusterChannel;
 import org.systole.core.transport.JGroupsMessenger;
@@ -61,7 +60,7 @@ public final class ClusterNode implements AutoCloseable {
     private volatile NodeSettings timed;
 
     private volatile Collection<NodeId> belonging;
-    private volatile Supplier<Passport> passport = () -> Passport.of(ClusterState.empty());
+    private volatile Supplier<Passport> passport = () -> Passport.WITHOUT_LOG;
     private volatile ClusterChannel channel;
     private volatile boolean closed;
     private volatile boolean failed;

@@ -48,6 +48,10 @@ final class Heartbeats implements AutoCloseable {
     private static final long END_MILLIS = 1000;
 
     private final List<Transport> networks = new ArrayList<>();
+
+    /** In a large cluster with one network, all about the size of packets takes so many times as long. */
+    private final int slower;
+
     private final Detector detector;
     private final SealedBox box;
     private final SealReports reports;
@@ -98,6 +102,7 @@ final class Heartbeats implements AutoCloseable {
                 settings.networks().physical(),
                 networks.size(),
                 settings.deadtime().toMillis()));
+        this.slower = several() ? 1 : (int) Timings.crowd(settings.nodes().size());
         this.box = box;
         this.reports = reports;
         this.follower = follower;
@@ -156,7 +161,7 @@ final class Heartbeats implements AutoCloseable {
                 size();
                 if (news || listened >= next) {
                     beat();
-                    next = listened + (several() ? BEAT_MILLIS : SLOW_BEAT_MILLIS);
+                    next = listened + (several() ? BEAT_MILLIS : SLOW_BEAT_MILLIS * slower);
                 }
             }
         } catch (IOException | RuntimeException e) {
@@ -173,7 +178,7 @@ final class Heartbeats implements AutoCloseable {
     private void size() {
         for (int network = 0; network < sizes.size(); network++) {
             PacketSizes one = sizes.get(network);
-            SortedMap<NodeId, Integer> now = one.narrow(listened) ? one.lost(listened) : null;
+            SortedMap<NodeId, Integer> now = one.narrow(listened / slower) ? one.lost(listened / slower) : null;
             if (!Objects.equals(now, narrow.get(network))) {
                 narrow.put(network, now);
                 follower.sized(network, now != null, now == null ? new TreeMap<>() : now);
@@ -214,7 +219,7 @@ final class Heartbeats implements AutoCloseable {
         byte[] plain = ((SealedBox.Opened.Message) opened).bytes();
         Beat.parse(plain).ifPresent(beat -> {
             detector.heard(network, from, beat, listened);
-            sizes.get(network).heard(beat.from(), plain, listened);
+            sizes.get(network).heard(beat.from(), plain, listened / slower);
         });
     }
 
@@ -251,7 +256,7 @@ final class Heartbeats implements AutoCloseable {
                 int packet = end.get().packet();
                 int room = packet - end.get().headers() - box.overhead();
                 byte[] plain = sizes.get(network)
-                        .complete(detector.beat(network, listened).encode(), packet, room, listened);
+                        .complete(detector.beat(network, listened).encode(), packet, room, listened / slower);
                 end.get().send(box.seal(plain, 0, plain.length));
             }
         }

@@ -6,15 +6,14 @@ import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.MERGE3;
 
 /**
- * Looks for members of other views. Every member asks every node, so what it costs a node grows with their number:
- * large views ask less often, and a view that has all nodes only looks for those who hold another one.
+ * Looks for members of other views. Every member asks every node, so a round costs the square of their number, and
+ * rounds are as much rarer. A view that has all nodes only looks for those who hold another one.
  */
 final class MergeSearch extends MERGE3 {
     private static final long SHORTEST_MILLIS = 120;
     private static final long LONGEST_MILLIS = 300;
     private static final long CHECK_MILLIS = 350;
-    /** Views up to this size ask as often as they can. */
-    private static final int SMALL = 5;
+    private static final double SLOWEST = 16;
 
     private static final int ALL_ARE_HERE = 3;
 
@@ -42,9 +41,15 @@ final class MergeSearch extends MERGE3 {
 
     /** For a view of so many members. */
     void pace(int members) {
-        long tenths = Math.max(10, 10L * members / SMALL) * (members >= Math.max(2, nodes) ? ALL_ARE_HERE : 1);
-        setMinInterval(SHORTEST_MILLIS * tenths / 10);
-        setMaxInterval(LONGEST_MILLIS * tenths / 10);
-        setCheckInterval(CHECK_MILLIS * tenths / 10);
+        double slower = Math.min(SLOWEST, Math.pow(Timings.crowd(nodes), 2))
+                * (members >= Math.max(2, nodes) ? ALL_ARE_HERE : 1);
+        long longest = Math.round(LONGEST_MILLIS * slower);
+        if (longest < getMaxInterval()) { // the view begins them again, without the rest of a long pause
+            stopInfoSender();
+            stopViewConsistencyChecker();
+        }
+        setMinInterval(Math.round(SHORTEST_MILLIS * slower));
+        setMaxInterval(longest);
+        setCheckInterval(Math.round(CHECK_MILLIS * slower));
     }
 }

@@ -107,10 +107,11 @@ final class StackDesign {
     }
 
     private GMS views() {
+        double crowd = Timings.crowd(settings.nodes().size());
         return new GMS()
-                .setJoinTimeout(timings.join())
+                .setJoinTimeout(Math.round(timings.join() * crowd))
                 .setLeaveTimeout(500)
-                .setMergeTimeout(2000)
+                .setMergeTimeout(Math.round(2000 * crowd))
                 .setViewAckCollectionTimeout(timings.viewAck())
                 .printLocalAddress(false)
                 .printPhysicalAddress(false)

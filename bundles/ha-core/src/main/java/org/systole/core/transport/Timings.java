@@ -24,4 +24,9 @@ record Timings(long heartbeat, long silence, long verify, long join, long viewAc
         long silence = Math.max(2 * heartbeat, dead - verify - heartbeat / 2);
         return new Timings(heartbeat, silence, verify, 500, 500);
     }
+
+    /** How many times as large as the five nodes for which the times are made a cluster is; 1 for smaller ones. */
+    static double crowd(int nodes) {
+        return Math.max(1, nodes / 5.0);
+    }
 }

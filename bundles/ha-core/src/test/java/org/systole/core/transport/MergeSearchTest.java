@@ -29,14 +29,13 @@ class MergeSearchTest {
     void whoMissesNodesLooksOften() {
         assertThat(pause(1, 5)).isEqualTo(300);
         assertThat(pause(4, 5)).isEqualTo(300);
-        assertThat(pause(1, 32)).isEqualTo(300);
     }
 
     @Test
-    void whatItCostsANodeStaysTheSameInALargeCluster() {
+    void largeAndWholeClustersLookLessOften() {
         assertThat(pause(5, 5)).isEqualTo(900);
-        assertThat(pause(32, 32) / 32.0).isBetween(170.0, 190.0);
-        assertThat(pause(31, 32) / 31.0).isBetween(55.0, 65.0);
+        assertThat(pause(1, 10)).as("all may be alone, as at a cold start").isEqualTo(1200);
+        assertThat(pause(1, 64)).isEqualTo(4800);
     }
 
     private static JChannel channel(DISCARD network) throws Exception {

@@ -15,7 +15,7 @@ import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.RenderedCib;
 
 /** What waits where hundreds of things happen, and what must not. */
-class ManyResourcesTest {
+class MuchAtOnceTest {
     private static String resources(int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> "<primitive id='r" + i + "' class='ocf' provider='x' type='Y'><operations><op id='m" + i
@@ -56,21 +56,30 @@ class ManyResourcesTest {
 
     @Test
     void resultsShareAnEntryOnlyWhileManyMoreAreToCome() {
-        int count = Participant.MANY + 3;
+        assertThat(firstFive("stop", Participant.MANY + 3)).containsExactly(1, 0, 0, 3, 1);
+    }
+
+    @Test
+    void probesWaitForEachOther() {
+        assertThat(firstFive("monitor", 5)).containsExactly(1, 0, 0, 0, 4);
+    }
+
+    /** How many results are reported after each end, of so many operations under way. */
+    private static List<Integer> firstFive(String operation, int count) {
         Members members = new Members(configuration(count), "ocf:x:Y");
         Participant node = new Participant(members.known);
-        List<IntentId> probes = IntStream.range(0, count)
-                .mapToObj(i -> members.intend("monitor", "r" + i, Members.SELF, 7))
+        List<IntentId> all = IntStream.range(0, count)
+                .mapToObj(i -> members.intend(operation, "r" + i, Members.SELF, 0))
                 .toList();
         node.decide();
         assertThat(effects(members, Effect.Operate.class)).hasSize(count);
 
         List<Integer> entries = new ArrayList<>();
-        for (IntentId probe : probes.subList(0, 5)) {
-            node.ended(new Event.OperationEnded(probe, ended(7)));
+        for (IntentId id : all.subList(0, 5)) {
+            node.ended(new Event.OperationEnded(id, ended(0)));
             entries.add(reported(members, node));
         }
-        assertThat(entries).containsExactly(1, 0, 0, 3, 1);
+        return entries;
     }
 
     @Test
