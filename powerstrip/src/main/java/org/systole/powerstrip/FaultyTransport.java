@@ -31,6 +31,9 @@ final class FaultyTransport extends DefaultUdpTransportMapping {
     @Override
     public void sendMessage(UdpAddress to, byte[] answer, TransportStateReference reference, long timeout, int retries)
             throws IOException {
+        if (faults.isDead()) {
+            return; // it died while it worked on the question
+        }
         byte[] message = faults.isGarbled() ? "garbage".getBytes(StandardCharsets.US_ASCII) : answer;
         long late = faults.lateMillis();
         if (late == 0) {
