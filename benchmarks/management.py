@@ -10,8 +10,8 @@ from statistics import mean
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 from rivals import NODES, TICKS, Node, Systole, online, switch, until  # noqa: E402
 
-SETTLE = 30
-IDLE = 60
+SETTLE = 20
+IDLE = 30
 CIB = """<cib validate-with="pacemaker-3.7" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config>
 <cluster_property_set id="o"><nvpair id="o-s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
 <nodes/><resources>%s</resources><constraints/></configuration><status/></cib>"""

@@ -78,6 +78,12 @@ class MixedVersionsIT {
 
         lamps.stop(OLD);
         Released.replace(lamps.bed(), OLD);
+        int before = console(OLD).length();
+        lamps.start(OLD);
+        await("the new version has opened the old one's log")
+                .atMost(ClusterUnderTest.SOON)
+                .until(() -> console(OLD).substring(before).contains("SY-1013"));
+        lamps.bed().powerCut(OLD); // in the middle of the upgrade
         lamps.start(OLD);
         lamps.awaitOnline();
         lamps.create("fourth", "red");

@@ -89,7 +89,7 @@ class RecoveryIT {
 
     private void theConfigurationIsErased() {
         cluster.ask("node3", "cibadmin --erase --force");
-        assertThat(cluster.ask("node2", "cibadmin -Q")).doesNotContain("<primitive");
+        await().atMost(SOON).until(() -> !cluster.ask("node2", "cibadmin -Q").contains("<primitive"));
         String[] back = command("config rollback").split("(?=systole config rollback)");
         Matcher before = ERASED.matcher(type("node2", back[0]).strip());
         assertThat(before.find()).isTrue();
@@ -113,6 +113,10 @@ class RecoveryIT {
         await().atMost(SOON).until(() -> cluster.status("node1").contains("WITHOUT quorum"));
         Programs.Ended accident = bed.exec("node1", "systole", "give-up", "node2", "node3");
         assertThat(accident.exit()).isEqualTo(107);
+        // Quorum is gone with the coordinator; the other one may be in view a moment longer.
+        await().atMost(SOON).until(() -> cluster.ask(
+                        "node1", "grep 'cluster: view ' /var/lib/systole/var/log/systole.log | tail -1")
+                .contains(": [node1]"));
         Programs.Ended half = bed.exec("node1", "systole", "give-up", "node2", "--confirm");
         assertThat(half.text()).contains("[node3] are not here either");
         type("node1", command("give-up"));

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hears from the kernel that a process has ended (pidfd), or that a device, an address (netlink) or a mount has changed.
- * Java 17 can wait for none of these, so a small program in perl does, which ends with this process. Without it, or on a
- * kernel that does not tell, nothing is vouched for, and whoever asks has to look. Thread-safe; nobody waits here.
+ * Hears from the kernel that a process has ended (pidfd), or that a device, an address (netlink) or a mount has
+ * changed. Java 17 can wait for none of these, so a small program in perl does, which ends with this process. Without
+ * it, or on a kernel that does not tell, nothing is vouched for, and whoever asks has to look. Thread-safe.
  */
 final class KernelEvents implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(KernelEvents.class);

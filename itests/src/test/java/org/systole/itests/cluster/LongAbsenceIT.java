@@ -1,0 +1,62 @@
+package org.systole.itests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.systole.testbed.Bed;
+
+/**
+ * A node comes back to a cluster that has moved on: {@code mvn -pl itests -am verify -Dexcluded.groups=none
+ * -Dit.test=LongAbsenceIT -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false}
+ */
+@Tag("cluster")
+@Tag("soak")
+class LongAbsenceIT {
+    private static final Duration SOON = Duration.ofSeconds(90);
+
+    @Test
+    @Timeout(600)
+    void itLearnsOfNewNodesTimesAndServicesAndCountsAgain() throws IOException {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        try (PlainCluster cluster = PlainCluster.start("absence", 3, 2)) {
+            Bed bed = cluster.bed();
+            await().atMost(SOON)
+                    .until(() -> bed.exec("node1", "systole", "timings", "deadtime=5s")
+                                    .exit()
+                            == 0);
+            bed.powerCut("node3");
+            await().atMost(SOON).until(() -> cluster.online("node1").equals(Set.of("node1", "node2")));
+            cluster.ask(
+                    "node5",
+                    "ip address add " + bed.addresses().node(3) + "/24 dev eth0"); // no node, and takes its address
+
+            Matcher join = Pattern.compile("systole join \\S+").matcher(cluster.ask("node1", "systole invite"));
+            assertThat(join.find()).isTrue();
+            cluster.ask("node4", join.group());
+            bed.startNode("node4");
+            await().atMost(SOON).until(() -> cluster.online("node4").equals(Set.of("node1", "node2", "node4")));
+            cluster.ask("node4", "systole timings deadtime=4s");
+            cluster.load(3);
+
+            bed.powerCut("node5");
+            bed.startNode("node3");
+            await().atMost(SOON).untilAsserted(() -> {
+                assertThat(cluster.online("node3")).hasSize(4);
+                assertThat(cluster.started("node3")).hasSize(3);
+                assertThat(cluster.ask("node3", "cat /var/lib/systole/ha.cf")).contains("node node4", "deadtime 4");
+            });
+
+            bed.powerCut("node1"); // three of four are a majority only with it
+            await().atMost(SOON).until(() -> cluster.online("node3").equals(Set.of("node2", "node3", "node4")));
+        }
+    }
+}
