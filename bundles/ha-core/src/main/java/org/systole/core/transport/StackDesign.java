@@ -141,6 +141,7 @@ final class StackDesign {
         } else {
             Transport.Unicast unicast = (Transport.Unicast) settings.transport();
             transport = new QueueingTcp(detours)
+                    .tcpNodelay(true) // else a message waits until the one before it is acknowledged
                     .setSockConnTimeout(300)
                     .setClientBindAddr(bind)
                     .setBindPort(unicast.port());
