@@ -1,6 +1,7 @@
 """Called by benchmarks/cuts, as the first process of its own namespaces."""
 
 import os
+import random
 import shutil
 import socket
 import statistics
@@ -42,7 +43,7 @@ def answer():
 
 def silence(nodes, blow):
     """Seconds from the last answer of the daemon that runs to the first of another, asked a hundred times a second."""
-    time.sleep(CALM)  # the first monitors; nobody hits what has just started
+    time.sleep(CALM + random.random())  # after the first monitors, and anywhere between two
     heard = {}
 
     def ask():
