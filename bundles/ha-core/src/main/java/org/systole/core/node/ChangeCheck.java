@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -57,6 +59,13 @@ final class ChangeCheck {
 
     /** The sections that parameters come from. */
     private static final List<String> CHECKED = List.of("resources", "rsc_defaults", "nodes");
+
+    /** They end by themselves when no change has come for a minute. */
+    private final Executor threads = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "systole-change-check");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     private final RenderedCib rendered = new RenderedCib();
     private final NodeId self;
@@ -114,7 +123,7 @@ final class ChangeCheck {
         if (NEVER.contains(request.operation())) {
             return CompletableFuture.completedFuture(Verdict.NOTHING);
         }
-        return CompletableFuture.supplyAsync(() -> sheets(now, request))
+        return CompletableFuture.supplyAsync(() -> sheets(now, request), threads)
                 .thenCompose(this::ask)
                 .exceptionally(e -> new Verdict(
                         List.of(),

@@ -10,6 +10,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.command.ClusterAccess.Answer;
 import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.transport.Messenger;
+import org.systole.core.transport.TimeLimit;
 
 /**
  * Puts what an operator asks to the node that leads. While nobody does, it waits; once something was sent, it is sent
@@ -41,8 +42,7 @@ final class LeaderRequests {
     /** Answers after the timeout at the latest: refused if it was certainly not done, else unknown. */
     CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
         Request request = new Request(verb, timeout);
-        CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(request::timeOut);
+        TimeLimit.of(request.answer, timeout, request::timeOut);
         request.attempt();
         return request.answer;
     }

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jgroups.stack.Protocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
+import org.systole.core.transport.TimeLimit;
 
 /**
  * The replicated log on jgroups-raft's protocol ({@link GuardedRaft}) and a durable log of our own ({@link LogStore}).
@@ -166,8 +166,10 @@ final class RaftLog implements ReplicatedLog {
                 tell(() -> answer.completeExceptionally(kind.apply(why)));
             }
         });
-        CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(() -> answer.completeExceptionally(new OutcomeUnknown(
+        TimeLimit.of(
+                answer,
+                timeout,
+                () -> answer.completeExceptionally(new OutcomeUnknown(
                         "no majority confirmed within " + timeout.toMillis() + " ms; the entry may yet be committed")));
         return answer;
     }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.jgroups.Address;
@@ -53,8 +52,8 @@ public final class JGroupsMessenger implements Messenger {
         long number = numbers.incrementAndGet();
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         pending.put(number, new Pending(to.get(), answer));
-        CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(() -> fail(number, node + " did not answer within " + timeout.toMillis() + " ms"));
+        TimeLimit.of(
+                answer, timeout, () -> fail(number, node + " did not answer within " + timeout.toMillis() + " ms"));
         try {
             over.send(to.get(), message(QUESTION, number, question));
         } catch (IOException e) {
