@@ -94,7 +94,7 @@ starts with less work. Run it once after unpacking, and again under another Java
     (umask 077 && printf 'auth 1\n1 sha1 %s\n' "$(od -An -N20 -tx1 /dev/urandom | tr -d ' \n')" >"$base/authkeys")
     printf 'jolokia.port=0\njmx.port=0\nconsole.port=0\nmetrics.port=0\n' >"$base/management.conf"
     rehearsed_cib >"$base/cib.xml"
-    SYSTOLE_ARCHIVING=yes SYSTOLE_JAVA_OPTS="-XX:ArchiveClassesAtExit=$archive.new $quiet_archive" \
+    SYSTOLE_ARCHIVING=yes SYSTOLE_NICE=0 SYSTOLE_JAVA_OPTS="-XX:ArchiveClassesAtExit=$archive.new $quiet_archive" \
         "$home/bin/systole" node --base "$base" --node archive >"$base/log" 2>&1 &
     node=$!
     rehearsed 'part12.*Started archive'
@@ -149,10 +149,17 @@ if [ "$name" = systole ]; then
             "${SYSTOLE_BASE:-/var/lib/systole}/ha.cf" 2>/dev/null; then
             ipv4=
         fi
+        # Precedence over a busy machine's services, for all threads: whenever Java stops them, heartbeats wait for the last.
+        nice=${SYSTOLE_NICE:--15}
+        if [ "$nice" != 0 ] && ! refused=$(renice --priority "$nice" -p $$ 2>&1); then
+            echo "systole: this node has no precedence over the services of a busy machine (SYSTOLE_NICE=$nice" \
+                "needs root, and a number from -20 to 19; 0 asks for none): ${refused%%
+*}" >&2
+        fi
         # The heap in large pages and one compiler thread: a node's start takes a twentieth less work.
         # shellcheck disable=SC2086
         exec "$java" $common $shared -Xms48m -Xmx512m -XX:+UseTransparentHugePages -XX:CICompilerCount=1 \
-            -XX:+ExitOnOutOfMemoryError -Dsystole.nice="${SYSTOLE_NICE:--15}" $ipv4 -Djava.awt.headless=true \
+            -XX:+ExitOnOutOfMemoryError $ipv4 -Djava.awt.headless=true \
             -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true $SYSTOLE_JAVA_OPTS \
             -cp "$platform" \
             org.systole.launcher.Main "$home" "$@"

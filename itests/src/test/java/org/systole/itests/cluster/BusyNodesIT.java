@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.testbed.Bed;
+import org.systole.testbed.Programs;
 
 /**
  * Nodes that have much to do, or whose machine has no time for them. Those of the tests that take minutes: {@code mvn
@@ -28,12 +31,33 @@ class BusyNodesIT {
     /** Within this a node is back that has a processor again. */
     private static final Duration BACK = Duration.ofSeconds(30);
 
+    /**
+     * A service that runs wild for twenty seconds. Started by the node, it shares the node's part of the processors,
+     * however the kernel divides them among sessions and control groups.
+     */
+    private static final String WILD =
+            """
+            #!/bin/bash
+            f=/var/lib/systole/wild
+            case $1 in
+            meta-data) echo '<resource-agent name="Wild"><shortdesc>Busy</shortdesc><parameters/><actions>'
+              for a in start stop monitor; do echo '<action name="'$a'" timeout="120"/>'; done
+              echo '</actions></resource-agent>';;
+            start) nice > $f; mkfifo $f.go
+              (for i in $(seq 200); do (: < $f.go; while ((SECONDS < 20)); do :; done) & done
+               exec 3> $f.go; wait; touch $f.over) < /dev/null > /dev/null 2>&1 & ;;
+            stop) rm -f $f;;
+            monitor) [ -e $f ] || exit 7;;
+            *) exit 3;;
+            esac
+            """;
+
     private PlainCluster cluster;
 
     @BeforeEach
     void start() throws IOException {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        cluster = PlainCluster.start("busy-nodes", 3);
+        cluster = PlainCluster.start("busy-nodes", 3, PlainCluster.agent("Wild", WILD));
     }
 
     @AfterEach
@@ -61,7 +85,42 @@ class BusyNodesIT {
         await().atMost(SOON.multipliedBy(2))
                 .pollInterval(Duration.ofSeconds(3))
                 .untilAsserted(() -> assertThat(cluster.started("node1")).hasSize(count));
-        assertThat(cluster.views()).as("nobody left the view").isEqualTo(before);
+        nobodyLeft(before);
+    }
+
+    private void nobodyLeft(List<String> before) throws IOException {
+        assertThat(cluster.views())
+                .as("nobody left the view%s", cluster.lastWords())
+                .isEqualTo(before);
+    }
+
+    /** A Java machine stops all its threads now and then, and waits for the one that has no processor. */
+    @Test
+    void aNodeWhoseServiceRunsWildIsNotLostWhileItIsAskedForTheFirstTime() throws IOException {
+        List<String> before = cluster.views();
+        cluster.configure("resources", "<primitive id='r0' class='ocf' provider='test' type='Wild'/>");
+        await().atMost(SOON).until(() -> wild("node1") || wild("node2") || wild("node3"));
+        String node =
+                cluster.bed().nodes().stream().filter(this::wild).findAny().orElseThrow();
+
+        Path over = cluster.bed().inside(node, "/var/lib/systole/wild.over");
+        await().atMost(SOON).pollInterval(Duration.ofSeconds(1)).until(() -> {
+            for (String line : List.of("crm_mon -1 --output-as=xml", "crm_simulate -L -s", "systole why r0")) {
+                Programs.Ended ended = cluster.bed().command(SOON, node, List.of(line.split(" ")));
+                assertThat(ended.exit()).as("%s: %s", line, ended.text()).isZero();
+            }
+            return Files.exists(over);
+        });
+
+        nobodyLeft(before);
+        assertThat(cluster.ask(node, "ps -L -o ni= -p $(pgrep -x java)").lines().map(String::strip))
+                .as("the nice values of the node's threads")
+                .containsOnly("-15");
+        assertThat(over.resolveSibling("wild")).as("that of its service").hasContent("0");
+    }
+
+    private boolean wild(String node) {
+        return Files.exists(cluster.bed().inside(node, "/var/lib/systole/wild"));
     }
 
     @Test
@@ -88,14 +147,13 @@ class BusyNodesIT {
                         .exit())
                 .isZero();
 
-        assertThat(cluster.views()).as("nobody left the view").isEqualTo(before);
+        nobodyLeft(before);
         assertThat(cluster.started("node1")).hasSize(20);
     }
 
     /** Fencing is off here, so that nobody ends the node in the meantime. */
     @Test
     void aNodeThatDidNotRunForAWhileComesBackInTheSameProcess() throws IOException {
-        onlyTheThreadsThatKeepANodeInItsClusterHavePrecedence();
         cluster.load(20);
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(cluster.started("node1")).hasSize(20));
@@ -111,14 +169,5 @@ class BusyNodesIT {
         assertThat(cluster.jvms("node3")).isEqualTo(process);
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(cluster.started("node3")).hasSize(20));
-    }
-
-    private void onlyTheThreadsThatKeepANodeInItsClusterHavePrecedence() {
-        String threads = cluster.ask("node1", "ps -eL -o ni=,comm=");
-        assertThat(threads.lines().map(String::strip))
-                .anyMatch(l -> l.matches("-15 +systole-control.*"))
-                .anyMatch(l -> l.matches("-15 +jgroups.*"))
-                .anyMatch(l -> l.matches("-15 +VM Thread"))
-                .anyMatch(l -> l.matches("0 +systole-operati.*"));
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
 import org.systole.testbed.BedOptions;
+import org.systole.testbed.NodeProcess;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.StoryCluster;
 import org.systole.testbed.story.Workspace;
@@ -160,6 +162,29 @@ final class PlainCluster implements AutoCloseable {
                     .forEach(views::add);
         }
         return views;
+    }
+
+    /** Whether each node's process lives, and the end of what it said: the reason when a node is missed. */
+    String lastWords() throws IOException {
+        StringBuilder words = new StringBuilder();
+        for (String node : bed.nodes()) {
+            NodeProcess process = bed.nodeProcess(node).orElseThrow();
+            List<String> lines = Files.readAllLines(process.console());
+            words.append("\n" + node + (process.isAlive() ? " runs" : " has ended, " + process.exitValue()) + ":\n");
+            words.append(String.join("\n", lines.subList(Math.max(0, lines.size() - 8), lines.size())));
+        }
+        return words.toString();
+    }
+
+    /** Gives a node this script as the agent {@code ocf:test:TYPE}. */
+    static Preparation agent(String type, String text) {
+        return base -> {
+            Path script = base.resolve("ocf/resource.d/test/" + type);
+            Files.createDirectories(script.getParent());
+            Files.writeString(script, text);
+            Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+            Files.writeString(base.resolve("agent-ocf.conf"), "ocf_root = " + BASE + "/ocf\nsystemctl =\n");
+        };
     }
 
     /** The process ids of a node's Java machines. */

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -52,13 +51,7 @@ class ShellAgentsIT {
     @BeforeEach
     void start() throws IOException {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        cluster = PlainCluster.start("shell-agents", 3, base -> {
-            Path script = base.resolve("ocf/resource.d/test/Daemon");
-            Files.createDirectories(script.getParent());
-            Files.writeString(script, SCRIPT);
-            Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
-            Files.writeString(base.resolve("agent-ocf.conf"), "ocf_root = /var/lib/systole/ocf\nsystemctl =\n");
-        });
+        cluster = PlainCluster.start("shell-agents", 3, PlainCluster.agent("Daemon", SCRIPT));
     }
 
     @AfterEach

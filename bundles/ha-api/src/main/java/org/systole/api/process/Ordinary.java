@@ -32,11 +32,12 @@ final class Ordinary {
     /** The words to start instead; the same where nothing is to be given back. */
     List<String> words(List<String> words) {
         int nice = nice();
+        boolean isProtected = isProtected();
         // What is not there is not started, and its caller is to hear that from the system.
-        if (nice >= 0 && !isProtected() || !isThere(words.get(0))) {
+        if (nice >= 0 && !isProtected || !isThere(words.get(0))) {
             return words;
         }
-        Stream<String> before = Stream.of("/bin/sh", "-c", SCRIPT, "sh");
+        Stream<String> before = isProtected ? Stream.of("/bin/sh", "-c", SCRIPT, "sh") : Stream.empty();
         Stream<String> nicer = nice < 0 ? Stream.of("nice", "-n", String.valueOf(-nice)) : Stream.empty();
         return Stream.of(before, nicer, words.stream()).flatMap(all -> all).toList();
     }

@@ -25,7 +25,6 @@ public interface Timers extends AutoCloseable {
             thread.setDaemon(true);
             return thread;
         });
-        clock.prestartCoreThread(); // by whoever makes it, not by a thread that has precedence
         clock.setRemoveOnCancelPolicy(true);
         clock.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return new Timers() {

@@ -65,7 +65,6 @@ final class NodeEdge implements Effect.Visitor<Void> {
 
     NodeEdge(Parts parts) {
         this.parts = parts;
-        beginner.execute(() -> {}); // begins the thread here: agents are to have no precedence, as the controller has
         BiConsumer<Event.MonitorKey, Event.Execution> ended =
                 (key, execution) -> parts.tell().accept(new Event.MonitorEnded(key, execution));
         this.monitors = new RecurringMonitors<>(

@@ -14,7 +14,6 @@ import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
 import org.systole.core.controller.NodeController;
 import org.systole.core.membership.PauseDetector;
-import org.systole.core.membership.Precedence;
 import org.systole.core.membership.StallWatchdog;
 
 /**
@@ -108,7 +107,6 @@ final class NodeLoop implements AutoCloseable {
     }
 
     private void run() {
-        Precedence.take();
         while (!closed) {
             try {
                 Event event = queue.poll(TICK_MILLIS, TimeUnit.MILLISECONDS);

@@ -59,8 +59,6 @@ final class PlanKeeper implements AutoCloseable {
 
     PlanKeeper(PlanFiles files) {
         this.files = files;
-        thread.prestartCoreThread(); // here, not by the log's thread, which has precedence
-
         this.words = new PacemakerWords(
                 files.self(), ZoneId.systemDefault(), ProcessHandle.current().pid());
     }

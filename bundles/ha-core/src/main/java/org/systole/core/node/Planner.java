@@ -35,7 +35,6 @@ final class Planner implements AutoCloseable {
         this.maker = new PlanMaker(brain);
         this.record = record;
         this.tell = tell;
-        thread.execute(() -> {}); // begins it here: plans are to have no precedence, as the controller has
     }
 
     /** Begins to make a plan; tells the controller when it is made, or cannot be. */

@@ -36,7 +36,6 @@ import org.systole.core.command.PlanRecords;
 import org.systole.core.command.TestMessages;
 import org.systole.core.executor.LeftoverPrograms;
 import org.systole.core.executor.OperationLedger;
-import org.systole.core.membership.Precedence;
 import org.systole.core.registry.FencingDrivers;
 import org.systole.core.registry.Notifiers;
 import org.systole.core.registry.ResourceAgents;
@@ -78,7 +77,6 @@ public final class SystoleNode implements ClusterAccess, Drainable {
 
     private Optional<RunningNode> begin(Function<OperationLedger, PlugIns> plugIns) {
         try {
-            Precedence.takeForMachine();
             SettingsFiles.Loaded loaded =
                     new SettingsFiles(process.base(), LocalNetwork.system()).load(process.nodeName());
             loaded.notes().forEach(n -> log.warn("SY-1217 {}", n));

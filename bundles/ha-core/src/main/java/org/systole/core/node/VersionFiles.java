@@ -83,7 +83,6 @@ final class VersionFiles implements ConfigurationVersions, AutoCloseable {
         this.versions = base.resolve("var").resolve("versions");
         this.directory = versions;
         this.report = report;
-        thread.execute(() -> {}); // begins it here, not by the log's thread, which has precedence
     }
 
     /** Takes in each state as it is applied; never waits. Called on the log's thread. */

@@ -19,7 +19,6 @@ import org.systole.core.membership.JGroupsMembership;
 import org.systole.core.membership.JoinGuard;
 import org.systole.core.membership.Membership;
 import org.systole.core.membership.Passport;
-import org.systole.core.membership.Precedence;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.Incarnation;
@@ -45,12 +44,7 @@ public final class ClusterNode implements AutoCloseable {
     private final JGroupsMessenger messenger = new JGroupsMessenger();
     private final RaftLog replicated;
     private final ExecutorService joiner = Executors.newSingleThreadExecutor(work -> {
-        Thread thread = new Thread(
-                () -> {
-                    Precedence.take(); // and all of the channel's threads with it
-                    work.run();
-                },
-                "systole-join");
+        Thread thread = new Thread(work, "systole-join");
         thread.setDaemon(true);
         return thread;
     });

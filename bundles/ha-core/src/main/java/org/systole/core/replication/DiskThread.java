@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.systole.core.membership.Precedence;
 import org.systole.core.membership.StallWatchdog;
 
 /**
@@ -15,12 +14,7 @@ import org.systole.core.membership.StallWatchdog;
  */
 final class DiskThread {
     private final ExecutorService executor = Executors.newSingleThreadExecutor(work -> {
-        Thread thread = new Thread(
-                () -> {
-                    Precedence.take();
-                    work.run();
-                },
-                "systole-log-disk");
+        Thread thread = new Thread(work, "systole-log-disk");
         thread.setDaemon(true);
         return thread;
     });
