@@ -1,23 +1,33 @@
 package org.systole.core.transport;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jgroups.Address;
 import org.jgroups.Event;
+import org.jgroups.PhysicalAddress;
 import org.jgroups.View;
+import org.jgroups.ViewId;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.MERGE3;
 
 /**
- * Looks for members of other views. Every member asks every node, so a round costs the square of their number, and
- * rounds are as much rarer. A view that has all nodes only looks for those who hold another one.
+ * Looks for members of other views. Where all are alone, as at a cold start, a round costs the square of their number,
+ * and rounds are as much rarer. A view that has all nodes only looks for those who hold another one. In a large cluster
+ * the first member looks for its whole view; the others do seldom, and at once when they hear that they are behind.
  */
 final class MergeSearch extends MERGE3 {
     private static final long SHORTEST_MILLIS = 120;
     private static final long LONGEST_MILLIS = 300;
     private static final long CHECK_MILLIS = 350;
-    private static final double SLOWEST = 16;
 
     private static final int ALL_ARE_HERE = 3;
 
+    private final AtomicBoolean behind = new AtomicBoolean();
     private volatile int nodes;
+    private volatile long betweenChecks;
+
+    /** This node takes part in one of so many rounds. */
+    private volatile int seldom = 1;
 
     /** @param nodes how many the cluster has */
     MergeSearch(int nodes) {
@@ -34,15 +44,60 @@ final class MergeSearch extends MERGE3 {
     @Override
     public Object down(Event event) {
         if (event.getType() == Event.VIEW_CHANGE) {
-            pace(event.<View>getArg().size());
+            View next = event.getArg();
+            seldom = Timings.isLarge(nodes) && !next.getCoord().equals(local_addr) ? next.size() : 1;
+            pace(next.size());
         }
         return super.down(event);
     }
 
+    @Override
+    protected synchronized void startInfoSender() {
+        if (!isInfoSenderRunning()) {
+            info_sender_future = timer.scheduleWithDynamicInterval(
+                    new InfoSender() {
+                        @Override
+                        public long nextInterval() {
+                            return seldom * super.nextInterval();
+                        }
+                    },
+                    false);
+        }
+    }
+
+    @Override
+    protected synchronized void startViewConsistencyChecker() {
+        if (!isViewConsistencyCheckerRunning()) {
+            view_consistency_checker = timer.scheduleWithDynamicInterval(new ViewConsistencyChecker() {
+                @Override
+                public long nextInterval() {
+                    return betweenChecks;
+                }
+            });
+        }
+    }
+
+    @Override
+    protected void addInfo(Address sender, ViewId theirs, String name, PhysicalAddress address) {
+        super.addInfo(sender, theirs, name, address);
+        View own = view;
+        if (seldom > 1
+                && own != null
+                && own.containsMember(sender)
+                && theirs.compareToIDs(own.getViewId()) > 0
+                && behind.compareAndSet(false, true)) {
+            timer.schedule(this::tellThatBehind, getMinInterval(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void tellThatBehind() {
+        behind.set(false);
+        sendInfo();
+    }
+
     /** For a view of so many members. */
     void pace(int members) {
-        double slower = Math.min(SLOWEST, Math.pow(Timings.crowd(nodes), 2))
-                * (members >= Math.max(2, nodes) ? ALL_ARE_HERE : 1);
+        double slower = Timings.pairs(nodes) * (members >= Math.max(2, nodes) ? ALL_ARE_HERE : 1);
         long longest = Math.round(LONGEST_MILLIS * slower);
         if (longest < getMaxInterval()) { // the view begins them again, without the rest of a long pause
             stopInfoSender();
@@ -50,6 +105,10 @@ final class MergeSearch extends MERGE3 {
         }
         setMinInterval(Math.round(SHORTEST_MILLIS * slower));
         setMaxInterval(longest);
-        setCheckInterval(Math.round(CHECK_MILLIS * slower));
+        // Where each hears of other views than the next one, they begin merges that refuse each other. So many nodes
+        // listen until all have spoken, and wait as long for the answers, for which JGroups takes a tenth of its field.
+        boolean large = Timings.isLarge(nodes);
+        betweenChecks = large ? computeCheckInterval() : Math.round(CHECK_MILLIS * slower);
+        setCheckInterval(large ? 10 * betweenChecks : betweenChecks);
     }
 }

@@ -1,10 +1,39 @@
 package org.systole.core.transport;
 
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jgroups.Address;
+import org.jgroups.EmptyMessage;
+import org.jgroups.Message;
+import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_ALL3;
+import org.jgroups.util.MessageBatch;
 
-/** Says that this node lives and notices who is silent; how long a silence may be can change while it runs. */
+/**
+ * Says that this node lives and notices who is silent; how long a silence may be can change while it runs.
+ *
+ * <p>Only the first member that is left acts on a silence. So in a large view the first three, the lookouts, speak to
+ * all, and the others to them alone. Who hears no lookout speaks to all, and who speaks to all is answered: a part that
+ * is cut off from the lookouts knows who belongs to it by the time it gives them up.
+ */
 final class SilenceWatch extends FD_ALL3 {
+    private static final int LOOKOUTS = 3;
+
+    /** After so many own keepalives without a word of any lookout, one of theirs is missing. */
+    private static final int MISSED = 2;
+
+    private final AtomicInteger sinceLookout = new AtomicInteger();
+
+    /** Members that have spoken to all, and for how many more keepalives they are answered. */
+    private final Map<Address, Integer> callers = new ConcurrentHashMap<>();
+
+    /** Those this node relies on; none if it watches everybody itself. */
+    private volatile List<Address> lookouts = List.of();
+
     SilenceWatch(Timings timings) {
         setId(ClassConfigurator.getProtocolId(FD_ALL3.class)); // the same messages
         setTimeout(timings.silence());
@@ -26,5 +55,79 @@ final class SilenceWatch extends FD_ALL3 {
         if (looks) {
             startTimeoutChecker();
         }
+    }
+
+    @Override
+    protected void handleViewChange(View view) {
+        List<Address> first =
+                Timings.isLarge(view.size()) ? List.copyOf(view.getMembers().subList(0, LOOKOUTS)) : List.of();
+        lookouts = first.contains(local_addr) ? List.of() : first;
+        callers.keySet().retainAll(view.getMembers());
+        super.handleViewChange(view);
+    }
+
+    @Override
+    public Object up(Message message) {
+        heard(message.getSrc(), message.getDest() == null);
+        return super.up(message);
+    }
+
+    @Override
+    public void up(MessageBatch batch) {
+        heard(batch.sender(), batch.dest() == null);
+        super.up(batch);
+    }
+
+    private void heard(Address sender, boolean toAll) {
+        List<Address> relied = lookouts;
+        if (sender == null || relied.isEmpty()) {
+            return;
+        }
+        if (relied.contains(sender)) {
+            sinceLookout.set(0);
+            timestamps.keySet().stream().filter(m -> !relied.contains(m)).forEach(this::vouchedFor);
+        } else if (toAll && timestamps.containsKey(sender)) {
+            callers.put(sender, num_bits);
+        }
+    }
+
+    /** A lookout is there to judge this member: its silence counts from the last word of one. */
+    private void vouchedFor(Address member) {
+        update(member, false, false);
+        if (has_suspected_mbrs) {
+            unsuspect(member);
+        }
+    }
+
+    @Override
+    protected void startHeartbeatSender() {
+        lock.lock();
+        try {
+            if (!isHeartbeatSenderRunning()) {
+                heartbeat_sender = timer.scheduleWithFixedDelay(this::speak, 0, interval, TimeUnit.MILLISECONDS, false);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void speak() {
+        List<Address> relied = lookouts;
+        boolean saidToAll = mcast_sent.getAndSet(false); // any message shows that this node lives
+        boolean toAll = relied.isEmpty() || sinceLookout.getAndUpdate(n -> Math.min(MISSED, n + 1)) == MISSED;
+        if (!saidToAll && toAll) {
+            keepalive(null);
+        } else if (!saidToAll) {
+            relied.forEach(this::keepalive);
+            callers.keySet().forEach(this::keepalive);
+        }
+        callers.keySet().forEach(caller -> callers.computeIfPresent(caller, (c, left) -> left > 1 ? left - 1 : null));
+    }
+
+    /** @param to null for all */
+    private void keepalive(Address to) {
+        down_prot.down(new EmptyMessage(to)
+                .setFlag(Message.TransientFlag.DONT_LOOPBACK)
+                .putHeader(id, new HeartbeatHeader()));
     }
 }

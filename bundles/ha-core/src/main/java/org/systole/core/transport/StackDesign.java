@@ -35,6 +35,9 @@ final class StackDesign {
      */
     private static final int ASKS = 7;
 
+    /** In a large cluster, where so many answer each question that more of them only delay the answers. */
+    private static final int ASKS_OF_MANY = 2;
+
     private final NodeSettings settings;
     private final Timings timings;
     private final SilenceWatch silence;
@@ -107,9 +110,11 @@ final class StackDesign {
     }
 
     private GMS views() {
-        double crowd = Timings.crowd(settings.nodes().size());
+        int nodes = settings.nodes().size();
+        double crowd = Timings.crowd(nodes);
         return new GMS()
-                .setJoinTimeout(Math.round(timings.join() * crowd))
+                // Who gives up too soon founds a view of its own, and merging these costs more than waiting.
+                .setJoinTimeout(Math.round(timings.join() * Timings.pairs(nodes)))
                 .setLeaveTimeout(500)
                 .setMergeTimeout(Math.round(2000 * crowd))
                 .setViewAckCollectionTimeout(timings.viewAck())
@@ -119,14 +124,21 @@ final class StackDesign {
     }
 
     private Protocol discovery() throws IOException {
+        boolean large = Timings.isLarge(settings.nodes().size());
+        int asks = large ? ASKS_OF_MANY : ASKS;
         if (settings.transport() instanceof Transport.Unicast unicast) {
             List<InetSocketAddress> peers = new ArrayList<>();
             for (String peer : unicast.peers()) {
                 peers.add(new InetSocketAddress(InetAddress.getByName(peer), unicast.port()));
             }
-            return new TCPPING().initialHosts(peers).portRange(0).numDiscoveryRuns(ASKS);
+            // Who joins has asked everybody. Telling each member of each once more takes a message for each pair.
+            return new TCPPING()
+                    .initialHosts(peers)
+                    .portRange(0)
+                    .sendCacheOnJoin(!large)
+                    .numDiscoveryRuns(asks);
         }
-        return new PING().numDiscoveryRuns(ASKS);
+        return new PING().numDiscoveryRuns(asks);
     }
 
     private TP transport() throws IOException {

@@ -15,6 +15,7 @@ import java.time.Duration;
 record Timings(long heartbeat, long silence, long verify, long join, long viewAck) {
     private static final long SHORTEST_VERIFY = 100;
     private static final long LONGEST_VERIFY = 250;
+    private static final double MOST_PAIRS = 16;
 
     static Timings of(Duration keepalive, Duration deadtime) {
         long dead = Math.max(400, deadtime.toMillis());
@@ -25,8 +26,18 @@ record Timings(long heartbeat, long silence, long verify, long join, long viewAc
         return new Timings(heartbeat, silence, verify, 500, 500);
     }
 
+    /** Whether so many nodes save messages by leaving to a few what all do in a small cluster. */
+    static boolean isLarge(int nodes) {
+        return nodes >= 8;
+    }
+
     /** How many times as large as the five nodes for which the times are made a cluster is; 1 for smaller ones. */
     static double crowd(int nodes) {
         return Math.max(1, nodes / 5.0);
+    }
+
+    /** The same for what every pair of nodes does, up to a limit that keeps waits within seconds. */
+    static double pairs(int nodes) {
+        return Math.min(MOST_PAIRS, Math.pow(crowd(nodes), 2));
     }
 }

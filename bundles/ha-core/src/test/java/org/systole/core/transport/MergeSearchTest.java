@@ -2,10 +2,15 @@ package org.systole.core.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.systole.core.transport.LargeView.SIZE;
+import static org.systole.core.transport.LargeView.range;
 
 import java.time.Duration;
+import java.util.List;
 import org.jgroups.JChannel;
+import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.DISCARD;
+import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.SHARED_LOOPBACK;
 import org.jgroups.protocols.SHARED_LOOPBACK_PING;
 import org.jgroups.protocols.UNICAST3;
@@ -61,6 +66,24 @@ class MergeSearchTest {
             network.discardAll(false);
             await().atMost(SOON).until(() -> first.getView().size() == 2);
             await().atMost(SOON).until(() -> second.getView().size() == 2);
+        }
+    }
+
+    @Test
+    void theFirstOfALargeViewLooksForAllAndAMemberThatIsBehindSaysSo() throws Exception {
+        short searches = ClassConfigurator.getProtocolId(MERGE3.class);
+        try (LargeView cluster = new LargeView(member -> new MergeSearch(SIZE + 1))) {
+            assertThat(cluster.during(2, searches)).allMatch(pair -> pair.get(0) == 0);
+
+            cluster.cutOff(List.of(SIZE - 1));
+            cluster.exclude(SIZE - 1);
+            cluster.sees(range(0, SIZE - 1));
+            cluster.heal();
+
+            assertThat(cluster.until(List.of(SIZE - 1, 0), searches).stream().filter(List.of(0, 1)::equals))
+                    .as("rounds of the first member meanwhile; unasked the last one looks in one of eleven")
+                    .hasSizeLessThan(4);
+            cluster.sees(range(0, SIZE));
         }
     }
 }
