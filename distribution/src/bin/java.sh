@@ -151,10 +151,9 @@ if [ "$name" = systole ]; then
         fi
         # Precedence over a busy machine's services, for all threads: whenever Java stops them, heartbeats wait for the last.
         nice=${SYSTOLE_NICE:--15}
-        if [ "$nice" != 0 ] && ! refused=$(renice --priority "$nice" -p $$ 2>&1); then
+        if [ "$nice" != 0 ] && ! refused=$(renice --priority "$nice" -p $$ 2>&1 >/dev/null); then
             echo "systole: this node has no precedence over the services of a busy machine (SYSTOLE_NICE=$nice" \
-                "needs root, and a number from -20 to 19; 0 asks for none): ${refused%%
-*}" >&2
+                "needs root, and a number from -20 to 19; 0 asks for none): $refused" >&2
         fi
         # The heap in large pages and one compiler thread: a node's start takes a twentieth less work.
         # shellcheck disable=SC2086

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -153,11 +154,20 @@ final class PlainCluster implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
+    /** What a node has said so far. */
+    List<String> console(String node) {
+        try {
+            return Files.readAllLines(bed.nodeProcess(node).orElseThrow().console());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Every view that a node has had so far. */
     List<String> views() throws IOException {
         List<String> views = new ArrayList<>();
         for (String node : bed.nodes()) {
-            Files.readAllLines(bed.nodeProcess(node).orElseThrow().console()).stream()
+            console(node).stream()
                     .filter(line -> line.contains("JGroupsMembership: "))
                     .forEach(views::add);
         }
@@ -169,7 +179,7 @@ final class PlainCluster implements AutoCloseable {
         StringBuilder words = new StringBuilder();
         for (String node : bed.nodes()) {
             NodeProcess process = bed.nodeProcess(node).orElseThrow();
-            List<String> lines = Files.readAllLines(process.console());
+            List<String> lines = console(node);
             words.append("\n" + node + (process.isAlive() ? " runs" : " has ended, " + process.exitValue()) + ":\n");
             words.append(String.join("\n", lines.subList(Math.max(0, lines.size() - 8), lines.size())));
         }

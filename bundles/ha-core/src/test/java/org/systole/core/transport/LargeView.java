@@ -39,7 +39,7 @@ final class LargeView implements AutoCloseable {
     private final Queue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
     private final List<List<Integer>> views = new CopyOnWriteArrayList<>();
 
-    private record Arrival(int from, int to, Set<Short> protocols) {}
+    private record Arrival(int from, int to, List<String> headers) {}
 
     /** @param tested gives each member what stands above discovery */
     LargeView(IntFunction<Protocol> tested) throws Exception {
@@ -110,27 +110,27 @@ final class LargeView implements AutoCloseable {
         first.up(new Event(Event.SUSPECT, List.of(addresses.get(member))));
     }
 
-    /** Who sent to whom the messages of a protocol that arrive while the first member sends so many to the last. */
-    List<List<Integer>> during(int messages, short protocol) {
+    /** Who sent to whom the messages of a kind that arrive while the first member sends so many to the last. */
+    List<List<Integer>> during(int messages, String kind) {
         arrivals.clear();
         await().atMost(SOON)
-                .until(() -> of(protocol).stream()
+                .until(() -> of(kind).stream()
                                 .filter(List.of(0, SIZE - 1)::equals)
                                 .count()
                         >= messages);
-        return of(protocol);
+        return of(kind);
     }
 
     /** The same until one goes this way. */
-    List<List<Integer>> until(List<Integer> pair, short protocol) {
+    List<List<Integer>> until(List<Integer> pair, String kind) {
         arrivals.clear();
-        await().atMost(SOON).until(() -> of(protocol).contains(pair));
-        return of(protocol);
+        await().atMost(SOON).until(() -> of(kind).contains(pair));
+        return of(kind);
     }
 
-    private List<List<Integer>> of(short protocol) {
+    private List<List<Integer>> of(String kind) {
         return arrivals.stream()
-                .filter(arrival -> arrival.protocols().contains(protocol))
+                .filter(arrival -> arrival.headers().stream().anyMatch(header -> header.startsWith(kind)))
                 .map(arrival -> List.of(arrival.from(), arrival.to()))
                 .toList();
     }
@@ -145,7 +145,7 @@ final class LargeView implements AutoCloseable {
 
         private boolean passes(Message message) {
             int from = addresses.indexOf(message.getSrc());
-            arrivals.add(new Arrival(from, member, message.getHeaders().keySet()));
+            arrivals.add(new Arrival(from, member, message.getHeaders().values().stream().map(String::valueOf).toList()));
             return !cuts.contains(List.of(from, member));
         }
 

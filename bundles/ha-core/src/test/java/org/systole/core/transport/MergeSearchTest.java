@@ -8,9 +8,7 @@ import static org.systole.core.transport.LargeView.range;
 import java.time.Duration;
 import java.util.List;
 import org.jgroups.JChannel;
-import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.DISCARD;
-import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.SHARED_LOOPBACK;
 import org.jgroups.protocols.SHARED_LOOPBACK_PING;
 import org.jgroups.protocols.UNICAST3;
@@ -71,7 +69,7 @@ class MergeSearchTest {
 
     @Test
     void theFirstOfALargeViewLooksForAllAndAMemberThatIsBehindSaysSo() throws Exception {
-        short searches = ClassConfigurator.getProtocolId(MERGE3.class);
+        String searches = "INFO";
         try (LargeView cluster = new LargeView(member -> new MergeSearch(SIZE + 1))) {
             assertThat(cluster.during(2, searches)).allMatch(pair -> pair.get(0) == 0);
 

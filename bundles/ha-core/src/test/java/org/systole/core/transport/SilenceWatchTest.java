@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jgroups.JChannel;
-import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.SHARED_LOOPBACK;
 import org.jgroups.protocols.SHARED_LOOPBACK_PING;
@@ -26,7 +25,7 @@ class SilenceWatchTest {
     private static final Timings PATIENT = new Timings(600_000, 6_000_000, 100, 500, 500);
     private static final Timings BRISK = new Timings(50, 1000, 100, 500, 500);
     private static final Timings CROWDED = new Timings(150, 3000, 100, 500, 500);
-    private static final short KEEPALIVES = ClassConfigurator.getProtocolId(FD_ALL3.class);
+    private static final String KEEPALIVES = "heartbeat";
 
     /** Keepalives that take longer than a silence may. */
     private static final int LONGER_THAN_A_SILENCE = 25;
