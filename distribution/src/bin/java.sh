@@ -159,8 +159,8 @@ if [ "$name" = systole ]; then
         # shellcheck disable=SC2086
         exec "$java" $common $shared -Xms48m -Xmx512m -XX:+UseTransparentHugePages -XX:CICompilerCount=1 \
             -XX:+ExitOnOutOfMemoryError $ipv4 -Djava.awt.headless=true \
-            -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true $SYSTOLE_JAVA_OPTS \
-            -cp "$platform" \
+            -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true -Dsun.net.httpserver.maxReqTime=60 \
+            $SYSTOLE_JAVA_OPTS -cp "$platform" \
             org.systole.launcher.Main "$home" "$@"
         ;;
     agent)

@@ -2,6 +2,7 @@ package org.systole.management;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,6 +25,7 @@ import org.systole.management.access.RemoteJmx;
 import org.systole.management.bean.MBeanTree;
 import org.systole.management.event.ClusterWatch;
 import org.systole.management.login.AdminPassword;
+import org.systole.management.login.Listener;
 import org.systole.management.login.Logins;
 
 /**
@@ -120,7 +122,7 @@ public final class Management {
         try {
             AdminPassword password = AdminPassword.in(base.resolve("var/admin.password"));
             Logins logins = new Logins(password, node.accounts(), System::nanoTime);
-            openJolokia(settings.jolokiaPort(), logins);
+            openJolokia(settings.jolokiaPort(), settings.jolokia(), node.console(), logins);
             openJmx(settings.jmxPort(), server, logins);
             open.push(offer.of(ClusterWatch.class, watch));
             open.push(offer.of(Logins.class, logins));
@@ -131,19 +133,23 @@ public final class Management {
         }
     }
 
-    private void openJolokia(int port, Logins logins) {
+    private void openJolokia(int port, Listener listener, Console console, Logins logins) {
         if (port == 0) {
             return;
         }
         try {
-            JolokiaEndpoint endpoint = JolokiaEndpoint.open(port, logins);
+            JolokiaEndpoint endpoint = JolokiaEndpoint.open(
+                    new InetSocketAddress(listener.address(), port),
+                    listener.tls(true, () -> console.view().node()),
+                    logins);
             open.push(endpoint);
             log.info("Jolokia answers at {}.", endpoint.url());
         } catch (IOException e) {
             log.error(
-                    "SY-1804 There is no Jolokia: port {} of 127.0.0.1 cannot be opened ({}). Set jolokia.port in"
-                            + " management.conf to a free one.",
+                    "SY-1804 There is no Jolokia: port {} of {} cannot be opened ({}). See jolokia.port,"
+                            + " jolokia.address and jolokia.certificate in management.conf.",
                     port,
+                    listener.address().getHostAddress(),
                     e.getMessage());
         }
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.TreeSet;
 import org.systole.api.text.FileText;
+import org.systole.management.login.Listener;
 
 /**
  * Settings of the bundle, from {@code BASE/management.conf}; the file may be missing.
@@ -17,10 +18,12 @@ import org.systole.api.text.FileText;
  * @param jmxPort {@code jmx.port}, 8779 unless set; 0 for no remote JMX
  * @param problems what in the file makes no sense, in sentences; the usual values are used instead
  */
-record ManagementSettings(int jolokiaPort, int jmxPort, List<String> problems) {
+record ManagementSettings(int jolokiaPort, int jmxPort, Listener jolokia, List<String> problems) {
     static final int JOLOKIA_PORT = 8778;
     static final int JMX_PORT = 8779;
     private static final int LAST_PORT = 65535;
+    private static final List<String> KNOWN =
+            List.of("jolokia.port", "jolokia.address", "jolokia.certificate", "jolokia.key", "jmx.port");
 
     ManagementSettings {
         problems = List.copyOf(problems);
@@ -37,10 +40,10 @@ record ManagementSettings(int jolokiaPort, int jmxPort, List<String> problems) {
             }
         }
         TreeSet<String> unknown = new TreeSet<>(read.stringPropertyNames());
-        unknown.removeAll(List.of("jolokia.port", "jmx.port"));
+        unknown.removeAll(KNOWN);
         // Other bundles read these, and judge them.
         unknown.removeIf(u -> u.startsWith("console.") || u.startsWith("metrics."));
-        unknown.forEach(u -> problems.add(file + ": unknown setting " + u + "; there is jolokia.port and jmx.port"));
+        unknown.forEach(u -> problems.add(file + ": unknown setting " + u + "; there is " + String.join(", ", KNOWN)));
         int jolokia = port(file, read, "jolokia.port", JOLOKIA_PORT, problems);
         int jmx = port(file, read, "jmx.port", JMX_PORT, problems);
         if (jolokia == jmx && jolokia != 0) {
@@ -48,7 +51,7 @@ record ManagementSettings(int jolokiaPort, int jmxPort, List<String> problems) {
                     + " another port");
             jmx = 0;
         }
-        return new ManagementSettings(jolokia, jmx, problems);
+        return new ManagementSettings(jolokia, jmx, Listener.of("jolokia", file, read, problems), problems);
     }
 
     private static int port(Path file, Properties read, String name, int usual, List<String> problems) {

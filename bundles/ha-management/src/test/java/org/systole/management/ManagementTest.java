@@ -365,7 +365,8 @@ class ManagementTest {
         assertThat(settings.problems()).hasSize(2).anyMatch(p -> p.contains("jmx.prt"));
         assertThat(ManagementSettings.of(base.resolve("none.conf")).problems()).isEmpty();
         Files.writeString(file, "\uFEFFjolokia.port=9001\r\n", StandardCharsets.UTF_16LE);
-        assertThat(ManagementSettings.of(file)).isEqualTo(new ManagementSettings(9001, 8779, List.of()));
+        assertThat(ManagementSettings.of(file))
+                .isEqualTo(new ManagementSettings(9001, 8779, settings.jolokia(), List.of()));
         Files.writeString(file, "jolokia.port=9000\njmx.port=9000\n");
         assertThat(ManagementSettings.of(file).jmxPort()).isZero();
     }

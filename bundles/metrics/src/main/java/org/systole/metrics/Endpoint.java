@@ -3,8 +3,6 @@ package org.systole.metrics;
 import com.sun.net.httpserver.Authenticator;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +18,7 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.management.login.HttpLogin;
+import org.systole.management.login.Listener;
 import org.systole.management.login.Logins;
 
 /** Metrics and health over HTTP. Only answers; nothing can be changed here. */
@@ -59,8 +58,7 @@ final class Endpoint implements AutoCloseable {
     static Endpoint open(
             InetSocketAddress address, Optional<SSLContext> tls, Optional<Supplier<Logins>> logins, Watch watch)
             throws IOException {
-        HttpServer http = tls.isPresent() ? HttpsServer.create(address, 0) : HttpServer.create(address, 0);
-        tls.ifPresent(context -> ((HttpsServer) http).setHttpsConfigurator(new HttpsConfigurator(context)));
+        HttpServer http = Listener.server(address, tls);
         ExecutorService workers =
                 new ThreadPoolExecutor(0, THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
                     Thread thread = new Thread(task, "systole-metrics-answer");

@@ -89,12 +89,12 @@ public final class Metrics {
     private boolean open(boolean told) {
         InetSocketAddress address = new InetSocketAddress(settings.address(), settings.port());
         try {
-            Protection protection = settings.protection();
             endpoint = Endpoint.open(
                     address,
-                    protection.tls(
-                            settings.address(), () -> cluster.snapshot().self().value()),
-                    protection.guests() ? Optional.empty() : Optional.of(() -> logins),
+                    settings.listener().tls(!settings.guests(), () -> cluster.snapshot()
+                            .self()
+                            .value()),
+                    settings.guests() ? Optional.empty() : Optional.of(() -> logins),
                     watch);
             log.info(
                     "Metrics are at port {} of {}.",

@@ -3,25 +3,24 @@ package org.systole.metrics;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
 import org.systole.api.text.FileText;
+import org.systole.management.login.Listener;
 
 /**
  * Settings of the bundle, from {@code BASE/management.conf}; the file may be missing. What does not begin with
  * {@code metrics.} is for other bundles.
  *
  * @param port {@code metrics.port}, 9664 unless set; 0 for no metrics
- * @param address {@code metrics.address}, this machine only unless set
+ * @param guests {@code metrics.guests}, whether they are given without a login
  * @param problems what in the file makes no sense, in sentences; the usual values are used instead
  */
-record MetricsSettings(int port, InetAddress address, Protection protection, List<String> problems) {
+record MetricsSettings(int port, Listener listener, boolean guests, List<String> problems) {
     /** That of {@code ha_cluster_exporter}, so that what scrapes it goes on. */
     static final int PORT = 9664;
 
@@ -50,8 +49,8 @@ record MetricsSettings(int port, InetAddress address, Protection protection, Lis
                                 file + ": unknown setting " + name + "; there is " + String.join(", ", KNOWN)));
         return new MetricsSettings(
                 port(file, read, problems),
-                address(file, read, problems),
-                Protection.of(file, read, problems),
+                Listener.of("metrics", file, read, problems),
+                guests(file, read, problems),
                 problems);
     }
 
@@ -65,24 +64,15 @@ record MetricsSettings(int port, InetAddress address, Protection protection, Lis
         return PORT;
     }
 
-    private static InetAddress address(Path file, Properties read, List<String> problems) {
-        String value = read.getProperty("metrics.address", "127.0.0.1").strip();
-        return literal(value).orElseGet(() -> {
-            problems.add(file + ": metrics.address=" + value + " is no address, such as 192.0.2.7, or 0.0.0.0 for every"
-                    + " one of this node; 127.0.0.1 is used");
-            return InetAddress.getLoopbackAddress();
-        });
+    private static boolean guests(Path file, Properties read, List<String> problems) {
+        String guests = read.getProperty("metrics.guests", "yes").strip();
+        if (!guests.matches("yes|no")) {
+            problems.add(file + ": metrics.guests=" + guests + " is neither yes nor no; no is used");
+        }
+        return guests.equals("yes");
     }
 
-    /** No name: looking it up may take long, and may give another address tomorrow. */
-    private static Optional<InetAddress> literal(String value) {
-        if (!value.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(InetAddress.getByName(value));
-        } catch (UnknownHostException e) {
-            return Optional.empty();
-        }
+    InetAddress address() {
+        return listener.address();
     }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.Measures;
+import org.systole.management.login.Listener;
 
 class MetricsTest {
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -35,7 +36,10 @@ class MetricsTest {
     private final Metrics metrics = new Metrics(
             cluster,
             new MetricsSettings(
-                    port, InetAddress.getLoopbackAddress(), new Protection(true, "", "", Path.of("")), List.of()));
+                    port,
+                    new Listener("metrics", InetAddress.getLoopbackAddress(), "", "", Path.of("")),
+                    true,
+                    List.of()));
 
     @TempDir
     Path directory;
@@ -162,7 +166,10 @@ class MetricsTest {
         Files.writeString(file, "metrics.port=0\nmetrics.address=0.0.0.0\n");
         assertThat(MetricsSettings.of(file))
                 .isEqualTo(new MetricsSettings(
-                        0, InetAddress.getByName("0.0.0.0"), new Protection(true, "", "", directory), List.of()));
+                        0,
+                        new Listener("metrics", InetAddress.getByName("0.0.0.0"), "", "", directory),
+                        true,
+                        List.of()));
     }
 
     @Test

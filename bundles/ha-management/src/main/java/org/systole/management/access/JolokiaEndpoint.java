@@ -2,14 +2,16 @@ package org.systole.management.access;
 
 import com.sun.net.httpserver.Authenticator;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import org.jolokia.core.api.LogHandler;
 import org.jolokia.jvmagent.JolokiaServer;
 import org.jolokia.jvmagent.JolokiaServerConfig;
@@ -17,9 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.management.bean.CallingUser;
 import org.systole.management.login.HttpLogin;
+import org.systole.management.login.Listener;
 import org.systole.management.login.Logins;
 
-/** MBeans over HTTP, by Jolokia, on loopback, for whoever may see all of the cluster. */
+/** MBeans over HTTP, by Jolokia, for whoever may see all of the cluster. */
 public final class JolokiaEndpoint implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(JolokiaEndpoint.class);
     private static final String PATH = "/jolokia/";
@@ -40,11 +43,11 @@ public final class JolokiaEndpoint implements AutoCloseable {
     /**
      * Serves from now on.
      *
-     * @param port 0 for any that is free
      * @throws IOException where the port is taken
      */
-    public static JolokiaEndpoint open(int port, Logins logins) throws IOException {
-        HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), WAITING);
+    public static JolokiaEndpoint open(InetSocketAddress address, Optional<SSLContext> tls, Logins logins)
+            throws IOException {
+        HttpServer http = Listener.server(address, tls);
         ExecutorService workers = new ThreadPoolExecutor(
                 THREADS, THREADS, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING), task -> {
                     Thread thread = new Thread(task, "systole-jolokia");
@@ -58,13 +61,11 @@ public final class JolokiaEndpoint implements AutoCloseable {
         return new JolokiaEndpoint(http, workers, jolokia);
     }
 
-    public int port() {
-        return http.getAddress().getPort();
-    }
-
     /** Where clients find it. */
     public String url() {
-        return "http://127.0.0.1:" + port() + PATH;
+        String host = http.getAddress().getAddress().getHostAddress();
+        return (http instanceof HttpsServer ? "https://" : "http://") + (host.contains(":") ? "[" + host + "]" : host)
+                + ":" + http.getAddress().getPort() + PATH;
     }
 
     /** Jolokia's settings; passwords are not among them, because Jolokia tells its settings to whoever asks. */

@@ -37,7 +37,7 @@ public final class SystoleRestrictor implements Restrictor {
         return AccessRules.invocable(name, operation);
     }
 
-    /** The socket is on loopback, and the password is asked for. */
+    /** The site says where the socket listens, and the password is asked for. */
     @Override
     public boolean isRemoteAccessAllowed(String... hostOrAddress) {
         return true;

@@ -1,5 +1,5 @@
 /**
- * How clients from outside get to the MBeans: Jolokia over HTTP and remote JMX, both on loopback, both with the admin
+ * How clients from outside get to the MBeans: Jolokia over HTTP, and remote JMX on loopback; both with a
  * password, both limited to what {@link org.systole.management.access.AccessRules} allows. The only place for sockets.
  * Start reading there.
  */

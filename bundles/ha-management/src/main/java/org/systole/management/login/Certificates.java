@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -62,6 +63,8 @@ public final class Certificates {
             store.load(null, null);
             store.setKeyEntry("console", key(key, chain[0].getPublicKey().getAlgorithm()), STORE.toCharArray(), chain);
             return context(store);
+        } catch (NoSuchFileException e) {
+            throw new IOException("there is no file " + e.getFile(), e);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(
                     certificate + " and " + key + " make no certificate with its key: " + e.getMessage(), e);
