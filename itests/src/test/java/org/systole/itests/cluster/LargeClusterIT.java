@@ -32,11 +32,13 @@ class LargeClusterIT {
         try (PlainCluster started = PlainCluster.start("large", 9)) {
             cluster = started;
             List<String> all = cluster.bed().nodes();
-            await().atMost(SOON).until(() -> all.stream().allMatch(node -> !said(node, "The console is at").isEmpty()));
+            await().atMost(SOON).until(() -> all.stream()
+                    .allMatch(node -> !said(node, "The console is at").isEmpty()));
             allAreOnlineAndStay(all);
 
             // Of four parts one at least has none of the three lookouts.
-            List<List<String>> parts = List.of(all.subList(0, 2), all.subList(2, 4), all.subList(4, 6), all.subList(6, 9));
+            List<List<String>> parts =
+                    List.of(all.subList(0, 2), all.subList(2, 4), all.subList(4, 6), all.subList(6, 9));
             cluster.bed().split(parts);
             parts.forEach(this::see);
             cluster.bed().heal();
@@ -64,9 +66,8 @@ class LargeClusterIT {
     }
 
     private void see(List<String> part) {
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(part)
-                        .allSatisfy(node -> assertThat(said(node, " sees [")).contains(" sees " + part)));
+        await().atMost(SOON).untilAsserted(() -> assertThat(part)
+                .allSatisfy(node -> assertThat(said(node, " sees [")).contains(" sees " + part)));
     }
 
     /** The last line with this in it; empty if there is none. */

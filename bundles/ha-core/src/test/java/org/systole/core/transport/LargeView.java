@@ -114,10 +114,8 @@ final class LargeView implements AutoCloseable {
     List<List<Integer>> during(int messages, String kind) {
         arrivals.clear();
         await().atMost(SOON)
-                .until(() -> of(kind).stream()
-                                .filter(List.of(0, SIZE - 1)::equals)
-                                .count()
-                        >= messages);
+                .until(() ->
+                        of(kind).stream().filter(List.of(0, SIZE - 1)::equals).count() >= messages);
         return of(kind);
     }
 
@@ -145,7 +143,10 @@ final class LargeView implements AutoCloseable {
 
         private boolean passes(Message message) {
             int from = addresses.indexOf(message.getSrc());
-            arrivals.add(new Arrival(from, member, message.getHeaders().values().stream().map(String::valueOf).toList()));
+            arrivals.add(new Arrival(
+                    from,
+                    member,
+                    message.getHeaders().values().stream().map(String::valueOf).toList()));
             return !cuts.contains(List.of(from, member));
         }
 
