@@ -72,8 +72,12 @@ final class Unmount {
         return !isMounted();
     }
 
+    /** The kernel gives the number of a mount that has gone to the next one, which another resource may just make. */
     private boolean isMounted() {
-        return call.mounts().mounts().stream().anyMatch(now -> now.id() == mount.id());
+        return call.mounts().mounts().stream()
+                .anyMatch(now -> now.id() == mount.id()
+                        && now.point().equals(mount.point())
+                        && now.device().equals(mount.device()));
     }
 
     /** The last try should fail for its own reason, not for lack of time. */

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,9 +43,13 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
 
     /** Other tests on this machine may copy our mounts into namespaces of theirs; that is not what is tested here. */
     static FilesystemAgent agent() {
+        return agent(MountTable::read);
+    }
+
+    static FilesystemAgent agent(Supplier<MountTable> mounts) {
         return new FilesystemAgent(new Machine(
                 ProcessTable.local(),
-                MountTable::read,
+                mounts,
                 CommandRunner.local(),
                 Ticker.system(),
                 Path.of("/sys"),

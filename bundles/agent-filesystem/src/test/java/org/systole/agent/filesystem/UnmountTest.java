@@ -8,6 +8,8 @@ import java.io.FileInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -19,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.agent.ResourceAgent.Step;
+import org.systole.api.linux.Mount;
+import org.systole.api.linux.MountTable;
 import org.systole.api.linux.ProcessTable;
 import org.systole.testkit.AgentCalls;
 import org.systole.testkit.NeedsRoot;
@@ -63,6 +67,26 @@ class UnmountTest {
         assertThat(disk.isMounted()).isFalse();
         assertThat(result.steps()).extracting(Step::what).anyMatch(what -> what.contains("process " + holder.pid()));
         assertThat(holder.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void aMountThatGetsTheNumberOfThisOneIsNotTakenForIt() throws Exception {
+        Mount ours = disk.mounts().get(0);
+        Mount next =
+                new Mount(ours.id(), ours.parent(), "0:999", "/", "/other", "tmpfs", "other", List.of(), List.of());
+        FilesystemAgent agent = FilesystemAgentMountTest.agent(() -> {
+            List<Mount> now = new ArrayList<>(MountTable.read().mounts());
+            if (!disk.isMounted()) {
+                now.add(next);
+            }
+            return new MountTable(now);
+        });
+        Map<String, String> parameters = Map.of("device", ours.source(), "directory", ours.point(), "fstype", "ext4");
+
+        Result result = new AgentCalls(agent, parameters, Duration.ofSeconds(20)).stop();
+
+        assertThat(result.status()).as(result.reason()).isEqualTo(Status.OK);
+        assertThat(disk.isMounted()).isFalse();
     }
 
     @Test
