@@ -107,8 +107,8 @@ class MixedVersionsIT {
         String why = "refuses node1: its version of Systole is too old, as this cluster uses tickets";
         await().atMost(ClusterUnderTest.SOON)
                 .untilAsserted(() -> assertThat(console(OLD)).contains(why));
-        await().untilAsserted(
-                        () -> assertThat(console("node2") + console("node3")).contains(why));
+        await().atMost(ClusterUnderTest.SOON).untilAsserted(() -> assertThat(console("node2") + console("node3"))
+                .contains(why));
         assertThat(lamps.ask("crm_ticket", "-t", "north", "-G", "granted")).contains("true");
 
         lamps.ask("crm_ticket", "-t", "north", "--cleanup", "--force");

@@ -107,7 +107,7 @@ public final class JoinGuard extends Protocol {
     private boolean takes(Message message) {
         Refusal refusal = message.getHeader(ID);
         if (refusal != null) {
-            report("refused by " + message.getSrc(), refusal.reason());
+            report(refusal.reason());
             return true;
         }
         GMS.GmsHeader header = message.getHeader(VIEWS);
@@ -129,7 +129,7 @@ public final class JoinGuard extends Protocol {
         if (objection.isEmpty()) {
             return false;
         }
-        report(MemberAddress.nameOf(joiner), objection.get());
+        report(objection.get());
         try {
             Message answer = new BytesMessage(joiner, Util.streamableToBuffer(new JoinRsp(objection.get())))
                     .putHeader(VIEWS, new GMS.GmsHeader(GMS.GmsHeader.JOIN_RSP));
@@ -151,7 +151,7 @@ public final class JoinGuard extends Protocol {
             Optional<String> objection = mayBeOutOfDate() ? Optional.empty() : objection(member);
             if (objection.isPresent()) {
                 refused = true;
-                report(MemberAddress.nameOf(member), objection.get());
+                report(objection.get());
                 down_prot.down(new EmptyMessage(member).putHeader(ID, new Refusal(objection.get())));
             }
         }
@@ -203,18 +203,24 @@ public final class JoinGuard extends Protocol {
                 + joiner.incarnation().uuid() + "). Give every node its own name";
     }
 
-    private void report(String who, String what) {
+    private void report(String refusal) {
+        if (isNews(refusal, System.nanoTime())) {
+            LOG.warn("SY-1110 {}", refusal);
+        }
+    }
+
+    /** The same refusal is told once a minute; another one at once, also of the same node. */
+    boolean isNews(String refusal, long nanos) {
         synchronized (reported) {
-            long now = System.nanoTime();
-            Long before = reported.get(who);
-            if (before != null && now - before < REPORT_EVERY_NANOS) {
-                return;
+            Long before = reported.get(refusal);
+            if (before != null && nanos - before < REPORT_EVERY_NANOS) {
+                return false;
             }
             if (reported.size() >= MOST_REPORTS) {
                 reported.clear();
             }
-            reported.put(who, now);
+            reported.put(refusal, nanos);
+            return true;
         }
-        LOG.warn("SY-1110 {}", what);
     }
 }
