@@ -155,6 +155,10 @@ if [ "$name" = systole ]; then
             echo "systole: this node has no precedence over the services of a busy machine (SYSTOLE_NICE=$nice" \
                 "needs root, and a number from -20 to 19; 0 asks for none): $refused" >&2
         fi
+        # Of classes on its class path, Java's archive holds the most.
+        for bundle in "$home"/bundle/10-framework/*.jar "$core"/*.jar; do
+            platform=$platform:$bundle
+        done
         # The heap in large pages and one compiler thread: a node's start takes a twentieth less work.
         # shellcheck disable=SC2086
         exec "$java" $common $shared -Xms48m -Xmx512m -XX:+UseTransparentHugePages -XX:CICompilerCount=1 \

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import org.apache.felix.framework.FrameworkFactory;
+import org.apache.felix.framework.Felix;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
@@ -44,8 +44,10 @@ public final class Platform implements AutoCloseable {
 
     private final Framework framework;
     private final FrameworkLog says;
+    private final ClassPathBundles classPath;
 
-    private Platform(Framework framework, FrameworkLog says) {
+    private Platform(Framework framework, FrameworkLog says, ClassPathBundles classPath) {
+        this.classPath = classPath;
         this.framework = framework;
         this.says = says;
     }
@@ -56,7 +58,7 @@ public final class Platform implements AutoCloseable {
      * @param cache where it keeps its files; emptied at each start
      */
     public static Platform start(Path cache) throws Refusal {
-        return start(cache, "", Map.of());
+        return start(cache, "", Map.of(), ClassPathBundles.NONE);
     }
 
     /**
@@ -64,8 +66,9 @@ public final class Platform implements AutoCloseable {
      *
      * @param packages further packages of the class path that bundles see, as in {@code Export-Package}; may be empty
      * @param properties what bundles may ask the framework for
+     * @param classPath bundles that get no class loader of their own
      */
-    static Platform start(Path cache, String packages, Map<String, String> properties) throws Refusal {
+    static Platform start(Path cache, String packages, Map<String, String> properties, ClassPathBundles classPath) throws Refusal {
         Map<String, Object> settings = new HashMap<>(properties);
         settings.put(Constants.FRAMEWORK_STORAGE, cache.toString());
         settings.put(Constants.FRAMEWORK_STORAGE_CLEAN, Constants.FRAMEWORK_STORAGE_CLEAN_ONFIRSTINIT);
@@ -77,13 +80,13 @@ public final class Platform implements AutoCloseable {
         settings.put("felix.log.level", "2");
         FrameworkLog says = new FrameworkLog();
         settings.put("felix.log.logger", says);
-        Framework framework = new FrameworkFactory().newFramework(settings);
+        Framework framework = new Felix(settings, classPath);
         try {
             framework.start();
         } catch (BundleException e) {
             throw new Refusal(Refusal.SOFTWARE, "the OSGi framework does not start: " + e.getMessage());
         }
-        return new Platform(framework, says);
+        return new Platform(framework, says, classPath);
     }
 
     /** The context of the system bundle. */
@@ -106,8 +109,8 @@ public final class Platform implements AutoCloseable {
     }
 
     private Bundle install(int level, Path file) throws Refusal {
-        try (InputStream stream = Files.newInputStream(file)) {
-            Bundle bundle = context().installBundle(file.toUri().toString(), stream);
+        try (InputStream stream = classPath.has(file) ? null : Files.newInputStream(file)) {
+            Bundle bundle = context().installBundle(ClassPathBundles.location(file), stream);
             bundle.adapt(BundleStartLevel.class).setStartLevel(level);
             return bundle;
         } catch (BundleException | IOException e) {

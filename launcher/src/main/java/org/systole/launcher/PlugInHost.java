@@ -47,7 +47,7 @@ public final class PlugInHost implements AutoCloseable {
         Map<String, String> properties = new HashMap<>(Map.of(Platform.HOME, home.toString()));
         base.ifPresent(directory -> properties.put(Platform.BASE, directory.toString()));
         Path cache = temporary();
-        Platform platform = Platform.start(cache, exports(api), properties);
+        Platform platform = Platform.start(cache, exports(api), properties, ClassPathBundles.NONE);
         SortedMap<Integer, List<Path>> level = new TreeMap<>(Levels.of(home.resolve("bundle")));
         level.keySet().retainAll(List.of(FRAMEWORK_LEVEL));
         platform.startBundles(level);
