@@ -40,6 +40,7 @@ final class Hearing {
         final Attention attention;
         final SortedMap<NodeId, Long> apart = new TreeMap<>();
         SortedSet<NodeId> condemned = new TreeSet<>();
+        SortedSet<NodeId> spared = new TreeSet<>();
 
         Ear(SimulatedNode process, List<NodeId> nodes, long now) {
             this.process = process;
@@ -123,7 +124,7 @@ final class Hearing {
             for (Ear other : ears.values()) {
                 NodeId to = other.process.node;
                 boolean heard = !to.equals(from) && !other.process.paused && carries(network, from, to);
-                if (heard && !agenda.chance(0.01)) {
+                if (heard && !speaker.spared.contains(to) && !agenda.chance(0.01)) {
                     other.detector.heard(network, address(from, network), beat, other.attention.listened());
                 }
             }
@@ -145,6 +146,7 @@ final class Hearing {
             boolean answers = carries(look.network(), self, look.node()) && carries(look.network(), look.node(), self);
             agenda.after(answers ? 1 : BEAT, () -> ear.detector.looked(look, answers));
         });
+        ear.spared = judgement.spared();
         SortedSet<NodeId> before = ear.condemned;
         ear.condemned = judgement.condemned();
         ear.condemned.stream().filter(node -> !before.contains(node)).forEach(node -> condemn(ear, node));

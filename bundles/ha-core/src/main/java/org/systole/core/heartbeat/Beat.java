@@ -15,12 +15,14 @@ import org.systole.api.model.NodeId;
  * @param from who says it
  * @param home its address on the first network, by which the group communication knows it
  * @param others what it knows of the others
+ * @param calls whether it asks all to speak to all; a node that sends version 1 always does
  */
-public record Beat(NodeId from, String home, SortedMap<NodeId, Heard> others) {
+public record Beat(NodeId from, String home, SortedMap<NodeId, Heard> others, boolean calls) {
     /** Stands for every age above it. */
     static final int LONG_AGO = 0xffff;
 
-    private static final byte VERSION = 1;
+    private static final byte FIRST_VERSION = 1;
+    private static final byte VERSION = 2;
     private static final int LONGEST_TEXT = 255;
     private static final int MOST_OTHERS = 1000;
 
@@ -42,7 +44,7 @@ public record Beat(NodeId from, String home, SortedMap<NodeId, Heard> others) {
 
     /** The form on the wire. */
     public byte[] encode() {
-        int size = 1 + 2 * (1 + LONGEST_TEXT) + Short.BYTES + others.size() * (1 + LONGEST_TEXT + Short.BYTES + 1);
+        int size = 1 + 2 * (1 + LONGEST_TEXT) + Short.BYTES + 1 + others.size() * (1 + LONGEST_TEXT + Short.BYTES + 1);
         ByteBuffer out = ByteBuffer.allocate(size).put(VERSION);
         put(out, from.value());
         put(out, home);
@@ -51,6 +53,7 @@ public record Beat(NodeId from, String home, SortedMap<NodeId, Heard> others) {
             put(out, node.value());
             out.putShort((short) heard.age()).put((byte) (heard.gone() ? 1 : 0));
         });
+        out.put((byte) (calls ? 1 : 0));
         byte[] bytes = new byte[out.position()];
         out.flip().get(bytes);
         return bytes;
@@ -67,7 +70,7 @@ public record Beat(NodeId from, String home, SortedMap<NodeId, Heard> others) {
     /** Reads what {@link #encode} wrote; empty if it is something else. */
     public static Optional<Beat> parse(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        if (in.remaining() < 1 || in.get() < VERSION) {
+        if (in.remaining() < 1 || in.get() < FIRST_VERSION) {
             return Optional.empty();
         }
         Optional<String> from = text(in).filter(name -> !name.isBlank());
@@ -84,9 +87,10 @@ public record Beat(NodeId from, String home, SortedMap<NodeId, Heard> others) {
             }
             others.put(new NodeId(node.get()), new Heard(in.getShort() & LONG_AGO, in.get() != 0));
         }
-        return count < 0 || count > MOST_OTHERS
+        boolean first = bytes[0] == FIRST_VERSION;
+        return count < 0 || count > MOST_OTHERS || !first && !in.hasRemaining()
                 ? Optional.empty()
-                : Optional.of(new Beat(new NodeId(from.get()), home.get(), others));
+                : Optional.of(new Beat(new NodeId(from.get()), home.get(), others, first || in.get() != 0));
     }
 
     private static Optional<String> text(ByteBuffer in) {

@@ -19,6 +19,9 @@ import org.systole.api.model.NodeId;
  * regularly on two networks or more, and is silent on all of them for twice as long as any pause of the last minutes;
  * its kernel, which answered before, answers on none of them; every other member is heard; and a majority of all nodes
  * says the same.
+ *
+ * <p>In a large view most members hear only the {@link Lookouts} until there is a {@link RollCall}. Only lookouts know
+ * how regular such a member was of late, so most of them must be among those who condemn it.
  */
 public final class Detector {
     /** No shorter silence means anything, in milliseconds. */
@@ -27,7 +30,9 @@ public final class Detector {
     private final Settings settings;
     private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
     private SortedSet<NodeId> gone = new TreeSet<>();
+    private final RollCall rollCall = new RollCall();
     private long awakeSince;
+    private boolean doubts;
     private long deadtime;
 
     /**
@@ -79,19 +84,24 @@ public final class Detector {
      * @param looks what has to be seen now
      * @param losses networks that do not reach a member
      * @param detours by the address on the first network
+     * @param spared members that need not hear this node at present
      */
     public record Judgement(
             SortedSet<NodeId> gone,
             SortedSet<NodeId> condemned,
             List<Look> looks,
             List<Loss> losses,
-            SortedMap<String, Detour> detours) {}
+            SortedMap<String, Detour> detours,
+            SortedSet<NodeId> spared) {}
 
     /** A heartbeat was heard on this network, from this address. */
     public void heard(int network, String address, Beat beat, long now) {
         Peer peer = peers.get(beat.from());
         if (peer != null) {
             peer.heard(network, address, beat, settings.self(), now);
+            if (beat.calls()) {
+                rollCall.heardCall(now);
+            }
         }
     }
 
@@ -106,28 +116,50 @@ public final class Detector {
     /** This node did not listen for a while: what it knew may be out of date, so it holds nobody gone at first. */
     public void woke(long now) {
         awakeSince = now;
+        peers.values().forEach(peer -> peer.woke(now));
+    }
+
+    /** Whether something is amiss that is found out elsewhere, and that all should hear of. */
+    public void doubts(boolean now) {
+        doubts = now;
+    }
+
+    /** Whether nothing is expected of this node at present, so that what it says does not come regularly. */
+    public boolean rests(NodeId node) {
+        return peers.containsKey(node) && peers.get(node).rests();
+    }
+
+    /** Where the heartbeats of these nodes come from on a network. */
+    public SortedSet<String> addresses(Set<NodeId> nodes, int network) {
+        SortedSet<String> addresses = new TreeSet<>();
+        nodes.stream()
+                .filter(peers::containsKey)
+                .forEach(node -> addresses.add(peers.get(node).ways().get(network).address()));
+        return addresses;
     }
 
     /** What this node says on a network now. */
     public Beat beat(int network, long now) {
         SortedMap<NodeId, Beat.Heard> others = new TreeMap<>();
         peers.forEach((node, peer) -> {
-            long silence = peer.ways().get(network).silence(now);
+            long silence = peer.ways().get(network).silence(peer.time(now));
             others.put(node, new Beat.Heard((int) Math.min(Beat.LONG_AGO, silence), gone.contains(node)));
         });
-        return new Beat(settings.self(), settings.home(), others);
+        return new Beat(settings.self(), settings.home(), others, rollCall.calls(now));
     }
 
-    /** @param members who is in the view */
+    /** @param members who is in the view, in its order */
     public Judgement judge(Set<NodeId> members, long now) {
+        List<NodeId> lookouts = Lookouts.of(members);
+        SortedSet<NodeId> spared = spare(members, lookouts, now);
         List<Look> looks = new ArrayList<>();
         List<Loss> losses = new ArrayList<>();
         SortedMap<String, Detour> detours = new TreeMap<>();
         peers.forEach((node, peer) -> {
-            peer.judge(awakeSince, now);
+            peer.judge(now);
             for (int network = 0; network < settings.networks(); network++) {
                 Way way = peer.ways().get(network);
-                if (settings.physical().contains(node) && way.beginsLook(now)) {
+                if (settings.physical().contains(node) && way.beginsLook(peer.time(now))) {
                     looks.add(new Look(node, network, way.address()));
                 }
                 if (way.isLost() && members.contains(node)) {
@@ -142,13 +174,28 @@ public final class Detector {
             }
         });
         gone = gone(members, now);
-        return new Judgement(gone, condemned(members, now), looks, losses, detours);
+        return new Judgement(gone, condemned(members, lookouts, now), looks, losses, detours, spared);
+    }
+
+    /** Settles whose silence counts from now on, and answers who need not hear this node. */
+    private SortedSet<NodeId> spare(Set<NodeId> members, List<NodeId> lookouts, long now) {
+        boolean amiss = doubts
+                || peers.entrySet().stream()
+                        .anyMatch(peer -> members.contains(peer.getKey()) && !peer.getValue().isCalm(now));
+        rollCall.look(amiss && !lookouts.isEmpty(), members.size(), now);
+        SortedSet<NodeId> far = new TreeSet<>();
+        if (!lookouts.isEmpty() && !lookouts.contains(settings.self())) {
+            members.stream().filter(node -> peers.containsKey(node) && !lookouts.contains(node)).forEach(far::add);
+        }
+        peers.forEach((node, peer) -> peer.await(!far.contains(node) || rollCall.awaitsAll(now), now));
+        return rollCall.speaksToAll(now) ? new TreeSet<>() : far;
     }
 
     /** What is known of a node, network by network, for the log. */
     public String evidence(NodeId node, long now) {
         List<String> ways = new ArrayList<>();
-        peers.get(node).ways().forEach(way -> ways.add(way.evidence(now)));
+        Peer peer = peers.get(node);
+        peer.ways().forEach(way -> ways.add(way.evidence(peer.time(now))));
         return String.join("; ", ways);
     }
 
@@ -167,16 +214,22 @@ public final class Detector {
         return certain ? silent : new TreeSet<>();
     }
 
-    private SortedSet<NodeId> condemned(Set<NodeId> members, long now) {
+    private SortedSet<NodeId> condemned(Set<NodeId> members, List<NodeId> lookouts, long now) {
         SortedSet<NodeId> condemned = new TreeSet<>(gone);
         condemned.removeIf(node -> {
-            long votes = 1
-                    + peers.entrySet().stream()
-                            .filter(peer -> members.contains(peer.getKey()))
-                            .filter(peer -> peer.getValue().holdsGone(node, now))
-                            .count();
-            return votes <= (peers.size() + 1) / 2;
+            boolean watchedByAll = lookouts.isEmpty() || lookouts.contains(node);
+            return 1 + others(members, node, now) <= (peers.size() + 1) / 2
+                    || !watchedByAll
+                            && (lookouts.contains(settings.self()) ? 1 : 0) + others(lookouts, node, now)
+                                    <= lookouts.size() / 2;
         });
         return condemned;
+    }
+
+    /** How many of these, this node aside, hold a node gone. */
+    private long others(Collection<NodeId> judges, NodeId node, long now) {
+        return judges.stream()
+                .filter(judge -> peers.containsKey(judge) && peers.get(judge).holdsGone(node, now))
+                .count();
     }
 }

@@ -7,7 +7,10 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
 
-/** What this node knows of another one over all networks. */
+/**
+ * What this node knows of another one over all networks. Its ways go by a {@link #time} of their own, which stands still
+ * while the other is not expected to speak.
+ */
 final class Peer {
     /** Who just began to be heard may not be heard everywhere yet, in milliseconds. */
     private static final long BEGINNING = 3000;
@@ -19,6 +22,9 @@ final class Peer {
     private String home = "";
     private long since = -1;
     private long backSince;
+    private long awakeSince;
+    private long rested;
+    private long restsSince = -1;
     private SortedSet<NodeId> gone = new TreeSet<>();
 
     Peer(int networks, long deadtime) {
@@ -32,6 +38,26 @@ final class Peer {
         ways.forEach(way -> way.deadtime(millis));
     }
 
+    /** From now on its silence counts, or does not. */
+    void await(boolean awaited, long listened) {
+        rested = listened - time(listened);
+        restsSince = awaited ? -1 : listened;
+    }
+
+    boolean rests() {
+        return restsSince >= 0;
+    }
+
+    /** For how long this node has waited to hear it, of the time in which it listened. */
+    long time(long listened) {
+        return (rests() ? restsSince : listened) - rested;
+    }
+
+    /** This node did not listen for a while. */
+    void woke(long listened) {
+        awakeSince = time(listened);
+    }
+
     List<Way> ways() {
         return ways;
     }
@@ -41,7 +67,8 @@ final class Peer {
         return home;
     }
 
-    void heard(int network, String address, Beat beat, NodeId self, long now) {
+    void heard(int network, String address, Beat beat, NodeId self, long listened) {
+        long now = time(listened);
         if (silence(now) > deadtime) {
             since = now;
             ways.forEach(Way::beginAnew);
@@ -59,31 +86,34 @@ final class Peer {
     }
 
     /** Milliseconds since it was heard anywhere. */
-    long silence(long now) {
+    private long silence(long now) {
         return ways.stream().mapToLong(way -> way.silence(now)).min().orElse(Long.MAX_VALUE);
     }
 
-    boolean isThere(long now) {
-        return silence(now) <= LATELY;
+    boolean isThere(long listened) {
+        return silence(time(listened)) <= LATELY;
+    }
+
+    /** Whether all is well on every network. */
+    boolean isCalm(long listened) {
+        return ways.stream().allMatch(way -> way.isCalm(time(listened)));
     }
 
     /** Whether it is there and holds that node gone. */
-    boolean holdsGone(NodeId node, long now) {
-        return isThere(now) && gone.contains(node);
+    boolean holdsGone(NodeId node, long listened) {
+        return !rests() && isThere(listened) && gone.contains(node);
     }
 
-    /**
-     * Right after one of the two stood still, all networks look as if they had been lost.
-     *
-     * @param awakeSince when this node last did
-     */
-    void judge(long awakeSince, long now) {
-        boolean there = isThere(now) && now - since >= BEGINNING && now - Math.max(backSince, awakeSince) >= LATELY;
+    /** Right after one of the two stood still, all networks look as if they had been lost. */
+    void judge(long listened) {
+        long now = time(listened);
+        boolean there = isThere(listened) && now - since >= BEGINNING && now - Math.max(backSince, awakeSince) >= LATELY;
         ways.forEach(way -> way.judge(there, now));
     }
 
     /** Whether it was heard and seen on two networks at least, and is dead on all of them. */
-    boolean isDead(long shortest, long now) {
+    boolean isDead(long shortest, long listened) {
+        long now = time(listened);
         List<Way> telling = ways.stream().filter(Way::isTelling).toList();
         return telling.size() >= 2
                 && silence(now) > shortest
@@ -91,7 +121,8 @@ final class Peer {
     }
 
     /** The first network that reaches it; empty when none does. */
-    Optional<Integer> reachedOver(long now) {
+    Optional<Integer> reachedOver(long listened) {
+        long now = time(listened);
         return IntStream.range(0, ways.size())
                 .filter(i -> !ways.get(i).isLost() && ways.get(i).silence(now) <= deadtime)
                 .boxed()

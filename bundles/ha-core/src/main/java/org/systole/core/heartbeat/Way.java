@@ -9,6 +9,9 @@ final class Way {
     /** How long an answer of the kernel shows that it would answer. */
     private static final long ANSWER_COUNTS = 60_000;
 
+    /** After so long a silence two heartbeats are missing. */
+    private static final long CALM = 250;
+
     private static final long LOOK_IN_DOUBT = 200;
     private static final long LOOK_ROUTINE = 10_000;
 
@@ -73,6 +76,11 @@ final class Way {
         } else if (now - fineSince >= STEADY) {
             lost = false;
         }
+    }
+
+    /** Whether nothing is amiss here, in either direction, and it is known how regular the other is. */
+    boolean isCalm(long now) {
+        return !lost && fineSince >= 0 && rhythm.isKnown() && rhythm.silence(now) <= CALM;
     }
 
     /** Whether silence here would say something about the other: it was heard regularly, and its kernel answers. */

@@ -1,5 +1,6 @@
 package org.systole.core.transport;
 
+import java.util.LinkedHashSet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -195,7 +196,7 @@ public final class ClusterChannel implements AutoCloseable {
         return view.getMembers().stream()
                 .flatMap(member -> MemberAddress.of(member).stream())
                 .map(MemberAddress::node)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Networks that do not reach every member, while another one does. */

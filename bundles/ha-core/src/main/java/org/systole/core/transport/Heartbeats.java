@@ -1,5 +1,6 @@
 package org.systole.core.transport;
 
+import java.util.LinkedHashSet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -69,7 +70,7 @@ final class Heartbeats implements AutoCloseable {
     private final AtomicReference<Long> deadtime = new AtomicReference<>();
     private volatile boolean closed;
     private long listened;
-    private Judgement last = new Judgement(new TreeSet<>(), new TreeSet<>(), List.of(), List.of(), new TreeMap<>());
+    private Judgement last = new Judgement(new TreeSet<>(), new TreeSet<>(), List.of(), List.of(), new TreeMap<>(), new TreeSet<>());
 
     /** Acts on what is heard; called on the heartbeat thread and must only queue. */
     interface Follower {
@@ -131,9 +132,9 @@ final class Heartbeats implements AutoCloseable {
         deadtime.set(millis);
     }
 
-    /** Who is in the view. */
+    /** Who is in the view, in its order. */
     void members(Set<NodeId> present) {
-        members = Set.copyOf(present);
+        members = new LinkedHashSet<>(present);
     }
 
     /** Uses these keys from now on. */
@@ -178,12 +179,14 @@ final class Heartbeats implements AutoCloseable {
     private void size() {
         for (int network = 0; network < sizes.size(); network++) {
             PacketSizes one = sizes.get(network);
+            one.forget(detector::rests);
             SortedMap<NodeId, Integer> now = one.narrow(listened / slower) ? one.lost(listened / slower) : null;
             if (!Objects.equals(now, narrow.get(network))) {
                 narrow.put(network, now);
                 follower.sized(network, now != null, now == null ? new TreeMap<>() : now);
             }
         }
+        detector.doubts(narrow.values().stream().anyMatch(lost -> lost != null && !lost.isEmpty()));
     }
 
     private static long millis() {
@@ -241,7 +244,7 @@ final class Heartbeats implements AutoCloseable {
         if (!now.losses().equals(last.losses()) || !now.detours().equals(last.detours())) {
             follower.judged(now);
         }
-        boolean news = !now.gone().equals(last.gone());
+        boolean news = !now.gone().equals(last.gone()) || now.spared().size() < last.spared().size();
         last = now;
         return news;
     }
@@ -257,7 +260,7 @@ final class Heartbeats implements AutoCloseable {
                 int room = packet - end.get().headers() - box.overhead();
                 byte[] plain = sizes.get(network)
                         .complete(detector.beat(network, listened).encode(), packet, room, listened / slower);
-                end.get().send(box.seal(plain, 0, plain.length));
+                end.get().send(box.seal(plain, 0, plain.length), detector.addresses(last.spared(), network));
             }
         }
     }

@@ -1,5 +1,6 @@
 package org.systole.core.transport;
 
+import org.systole.core.heartbeat.Lookouts;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jgroups.Address;
@@ -45,7 +46,7 @@ final class MergeSearch extends MERGE3 {
     public Object down(Event event) {
         if (event.getType() == Event.VIEW_CHANGE) {
             View next = event.getArg();
-            seldom = Timings.isLarge(nodes) && !next.getCoord().equals(local_addr) ? next.size() : 1;
+            seldom = Lookouts.isLarge(nodes) && !next.getCoord().equals(local_addr) ? next.size() : 1;
             pace(next.size());
         }
         return super.down(event);
@@ -107,7 +108,7 @@ final class MergeSearch extends MERGE3 {
         setMaxInterval(longest);
         // Where each hears of other views than the next one, they begin merges that refuse each other. So many nodes
         // listen until all have spoken, and wait as long for the answers, for which JGroups takes a tenth of its field.
-        boolean large = Timings.isLarge(nodes);
+        boolean large = Lookouts.isLarge(nodes);
         betweenChecks = large ? computeCheckInterval() : Math.round(CHECK_MILLIS * slower);
         setCheckInterval(large ? 10 * betweenChecks : betweenChecks);
     }

@@ -1,5 +1,6 @@
 package org.systole.core.transport;
 
+import java.util.Set;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -123,11 +124,17 @@ final class NetworkEnd implements Closeable {
         return own instanceof Inet4Address ? IPV4_HEADERS : IPV6_HEADERS;
     }
 
-    /** What cannot be sent is silence for the others, and they say so. */
-    void send(byte[] bytes) {
+    /**
+     * What cannot be sent is silence for the others, and they say so.
+     *
+     * @param spared addresses that need not get it
+     */
+    void send(byte[] bytes, Set<String> spared) {
         for (InetSocketAddress target : targets) {
             try {
-                channels.get(0).send(ByteBuffer.wrap(bytes), target);
+                if (spared.isEmpty() || !spared.contains(target.getAddress().getHostAddress())) {
+                    channels.get(0).send(ByteBuffer.wrap(bytes), target);
+                }
             } catch (IOException e) {
                 Heartbeats.log.trace("no heartbeat to {}", target, e);
             }

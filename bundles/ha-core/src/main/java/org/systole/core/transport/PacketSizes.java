@@ -1,5 +1,6 @@
 package org.systole.core.transport;
 
+import java.util.function.Predicate;
 import java.nio.ByteBuffer;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -69,6 +70,11 @@ final class PacketSizes {
         boolean anew = before == null || count < before.count() || now - before.heard() > SILENT_MILLIS;
         int arrived = anew || (flags & LARGE) != 0 ? count : before.arrived();
         peers.put(from, new Peer(arrived, count, size, (flags & MISSES) != 0, now));
+    }
+
+    /** These do not speak to this node for a while, so their large packets are not missed. */
+    void forget(Predicate<NodeId> resting) {
+        peers.keySet().removeIf(resting);
     }
 
     /** Whose large packets do not come, and how large they are. */

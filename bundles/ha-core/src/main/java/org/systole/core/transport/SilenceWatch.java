@@ -1,5 +1,6 @@
 package org.systole.core.transport;
 
+import org.systole.core.heartbeat.Lookouts;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,8 +22,6 @@ import org.jgroups.util.MessageBatch;
  * is cut off from the lookouts knows who belongs to it by the time it gives them up.
  */
 final class SilenceWatch extends FD_ALL3 {
-    private static final int LOOKOUTS = 3;
-
     /** After so many own keepalives without a word of any lookout, one of theirs is missing. */
     private static final int MISSED = 2;
 
@@ -59,8 +58,7 @@ final class SilenceWatch extends FD_ALL3 {
 
     @Override
     protected void handleViewChange(View view) {
-        List<Address> first =
-                Timings.isLarge(view.size()) ? List.copyOf(view.getMembers().subList(0, LOOKOUTS)) : List.of();
+        List<Address> first = Lookouts.of(view.getMembers());
         lookouts = first.contains(local_addr) ? List.of() : first;
         callers.keySet().retainAll(view.getMembers());
         super.handleViewChange(view);

@@ -1,5 +1,6 @@
 package org.systole.core.transport;
 
+import org.systole.core.heartbeat.Lookouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -124,7 +125,7 @@ final class StackDesign {
     }
 
     private Protocol discovery() throws IOException {
-        boolean large = Timings.isLarge(settings.nodes().size());
+        boolean large = Lookouts.isLarge(settings.nodes().size());
         int asks = large ? ASKS_OF_MANY : ASKS;
         if (settings.transport() instanceof Transport.Unicast unicast) {
             List<InetSocketAddress> peers = new ArrayList<>();

@@ -26,11 +26,6 @@ record Timings(long heartbeat, long silence, long verify, long join, long viewAc
         return new Timings(heartbeat, silence, verify, 500, 500);
     }
 
-    /** Whether so many nodes save messages by leaving to a few what all do in a small cluster. */
-    static boolean isLarge(int nodes) {
-        return nodes >= 8;
-    }
-
     /** How many times as large as the five nodes for which the times are made a cluster is; 1 for smaller ones. */
     static double crowd(int nodes) {
         return Math.max(1, nodes / 5.0);

@@ -15,7 +15,7 @@ class BeatTest {
             "10.0.0.1",
             new TreeMap<>(Map.of(
                     new NodeId("node2"), new Beat.Heard(17, false),
-                    new NodeId("node3"), new Beat.Heard(1_000_000, true))));
+                    new NodeId("node3"), new Beat.Heard(1_000_000, true))), false);
 
     @Test
     void saysWhatWasMeant() {
@@ -26,9 +26,17 @@ class BeatTest {
     @Test
     void whatALaterVersionAddsIsNotRead() {
         byte[] longer = Arrays.copyOf(BEAT.encode(), 300);
-        longer[0] = 2;
+        longer[0] = 3;
 
         assertThat(Beat.parse(longer)).contains(BEAT);
+    }
+
+    @Test
+    void aSenderOfTheFirstVersionWantsToHearAll() {
+        byte[] first = Arrays.copyOf(BEAT.encode(), BEAT.encode().length - 1);
+        first[0] = 1;
+
+        assertThat(Beat.parse(first)).contains(new Beat(BEAT.from(), BEAT.home(), BEAT.others(), true));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.systole.core.heartbeat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
@@ -12,7 +14,7 @@ class DetectorTest {
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
     private static final NodeId N3 = new NodeId("n3");
-    private static final Set<Integer> ALL = Set.of(1, 2, 3, 4, 5);
+    private static final Set<Integer> ALL = Wires.ALL;
 
     private static Wires calm(int nodes, Set<Integer> physical) {
         Wires wires = new Wires(nodes, physical, 1);
@@ -148,24 +150,35 @@ class DetectorTest {
     }
 
     /** Pauses, pulled cables, one-way losses and power cuts at random: nobody is condemned whom others could reach. */
-    @Test
-    void whoeverCanBeReachedIsNeverCondemned() {
+    @ParameterizedTest
+    @CsvSource({"3, 40", "8, 12"})
+    void whoeverCanBeReachedIsNeverCondemned(int fewest, int seeds) {
         int condemned = 0;
-        for (long seed = 0; seed < 40; seed++) {
-            Wires wires = new Wires(3 + (int) (seed % 3), ALL, seed);
+        for (long seed = 0; seed < seeds; seed++) {
+            Wires wires = new Wires(fewest + (int) (seed % 3), ALL, seed);
             wires.run(12_000);
             for (int step = 0; step < 60; step++) {
                 strike(wires);
-                for (int i = 0; i < 12; i++) {
-                    wires.run(50);
-                    condemned += wires.condemned().size();
-                    assertThat(wires.condemned())
-                            .as("seed %d at %d ms; cut %s", seed, wires.now, wires.cut)
-                            .allMatch(wires::isUnreachable);
+                if (wires.random.nextInt(10) == 0) {
+                    watch(wires, 9000, seed); // so that a large cluster comes to rest
                 }
+                condemned += watch(wires, 600, seed);
             }
         }
         assertThat(condemned).as("some were condemned, so the test can fail").isPositive();
+    }
+
+    /** @return how often somebody was seen condemned */
+    private static int watch(Wires wires, long millis, long seed) {
+        int condemned = 0;
+        for (long end = wires.now + millis; wires.now < end; ) {
+            wires.run(50);
+            condemned += wires.condemned().size();
+            assertThat(wires.condemned())
+                    .as("seed %d at %d ms; cut %s", seed, wires.now, wires.cut)
+                    .allMatch(wires::isUnreachable);
+        }
+        return condemned;
     }
 
     private static void strike(Wires wires) {

@@ -1,5 +1,6 @@
 package org.systole.core.heartbeat;
 
+import java.util.LinkedHashSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,9 @@ import org.systole.core.heartbeat.Detector.Judgement;
 /** Nodes with a detector each, networks between them, and one clock: what happens follows from the seed. */
 final class Wires {
     static final int NETWORKS = 2;
+    /** Every node is physical. */
+    static final Set<Integer> ALL = Set.copyOf(IntStream.rangeClosed(1, 32).boxed().toList());
+
     private static final long BEAT = 100;
     private static final long TICK = 50;
 
@@ -37,6 +41,8 @@ final class Wires {
     private final PriorityQueue<Happening> agenda = new PriorityQueue<>();
     private long count;
     long now;
+    /** How many heartbeats were sent. */
+    long frames;
 
     private record Happening(long at, long number, Runnable what) implements Comparable<Happening> {
         @Override
@@ -85,11 +91,13 @@ final class Wires {
 
     private void speak(NodeId node) {
         if (runs(node)) {
+            Set<NodeId> spared = judged.containsKey(node) ? judged.get(node).spared() : Set.of();
+            frames += NETWORKS * (names.size() - 1L - spared.size());
             for (int network = 0; network < NETWORKS; network++) {
                 int over = network;
                 byte[] said = detectors.get(node).beat(over, listened.get(node)).encode();
                 names.stream()
-                        .filter(to -> !to.equals(node) && carries(node, to, over))
+                        .filter(to -> !to.equals(node) && !spared.contains(to) && carries(node, to, over))
                         .forEach(to -> after(1 + random.nextInt(3), () -> hear(to, node, over, said)));
             }
         }
@@ -117,7 +125,7 @@ final class Wires {
             if (asleep.remove(node)) {
                 detector.woke(listened.get(node));
             }
-            Judgement judgement = detector.judge(new TreeSet<>(names), listened.get(node));
+            Judgement judgement = detector.judge(new LinkedHashSet<>(names), listened.get(node));
             judged.put(node, judgement);
             for (Detector.Look look : judgement.looks()) {
                 boolean answers = !off.contains(look.node())
