@@ -13,7 +13,10 @@ public final class Nearest {
         String best = null;
         int bestDistance = Math.max(1, name.length() / 3) + 1;
         for (String candidate : new TreeSet<>(names)) {
-            int distance = distance(folded(name), folded(candidate));
+            String one = folded(name);
+            String other = folded(candidate);
+            int atLeast = Math.abs(one.length() - other.length());
+            int distance = atLeast < bestDistance ? distance(one, other) : atLeast;
             if (distance < bestDistance) {
                 best = candidate;
                 bestDistance = distance;

@@ -1,5 +1,7 @@
 package org.systole.core.controller;
 
+import java.util.Arrays;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -7,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 
@@ -62,7 +63,7 @@ final class ClusterClock {
      * @param all how many nodes the cluster has, present or not
      * @param time what the log holds for cluster time, in seconds; 0 for nothing yet
      */
-    void follow(long monotonicMillis, long wallSeconds, SortedSet<NodeId> present, int all, long time) {
+    void follow(long monotonicMillis, long wallSeconds, Set<NodeId> present, int all, long time) {
         nodes = all;
         nowMillis = monotonicMillis;
         read(self, wallSeconds * 1000, monotonicMillis);
@@ -99,9 +100,14 @@ final class ClusterClock {
         if (readings.size() * 2 <= nodes) {
             return Optional.empty();
         }
-        List<Long> all = readings.values().stream().map(Reading::ahead).sorted().toList();
-        long upper = all.get(all.size() / 2);
-        long lower = all.get((all.size() - 1) / 2);
+        long[] all = new long[readings.size()];
+        int count = 0;
+        for (Reading reading : readings.values()) { // several times for each event, so without a stream
+            all[count++] = reading.ahead();
+        }
+        Arrays.sort(all);
+        long upper = all[count / 2];
+        long lower = all[(count - 1) / 2];
         return upper - lower > TOLERANCE_MILLIS ? Optional.empty() : Optional.of(new Agreement(lower));
     }
 

@@ -62,7 +62,7 @@ final class Knowledge {
 
     /** Takes in what the clocks say. */
     void followClocks() {
-        clock.follow(nowMillis, wallSeconds, present(), voters().size(), state.time());
+        clock.follow(nowMillis, wallSeconds, view.members().keySet(), voters().size(), state.time());
     }
 
     /** Cluster time in seconds: never behind what the log has seen. */

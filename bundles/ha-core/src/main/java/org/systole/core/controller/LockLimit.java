@@ -29,8 +29,10 @@ final class LockLimit {
     }
 
     void decide() {
-        Duration limit = Text.span(known.state.option("shutdown-lock-limit", "0"), Duration.ZERO);
-        if (limit.isZero() || !ClusterState.isTrue(known.state.option("shutdown-lock", "false"))) {
+        Duration limit = ClusterState.isTrue(known.state.option("shutdown-lock", "false"))
+                ? Text.span(known.state.option("shutdown-lock-limit", "0"), Duration.ZERO)
+                : Duration.ZERO;
+        if (limit.isZero()) {
             return;
         }
         long over = known.at() - limit.toSeconds();

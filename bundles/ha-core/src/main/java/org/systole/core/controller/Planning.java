@@ -41,6 +41,11 @@ final class Planning {
 
     private static final long LONGEST_REST_MILLIS = 2000;
 
+    /** After so many plans in quick succession that had nothing to do, the next one waits that long as well. */
+    private static final int IN_VAIN = 5;
+
+    private static final long QUICK_MILLIS = 50;
+
     private static final Walk NOTHING = new Walk(List.of(), new TreeMap<>(), List.of());
 
     private final Knowledge known;
@@ -57,6 +62,8 @@ final class Planning {
     private List<String> blocked = List.of();
     private List<Action.ClusterAction> chores = List.of();
     private long restsUntil = Long.MIN_VALUE;
+    private int inVain;
+    private long madeAt;
     private Walk walk = NOTHING;
     private ClusterState lookedAt;
     private String trouble = "";
@@ -78,6 +85,7 @@ final class Planning {
         chores = List.of();
         walk = NOTHING;
         lookedAt = null;
+        inVain = 0;
         returning = Returning.NOTHING;
         notices.forget();
         leaving.forget();
@@ -113,7 +121,7 @@ final class Planning {
         SortedSet<NodeId> present = known.present();
         SortedSet<NodeId> early = leaving.early();
         boolean changed =
-                asked != known.state && !rests() || !askedPresent.equals(present) || !askedEarly.equals(early);
+                asked != known.state && !rests() && !gathers() || !askedPresent.equals(present) || !askedEarly.equals(early);
         if (underWay.isEmpty() && (changed || isOld(known.nowMillis - askedAt))) {
             asked = known.state;
             askedPresent = present;
@@ -139,6 +147,18 @@ final class Planning {
                 && UnderWay.isSameCluster(base, known.state)
                 && base.tickets() == known.state.tickets()
                 && known.state.nodes().values().stream().noneMatch(n -> n.life() == Life.UNCLEAN);
+    }
+
+    /** While a script sets option after option, or attribute after attribute, and nothing else happens. */
+    private boolean gathers() {
+        return inVain >= IN_VAIN
+                && known.nowMillis - madeAt < QUICK_MILLIS
+                && asked != null
+                && known.state.nodes().values().stream().allMatch(n -> isAsBefore(base.node(n.node()), n));
+    }
+
+    private static boolean isAsBefore(NodeRecord before, NodeRecord now) {
+        return before == now || before.life() == now.life() && now.changedSince(before).isEmpty();
     }
 
     /** Failures are forgotten and rules come true although nothing changes: {@code cluster-recheck-interval}. */
@@ -181,6 +201,8 @@ final class Planning {
                 .toList();
         boolean busy = plan.steps().stream().filter(Plan.Step::inFlight).count() >= BUSY;
         restsUntil = known.nowMillis + (busy ? Math.min(LONGEST_REST_MILLIS, REST * (known.nowMillis - askedAt)) : 0);
+        inVain = plan.steps().isEmpty() && askedAt - madeAt <= 2 * QUICK_MILLIS ? inVain + 1 : 0;
+        madeAt = known.nowMillis;
         base = event.request().state();
         returning = returning.after(plan, base);
         known.brain.configuration(Element.of("cib").and(known.state.configuration()));

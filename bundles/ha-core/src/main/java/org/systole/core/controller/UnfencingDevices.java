@@ -1,5 +1,7 @@
 package org.systole.core.controller;
 
+import org.systole.api.model.NodeId;
+import java.util.SortedMap;
 import java.util.List;
 import org.systole.cib.Element;
 import org.systole.core.fencing.FencingDevices;
@@ -11,6 +13,8 @@ import org.systole.core.state.SwitchedOn;
 /** The devices that take something away from a node and have to give it back, by what their drivers say. */
 final class UnfencingDevices {
     private final Knowledge known;
+    private SortedMap<NodeId, NodeRecord> offering;
+    private List<String> types;
     private Element parsed;
     private FencingDevices devices;
 
@@ -20,9 +24,12 @@ final class UnfencingDevices {
 
     /** All that cover the node. */
     List<Device> of(NodeRecord node) {
-        List<String> types = known.state.nodes().values().stream()
-                .flatMap(n -> n.offered(NodeRecord.UNFENCES).stream())
-                .toList();
+        if (offering != known.state.nodes()) {
+            offering = known.state.nodes();
+            types = offering.values().stream()
+                    .flatMap(n -> n.offered(NodeRecord.UNFENCES).stream())
+                    .toList();
+        }
         if (types.isEmpty() || !known.state.fencingEnabled()) {
             return List.of();
         }

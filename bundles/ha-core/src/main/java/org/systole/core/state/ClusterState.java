@@ -130,14 +130,15 @@ public record ClusterState(
 
     /** The value of a cluster option, or the given one where it is not set; the first set that has it counts. */
     public String option(String name, String otherwise) {
-        return configuration
-                .childOrEmpty("crm_config")
-                .children("cluster_property_set")
-                .flatMap(s -> s.children("nvpair"))
-                .filter(n -> n.attribute("name", "").equals(name))
-                .map(n -> n.attribute("value", otherwise))
-                .findFirst()
-                .orElse(otherwise);
+        // Asked several times for each event, so without streams.
+        for (Element set : configuration.childOrEmpty("crm_config").children()) {
+            for (Element pair : set.name().equals("cluster_property_set") ? set.children() : List.<Element>of()) {
+                if (pair.name().equals("nvpair") && pair.attribute("name", "").equals(name)) {
+                    return pair.attribute("value", otherwise);
+                }
+            }
+        }
+        return otherwise;
     }
 
     /** The configuration alone as a document, at its version; status changes leave it as it is. */
