@@ -42,6 +42,8 @@ final class GuardedElection extends BaseElection {
     private static final long TICK_MILLIS = 50;
     private static final long SURVEY_NANOS = 250_000_000L;
     private static final long STRAGGLERS_NANOS = 100_000_000L;
+    /** A leader that is in view may be slow; if it were gone, it would leave the view. */
+    private static final long LEADER_NANOS = 5_000_000_000L;
     /** A cluster is founded once, so it is worth waiting for nodes that start a little later. */
     private static final long FOUNDING_NANOS = 4_000_000_000L;
 
@@ -59,6 +61,7 @@ final class GuardedElection extends BaseElection {
     private final Map<Address, ElectionNotice> standings = new HashMap<>();
     private final Map<Address, Electorate> lists = new ConcurrentHashMap<>();
     private final Map<Address, Ballot> ballots = new ConcurrentHashMap<>();
+    private final ElectionPace pace = new ElectionPace(System.nanoTime());
     private long survey;
     private long surveyed;
     private long surveyedTerm;
@@ -159,12 +162,13 @@ final class GuardedElection extends BaseElection {
         }
         boolean due;
         synchronized (lock) {
-            due = survey != 0 || leaderless || missed;
+            due = survey != 0 || leaderless || missed && pace.mayDoubt(System.nanoTime());
         }
         if (due && !decide()) {
             boolean over;
             synchronized (lock) {
-                over = survey == 0 || System.nanoTime() - surveyed > SURVEY_NANOS;
+                long since = System.nanoTime() - surveyed;
+                over = survey == 0 || since > SURVEY_NANOS && !awaitsLeader(since);
             }
             if (over) {
                 beginSurvey();
@@ -231,6 +235,7 @@ final class GuardedElection extends BaseElection {
         if (verdict != Verdict.LEADER_LIVES) {
             founding = verdict == Verdict.FOUND;
             rounds = 0;
+            pace.begins(System.nanoTime());
             startVotingThread();
         }
         return true;
@@ -249,7 +254,7 @@ final class GuardedElection extends BaseElection {
             return Verdict.LEADER_LIVES;
         }
         boolean all = known.size() == members;
-        if (!all && since < STRAGGLERS_NANOS) {
+        if (!all && since < STRAGGLERS_NANOS || awaitsLeader(since)) {
             return Verdict.WAIT;
         }
         if (count(known, Standing.VOTER) >= engine.majority()) {
@@ -259,6 +264,12 @@ final class GuardedElection extends BaseElection {
         boolean complete = known.size() == engine.members().size();
         boolean patient = System.nanoTime() - firstMajority < FOUNDING_NANOS;
         return allEmpty && known.size() >= engine.majority() && (complete || !patient) ? Verdict.FOUND : Verdict.WAIT;
+    }
+
+    /** Whether who leads, as far as is known here, has yet to answer the survey. */
+    private boolean awaitsLeader(long since) {
+        Address leader = engine.leader();
+        return leader != null && !standings.containsKey(leader) && since < LEADER_NANOS;
     }
 
     private long count(Map<Address, ElectionNotice> known, Standing standing) {
