@@ -20,6 +20,7 @@ public final class Coverage {
     int coordinatorsLost;
     int strangeAnswers;
     int condemned;
+    int rollCalls;
 
     public boolean partitionDuringFencing() {
         return partitionDuringFencing > 0;
@@ -91,6 +92,11 @@ public final class Coverage {
     /** How often a majority held a machine gone before {@code deadtime} was over. */
     public int condemned() {
         return condemned;
+    }
+
+    /** How often a node that had left the watch to the lookouts spoke to all again. */
+    public int rollCalls() {
+        return rollCalls;
     }
 
     public int fencings() {

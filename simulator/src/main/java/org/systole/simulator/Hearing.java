@@ -146,6 +146,8 @@ final class Hearing {
             boolean answers = carries(look.network(), self, look.node()) && carries(look.network(), look.node(), self);
             agenda.after(answers ? 1 : BEAT, () -> ear.detector.looked(look, answers));
         });
+        simulation.coverage.rollCalls +=
+                !ear.spared.isEmpty() && judgement.spared().isEmpty() ? 1 : 0;
         ear.spared = judgement.spared();
         SortedSet<NodeId> before = ear.condemned;
         ear.condemned = judgement.condemned();

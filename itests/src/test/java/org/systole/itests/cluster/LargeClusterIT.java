@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,61 @@ class LargeClusterIT {
             cluster.bed().powerCut("node1");
             allAreOnlineAndStay(all.subList(1, 9));
         }
+    }
+
+    @Test
+    void heartbeatsOfTwoNetworksGoToTheLookoutsUntilSomethingIsAmiss() throws IOException {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        try (PlainCluster started =
+                PlainCluster.start("lookouts", 9, (bed, haCf) -> NetworksIT.twoNetworks(bed, haCf, false))) {
+            cluster = started;
+            List<String> all = cluster.bed().nodes();
+            allAreOnlineAndStay(all);
+            List<String> before = cluster.views();
+            String victim = await().atMost(SOON)
+                    .until(this::resting, nodes -> nodes.size() == 6)
+                    .get(0);
+
+            cluster.bed().detachPort(victim);
+            await().atMost(SOON).untilAsserted(() -> assertThat(all)
+                    .allSatisfy(node -> assertThat(status(node)).contains("messages go over another network")));
+            cluster.ask(victim, "crm_attribute -n seen -v yes");
+            cluster.bed().plug(victim);
+            await().atMost(SOON).until(this::resting, nodes -> nodes.size() == 6);
+            assertThat(all).allSatisfy(node -> assertThat(status(node)).doesNotContain("does not connect", "large"));
+            assertThat(cluster.views()).as("nobody left the view").isEqualTo(before);
+
+            cluster.bed().powerCut(victim);
+            List<String> others =
+                    all.stream().filter(node -> !node.equals(victim)).toList();
+            see(others);
+            assertThat(others)
+                    .anySatisfy(node -> assertThat(said(node, "SY-1101")).contains(victim + " gone"));
+        }
+    }
+
+    /** Nodes that send less than half as many datagrams as the most talkative one, within two seconds. */
+    private List<String> resting() {
+        Map<String, Long> before = datagrams();
+        await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
+        Map<String, Long> sent = datagrams();
+        sent.replaceAll((node, count) -> count - before.get(node));
+        long most = Collections.max(sent.values());
+        return sent.keySet().stream().filter(node -> 2 * sent.get(node) < most).toList();
+    }
+
+    private Map<String, Long> datagrams() {
+        Map<String, Long> sent = new TreeMap<>();
+        for (String node : cluster.bed().nodes()) {
+            String count = cluster.ask(node, "awk '/^Udp: [0-9]/ {print $5}' /proc/net/snmp");
+            sent.put(node, Long.valueOf(count.strip()));
+        }
+        return sent;
+    }
+
+    /** It ends with 1 as long as there is something to look at. */
+    private String status(String node) {
+        return cluster.bed().exec(node, "systole", "status").output();
     }
 
     private void allAreOnlineAndStay(List<String> nodes) throws IOException {

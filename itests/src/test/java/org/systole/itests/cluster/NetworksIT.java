@@ -56,13 +56,13 @@ class NetworksIT {
         }
     }
 
-    private static String twoNetworks(Bed bed, String haCf, boolean multicast) {
+    static String twoNetworks(Bed bed, String haCf, boolean multicast) {
         String group = bed.addresses().multicast();
         StringBuilder lines = new StringBuilder("physical\ndeadtime " + DEADTIME.toSeconds() + "\nudpport 3335\n");
         if (multicast) {
             lines.append("mcast eth0 " + group + " 3335 1 0\nmcast eth1 " + group + " 3335 1 0\n");
         }
-        for (int node = 1; node <= 3 && !multicast; node++) {
+        for (int node = 1; node <= bed.nodes().size() && !multicast; node++) {
             lines.append("ucast eth0 " + bed.addresses().node(node) + "\n");
             lines.append("ucast eth1 " + bed.addresses().management(node) + "\n");
         }

@@ -134,7 +134,8 @@ public final class Detector {
         SortedSet<String> addresses = new TreeSet<>();
         nodes.stream()
                 .filter(peers::containsKey)
-                .forEach(node -> addresses.add(peers.get(node).ways().get(network).address()));
+                .forEach(node ->
+                        addresses.add(peers.get(node).ways().get(network).address()));
         return addresses;
     }
 
@@ -181,11 +182,14 @@ public final class Detector {
     private SortedSet<NodeId> spare(Set<NodeId> members, List<NodeId> lookouts, long now) {
         boolean amiss = doubts
                 || peers.entrySet().stream()
-                        .anyMatch(peer -> members.contains(peer.getKey()) && !peer.getValue().isCalm(now));
+                        .anyMatch(peer -> members.contains(peer.getKey())
+                                && !peer.getValue().isCalm(now));
         rollCall.look(amiss && !lookouts.isEmpty(), members.size(), now);
         SortedSet<NodeId> far = new TreeSet<>();
         if (!lookouts.isEmpty() && !lookouts.contains(settings.self())) {
-            members.stream().filter(node -> peers.containsKey(node) && !lookouts.contains(node)).forEach(far::add);
+            members.stream()
+                    .filter(node -> peers.containsKey(node) && !lookouts.contains(node))
+                    .forEach(far::add);
         }
         peers.forEach((node, peer) -> peer.await(!far.contains(node) || rollCall.awaitsAll(now), now));
         return rollCall.speaksToAll(now) ? new TreeSet<>() : far;

@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
 
 /**
- * What this node knows of another one over all networks. Its ways go by a {@link #time} of their own, which stands still
- * while the other is not expected to speak.
+ * What this node knows of another one over all networks. Its ways go by a {@link #time} of their own, which stands
+ * still while the other is not expected to speak.
  */
 final class Peer {
     /** Who just began to be heard may not be heard everywhere yet, in milliseconds. */
@@ -107,7 +107,8 @@ final class Peer {
     /** Right after one of the two stood still, all networks look as if they had been lost. */
     void judge(long listened) {
         long now = time(listened);
-        boolean there = isThere(listened) && now - since >= BEGINNING && now - Math.max(backSince, awakeSince) >= LATELY;
+        boolean there =
+                isThere(listened) && now - since >= BEGINNING && now - Math.max(backSince, awakeSince) >= LATELY;
         ways.forEach(way -> way.judge(there, now));
     }
 

@@ -1,6 +1,5 @@
 package org.systole.core.transport;
 
-import java.util.LinkedHashSet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -9,6 +8,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,7 +70,8 @@ final class Heartbeats implements AutoCloseable {
     private final AtomicReference<Long> deadtime = new AtomicReference<>();
     private volatile boolean closed;
     private long listened;
-    private Judgement last = new Judgement(new TreeSet<>(), new TreeSet<>(), List.of(), List.of(), new TreeMap<>(), new TreeSet<>());
+    private Judgement last =
+            new Judgement(new TreeSet<>(), new TreeSet<>(), List.of(), List.of(), new TreeMap<>(), new TreeSet<>());
 
     /** Acts on what is heard; called on the heartbeat thread and must only queue. */
     interface Follower {
@@ -244,7 +245,8 @@ final class Heartbeats implements AutoCloseable {
         if (!now.losses().equals(last.losses()) || !now.detours().equals(last.detours())) {
             follower.judged(now);
         }
-        boolean news = !now.gone().equals(last.gone()) || now.spared().size() < last.spared().size();
+        boolean news = !now.gone().equals(last.gone())
+                || now.spared().size() < last.spared().size();
         last = now;
         return news;
     }

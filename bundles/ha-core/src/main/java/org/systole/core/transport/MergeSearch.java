@@ -1,6 +1,5 @@
 package org.systole.core.transport;
 
-import org.systole.core.heartbeat.Lookouts;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jgroups.Address;
@@ -10,6 +9,7 @@ import org.jgroups.View;
 import org.jgroups.ViewId;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.MERGE3;
+import org.systole.core.heartbeat.Lookouts;
 
 /**
  * Looks for members of other views. Where all are alone, as at a cold start, a round costs the square of their number,

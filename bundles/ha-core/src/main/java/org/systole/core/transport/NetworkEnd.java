@@ -1,6 +1,5 @@
 package org.systole.core.transport;
 
-import java.util.Set;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -17,6 +16,7 @@ import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeSettings.Transport;
 

@@ -1,9 +1,9 @@
 package org.systole.core.transport;
 
-import java.util.function.Predicate;
 import java.nio.ByteBuffer;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
 
 /**

@@ -1,6 +1,5 @@
 package org.systole.core.transport;
 
-import org.systole.core.heartbeat.Lookouts;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +12,7 @@ import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.util.MessageBatch;
+import org.systole.core.heartbeat.Lookouts;
 
 /**
  * Says that this node lives and notices who is silent; how long a silence may be can change while it runs.

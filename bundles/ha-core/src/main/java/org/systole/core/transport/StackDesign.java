@@ -1,6 +1,5 @@
 package org.systole.core.transport;
 
-import org.systole.core.heartbeat.Lookouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,6 +21,7 @@ import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.protocols.pbcast.STABLE;
 import org.jgroups.stack.DiagnosticsHandler;
 import org.jgroups.stack.Protocol;
+import org.systole.core.heartbeat.Lookouts;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
 

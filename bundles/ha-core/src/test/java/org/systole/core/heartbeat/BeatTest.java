@@ -15,7 +15,8 @@ class BeatTest {
             "10.0.0.1",
             new TreeMap<>(Map.of(
                     new NodeId("node2"), new Beat.Heard(17, false),
-                    new NodeId("node3"), new Beat.Heard(1_000_000, true))), false);
+                    new NodeId("node3"), new Beat.Heard(1_000_000, true))),
+            false);
 
     @Test
     void saysWhatWasMeant() {

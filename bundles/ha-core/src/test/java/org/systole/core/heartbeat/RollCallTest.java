@@ -33,7 +33,8 @@ class RollCallTest {
 
         for (int second = 0; second < seconds; second++) {
             wires.run(1000);
-            assertThat(wires.judged.values()).allSatisfy(j -> assertThat(j.losses()).isEmpty());
+            assertThat(wires.judged.values())
+                    .allSatisfy(j -> assertThat(j.losses()).isEmpty());
         }
 
         // To and from three lookouts ten times a second, and the roll calls; from all to all it were 70, 150 and 310.

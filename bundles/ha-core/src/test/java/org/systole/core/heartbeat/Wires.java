@@ -1,8 +1,8 @@
 package org.systole.core.heartbeat;
 
-import java.util.LinkedHashSet;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -18,7 +18,8 @@ import org.systole.core.heartbeat.Detector.Judgement;
 final class Wires {
     static final int NETWORKS = 2;
     /** Every node is physical. */
-    static final Set<Integer> ALL = Set.copyOf(IntStream.rangeClosed(1, 32).boxed().toList());
+    static final Set<Integer> ALL =
+            Set.copyOf(IntStream.rangeClosed(1, 32).boxed().toList());
 
     private static final long BEAT = 100;
     private static final long TICK = 50;

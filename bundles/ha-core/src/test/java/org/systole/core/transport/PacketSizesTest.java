@@ -43,6 +43,16 @@ class PacketSizesTest {
     }
 
     @Test
+    void doesNotMissWhatWasSentToOthersWhileTheSenderRested() {
+        for (int rollCall = 0; rollCall < 5; rollCall++) {
+            live(1, size -> size < 1000);
+            assertThat(b.narrow(now)).isFalse();
+            b.forget(A::equals);
+            live(3, size -> false);
+        }
+    }
+
+    @Test
     void doesNotTakeSilenceOrAnEarlierVersionForIt() {
         live(5, size -> true);
         live(30, size -> false);
