@@ -65,7 +65,7 @@
 
   <build>
     <plugins>
-      <!-- Some forty clusters begin here; with the archive of classes each of their nodes does so with a seventh less work. -->
+      <!-- Some forty clusters begin here; with the archive of classes each of their nodes does so with less work. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

@@ -4,7 +4,7 @@
 #   systole agent ...       calls one resource agent by hand, without a cluster
 #   systole configure ...   prepares a node's directory
 #   systole join ...        makes this machine a node of a running cluster
-#   systole archive         once after unpacking: lets nodes on this machine start with a seventh less work
+#   systole archive         once after unpacking: lets nodes on this machine start with less work
 #   systole clients         lets programs written for Pacemaker work with this node
 #   systole fence-device ...   drives one fencing device by hand
 #   NAME ...                everything else is asked of the running node, or done on a file
@@ -90,9 +90,11 @@ starts with less work. Run it once after unpacking, and again under another Java
     node=
     trap '[ -z "$node" ] || kill "$node" 2>/dev/null; rm -rf "$base" "$archive.new"' EXIT
     chmod 700 "$base"
-    printf 'ucast lo 127.0.0.1\nudpport %s\nnode archive\n' $(($$ % 20000 + 20000)) >"$base/ha.cf"
+    port=$(($$ % 10000 + 20000))
+    printf 'ucast lo 127.0.0.1\nudpport %s\nnode archive\n' $port >"$base/ha.cf"
     (umask 077 && printf 'auth 1\n1 sha1 %s\n' "$(od -An -N20 -tx1 /dev/urandom | tr -d ' \n')" >"$base/authkeys")
-    printf 'jolokia.port=0\njmx.port=0\nconsole.port=0\nmetrics.port=0\n' >"$base/management.conf"
+    printf 'jolokia.port=%s\njmx.port=%s\nconsole.port=%s\nmetrics.port=%s\n' \
+        $((port + 201)) $((port + 202)) $((port + 203)) $((port + 204)) >"$base/management.conf"
     rehearsed_cib >"$base/cib.xml"
     SYSTOLE_ARCHIVING=yes SYSTOLE_NICE=0 SYSTOLE_JAVA_OPTS="-XX:ArchiveClassesAtExit=$archive.new $quiet_archive" \
         "$home/bin/systole" node --base "$base" --node archive >"$base/log" 2>&1 &
@@ -102,6 +104,12 @@ starts with less work. Run it once after unpacking, and again under another Java
     rehearsed 'part12.*Stopped'
     "$home/bin/cibadmin" --base "$base" -Q >>"$base/log.asked" 2>&1
     "$home/bin/systole" why part02 --base "$base" >>"$base/log.asked" 2>&1
+    # The page opens last. Where it does not, the archive only lacks its classes.
+    looks=0
+    until [ $looks -ge 25 ] || grep -q 'The console is at' "$base/log"; do
+        looks=$((looks + 1))
+        sleep 0.2
+    done
     kill "$node"
     wait "$node"
     node=

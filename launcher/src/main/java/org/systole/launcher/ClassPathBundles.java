@@ -3,6 +3,9 @@ package org.systole.launcher;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -74,14 +77,20 @@ final class ClassPathBundles implements ModuleConnector {
             this.loader = loader;
         }
 
+        /**
+         * By the way that resources are read, which keeps the file open for all who come after: so they are of this
+         * version, too, when another has been installed meanwhile.
+         */
         @Override
         public void open() throws IOException {
-            jar = new ZipFile(file.toFile());
+            URL whole = URI.create("jar:" + file.toRealPath().toFile().toURI() + "!/")
+                    .toURL();
+            jar = ((JarURLConnection) whole.openConnection()).getJarFile();
         }
 
         @Override
-        public void close() throws IOException {
-            jar.close();
+        public void close() {
+            // Open for as long as the class path is.
         }
 
         /** Empty: the framework reads the manifest itself. */

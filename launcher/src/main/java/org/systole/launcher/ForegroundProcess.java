@@ -55,7 +55,7 @@ final class ForegroundProcess implements NodeProcess {
                 Map.of(
                         Platform.HOME, options.home().toString(),
                         Platform.BASE, options.base().toString()),
- ClassPathBundles.ofThisProcess());
+                ClassPathBundles.ofThisProcess());
         ForegroundProcess node = new ForegroundProcess(options, base, platform);
         Runtime.getRuntime().addShutdownHook(new Thread(node::end, "systole-end"));
         platform.startBundles(Levels.of(options.home().resolve("bundle")));

@@ -68,7 +68,8 @@ public final class Platform implements AutoCloseable {
      * @param properties what bundles may ask the framework for
      * @param classPath bundles that get no class loader of their own
      */
-    static Platform start(Path cache, String packages, Map<String, String> properties, ClassPathBundles classPath) throws Refusal {
+    static Platform start(Path cache, String packages, Map<String, String> properties, ClassPathBundles classPath)
+            throws Refusal {
         Map<String, Object> settings = new HashMap<>(properties);
         settings.put(Constants.FRAMEWORK_STORAGE, cache.toString());
         settings.put(Constants.FRAMEWORK_STORAGE_CLEAN, Constants.FRAMEWORK_STORAGE_CLEAN_ONFIRSTINIT);

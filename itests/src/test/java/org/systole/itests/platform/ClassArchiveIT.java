@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +78,40 @@ class ClassArchiveIT {
 
         Files.setLastModifiedTime(home.resolve("lib/launcher.jar"), FileTime.from(Instant.now()));
         assertThat(fromArchive()).isZero();
+    }
+
+    /** The core is on the class path, from which Java reads when it first needs something. */
+    @Test
+    void aNodeGoesOnWithItsOwnVersionWhenAnotherIsInstalled() throws Exception {
+        NodeUnderTest node = new NodeUnderTest(directory);
+        Files.writeString(
+                node.base().resolve("management.conf"), "jolokia.port=0\njmx.port=0\nconsole.port=0\nmetrics.port=0\n");
+        node.start(home);
+        try {
+            node.awaitPrinted("The platform is up");
+            long core = Files.size(home.resolve("bundle/20-core/ha-core.jar"));
+            try (Stream<Path> copies = Files.walk(node.base().resolve("var/cache/osgi"))) {
+                assertThat(copies).noneMatch(copy -> copy.toFile().length() == core);
+            }
+            try (Stream<Path> files = Files.walk(home)) {
+                for (Path jar :
+                        files.filter(file -> file.toString().endsWith(".jar")).toList()) {
+                    Files.delete(jar);
+                    Files.writeString(jar, "of another version");
+                }
+            }
+            node.awaitPrinted("n1 is online");
+
+            assertThat(node.ask("crm_attribute", "-n", "stonith-enabled", "-v", "false")
+                            .code())
+                    .isZero();
+            assertThat(node.ask("crm_resource", "--help").text()).contains("--locate");
+            assertThat(node.ask("crm_error", "--exit", "64").text()).containsIgnoringCase("usage");
+            assertThat(node.terminate()).isZero();
+            assertThat(node.printed()).doesNotContain("Exception", "Error");
+        } finally {
+            node.kill();
+        }
     }
 
     @Test

@@ -99,7 +99,13 @@ final class NodeUnderTest {
     }
 
     void start() throws IOException {
+        start(Shipped.home());
+    }
+
+    /** Starts it from a copy of the distribution. */
+    void start(Path home) throws IOException {
         ProcessBuilder node = command("node", "--base", base.toString(), "--node", "n1");
+        node.command().set(0, home.resolve("bin/systole").toString());
         node.environment().put("SYSTOLE_LOG", "INFO,org.systole.cluster=DEBUG"); // each operation is printed
         process = Optional.of(
                 node.redirectErrorStream(true).redirectOutput(output.toFile()).start());

@@ -20,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
@@ -44,6 +45,8 @@ public final class Deployer implements AutoCloseable {
 
     /** A bundle that offers more is not quoted in full. */
     private static final int SHOWN_TYPES = 12;
+
+    private static final Pattern TYPE = Pattern.compile("org\\.systole\\.\\w+\\.type");
 
     private final BundleContext context;
     private final List<Directory> directories = new ArrayList<>();
@@ -238,7 +241,7 @@ public final class Deployer implements AutoCloseable {
         ServiceReference<?>[] services = bundle.getRegisteredServices();
         List<String> types = Stream.of(services == null ? new ServiceReference<?>[0] : services)
                 .flatMap(service -> Stream.of(service.getPropertyKeys())
-                        .filter(key -> key.matches("org\\.systole\\.\\w+\\.type"))
+                        .filter(TYPE.asMatchPredicate())
                         .map(service::getProperty))
                 .flatMap(value -> value instanceof String[] many ? Stream.of(many) : Stream.of(String.valueOf(value)))
                 .sorted()

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  */
 final class Directory {
     private static final Duration LEFT_ALONE = Duration.ofSeconds(1);
+    private static final Pattern UNFINISHED = Pattern.compile(".*(\\.tmp|\\.part|\\.new|~)");
 
     private final Path path;
     private final int precedence;
@@ -73,7 +75,7 @@ final class Directory {
 
     private static boolean meant(Path file) {
         String name = file.getFileName().toString();
-        return !name.startsWith(".") && !name.matches(".*(\\.tmp|\\.part|\\.new|~)");
+        return !name.startsWith(".") && !UNFINISHED.matcher(name).matches();
     }
 
     private Seen read(Path file, Stamp stamp) {

@@ -81,6 +81,8 @@ public final class RemoteJmx implements AutoCloseable {
             environment.put(JMXConnectorServer.AUTHENTICATOR, new Login(logins));
             // Credentials are two strings; nothing else may be unmarshalled before the login.
             environment.put(RMIConnectorServer.CREDENTIALS_FILTER_PATTERN, "java.lang.String;!*");
+            // Nor, after it, anything of the core's libraries, which are on the class path.
+            environment.put(RMIConnectorServer.SERIAL_FILTER_PATTERN, "!org.jgroups.**");
             JMXConnectorServer connector =
                     JMXConnectorServerFactory.newJMXConnectorServer(new JMXServiceURL(url(port)), environment, server);
             connector.setMBeanServerForwarder(GuardedServer.forwarder(
