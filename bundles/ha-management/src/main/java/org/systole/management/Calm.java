@@ -3,6 +3,7 @@ package org.systole.management;
 import java.time.Duration;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
+import org.systole.core.console.Patience;
 
 /**
  * Waits until this node has nothing urgent to do: it has quorum, and neither configuration nor status of the cluster
@@ -11,22 +12,22 @@ import org.systole.core.console.Console;
 final class Calm {
     private final Console console;
     private final Duration every;
-    private final int looks;
+    private final Patience patience;
 
     /**
      * @param every time between two looks
-     * @param limit waits no longer than this
+     * @param patience for how many looks it waits
      */
-    Calm(Console console, Duration every, Duration limit) {
+    Calm(Console console, Duration every, Patience patience) {
         this.console = console;
         this.every = every;
-        this.looks = (int) Math.max(1, limit.toMillis() / every.toMillis());
+        this.patience = patience;
     }
 
     /** @return whether it became calm; false when the time was over before */
     boolean await() throws InterruptedException {
         String before = "";
-        for (int look = 0; look < looks; look++) {
+        for (int look = 0; !patience.isOver(look); look++) {
             Thread.sleep(every.toMillis());
             String now = state();
             if (!now.isEmpty() && now.equals(before)) {

@@ -20,6 +20,7 @@ import org.systole.boot.NodeProcess;
 import org.systole.core.console.Accounts;
 import org.systole.core.console.Console;
 import org.systole.core.console.Instruments;
+import org.systole.core.console.Patience;
 import org.systole.management.access.JolokiaEndpoint;
 import org.systole.management.access.RemoteJmx;
 import org.systole.management.bean.MBeanTree;
@@ -41,8 +42,8 @@ public final class Management {
     private static final Logger log = LoggerFactory.getLogger(Management.class);
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
-    /** However busy the cluster is, an operator is let in after this time. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(8);
+    /** However busy the cluster is, an operator is let in after so many looks. */
+    private static final int LONGEST_WAIT = 16;
 
     /** What to close, newest first. */
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -77,7 +78,7 @@ public final class Management {
                 new Node(console, accounts, instruments),
                 process.base(),
                 ManagementFactory::getPlatformMBeanServer,
-                new Calm(console, LOOK_EVERY, LONGEST_WAIT),
+                new Calm(console, LOOK_EVERY, Patience.of(LONGEST_WAIT)),
                 new Offer() {
                     @Override
                     public <T> AutoCloseable of(Class<T> type, T service) {

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
+import org.systole.core.console.Patience;
 import org.systole.management.event.FakeConsole;
 
 class CalmTest {
@@ -49,7 +50,7 @@ class CalmTest {
                 throw new AssertionError("nothing is run");
             }
         };
-        return new Calm(console, Duration.ofMillis(1), Duration.ofMillis(most)).await();
+        return new Calm(console, Duration.ofMillis(1), new Patience(most, () -> false)).await();
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.core.console.Patience;
 import org.systole.management.bean.FakeInstruments;
 import org.systole.management.event.FakeConsole;
 import org.systole.management.login.FakeAccounts;
@@ -42,7 +43,7 @@ class JConsoleTest {
         }
         Files.writeString(base.resolve("management.conf"), "jolokia.port=0\njmx.port=" + port + "\n");
         FakeConsole console = new FakeConsole();
-        Calm calm = new Calm(console, Duration.ofMillis(1), Duration.ofMillis(10));
+        Calm calm = new Calm(console, Duration.ofMillis(1), Patience.of(10));
         management = new Management(
                 new Management.Node(console, new FakeAccounts(), new FakeInstruments()),
                 base,

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.console.Accounts.Account;
 import org.systole.core.console.Console;
+import org.systole.core.console.Patience;
 import org.systole.core.console.Role;
 import org.systole.management.bean.FakeInstruments;
 import org.systole.management.event.FakeConsole;
@@ -93,7 +94,7 @@ class ManagementTest {
     }
 
     private Calm calm() {
-        return new Calm(console, Duration.ofMillis(1), Duration.ofMillis(10));
+        return new Calm(console, Duration.ofMillis(1), Patience.of(10));
     }
 
     @AfterEach
@@ -348,7 +349,7 @@ class ManagementTest {
                 new Management.Node(console, accounts, new FakeInstruments()),
                 other,
                 MBeanServerFactory::newMBeanServer,
-                new Calm(console, Duration.ofMinutes(10), Duration.ofHours(1)));
+                new Calm(console, Duration.ofMinutes(10), Patience.of(6)));
         third.end();
         third.awaitOpen();
 

@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodeProcess;
 import org.systole.core.command.ClusterAccess;
+import org.systole.core.console.Patience;
 import org.systole.management.login.Logins;
 
 /**
@@ -65,14 +66,17 @@ public final class Metrics {
     }
 
     private void run() {
+        Patience patience = Patience.of(LONGEST_WAIT);
         boolean told = false;
+        int tried = 0;
         try {
             for (int looks = 1; ; looks++) {
                 rest(endpoint == null ? FIRST_LOOKS : LOOK_EVERY);
                 boolean calm = !watch.look();
-                boolean due = looks < LONGEST_WAIT ? calm : looks % TRY_EVERY == LONGEST_WAIT;
-                if (endpoint == null && due) {
+                boolean early = looks < LONGEST_WAIT;
+                if (endpoint == null && (told ? early || looks - tried >= TRY_EVERY : calm || patience.isOver(looks))) {
                     told = !open(told);
+                    tried = looks;
                 }
             }
         } catch (InterruptedException e) {

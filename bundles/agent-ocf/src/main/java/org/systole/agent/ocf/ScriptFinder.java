@@ -8,10 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Finds the scripts and units of this machine; looks at directories, runs nothing. */
 final class ScriptFinder {
     private static final String SERVICE = ".service";
+    private static final Pattern SCRIPT = Pattern.compile("[A-Za-z0-9][\\w.+-]*");
+    private static final Pattern LEFT_OVER = Pattern.compile(".*[.](dpkg-\\w+|rpm\\w+|bak|orig|swp)|.*~|README.*");
+    private static final Pattern UNIT = Pattern.compile("[A-Za-z0-9][\\w.@:\\\\+-]*");
 
     /** There while systemd is process 1. */
     private static final Path SYSTEMD_RUNS = Path.of("/run/systemd/system");
@@ -45,8 +49,7 @@ final class ScriptFinder {
 
     private static void put(String prefix, Path file, SortedMap<String, Script> found) {
         String name = file.getFileName().toString();
-        if (name.matches("[A-Za-z0-9][\\w.+-]*")
-                && !name.matches(".*[.](dpkg-\\w+|rpm\\w+|bak|orig|swp)|.*~|README.*")) {
+        if (SCRIPT.matcher(name).matches() && !LEFT_OVER.matcher(name).matches()) {
             Script.of(prefix + name, file).ifPresent(script -> found.putIfAbsent(script.type(), script));
         }
     }
@@ -56,7 +59,7 @@ final class ScriptFinder {
         String name = file.getFileName().toString();
         if (name.endsWith(SERVICE) && !name.endsWith("@" + SERVICE)) {
             String unit = name.substring(0, name.length() - SERVICE.length());
-            if (unit.matches("[A-Za-z0-9][\\w.@:\\\\+-]*")) {
+            if (UNIT.matcher(unit).matches()) {
                 Script.unit("systemd:" + unit, file).ifPresent(script -> found.putIfAbsent(script.type(), script));
             }
         }

@@ -41,10 +41,10 @@ final class Planning {
 
     private static final long LONGEST_REST_MILLIS = 2000;
 
-    /** After so many plans in quick succession that had nothing to do, the next one waits that long as well. */
+    /** After so many plans in quick succession that had nothing to do, changes are gathered for the next. */
     private static final int IN_VAIN = 5;
 
-    private static final long QUICK_MILLIS = 50;
+    private static final long GATHER_MILLIS = 50;
 
     private static final Walk NOTHING = new Walk(List.of(), new TreeMap<>(), List.of());
 
@@ -120,8 +120,9 @@ final class Planning {
     void ask() {
         SortedSet<NodeId> present = known.present();
         SortedSet<NodeId> early = leaving.early();
-        boolean changed =
-                asked != known.state && !rests() && !gathers() || !askedPresent.equals(present) || !askedEarly.equals(early);
+        boolean changed = asked != known.state && !rests() && !gathers()
+                || !askedPresent.equals(present)
+                || !askedEarly.equals(early);
         if (underWay.isEmpty() && (changed || isOld(known.nowMillis - askedAt))) {
             asked = known.state;
             askedPresent = present;
@@ -152,13 +153,14 @@ final class Planning {
     /** While a script sets option after option, or attribute after attribute, and nothing else happens. */
     private boolean gathers() {
         return inVain >= IN_VAIN
-                && known.nowMillis - madeAt < QUICK_MILLIS
+                && known.nowMillis - madeAt < GATHER_MILLIS
                 && asked != null
                 && known.state.nodes().values().stream().allMatch(n -> isAsBefore(base.node(n.node()), n));
     }
 
     private static boolean isAsBefore(NodeRecord before, NodeRecord now) {
-        return before == now || before.life() == now.life() && now.changedSince(before).isEmpty();
+        return before == now
+                || before.life() == now.life() && now.changedSince(before).isEmpty();
     }
 
     /** Failures are forgotten and rules come true although nothing changes: {@code cluster-recheck-interval}. */
@@ -201,7 +203,7 @@ final class Planning {
                 .toList();
         boolean busy = plan.steps().stream().filter(Plan.Step::inFlight).count() >= BUSY;
         restsUntil = known.nowMillis + (busy ? Math.min(LONGEST_REST_MILLIS, REST * (known.nowMillis - askedAt)) : 0);
-        inVain = plan.steps().isEmpty() && askedAt - madeAt <= 2 * QUICK_MILLIS ? inVain + 1 : 0;
+        inVain = plan.steps().isEmpty() && askedAt - madeAt <= 2 * GATHER_MILLIS ? inVain + 1 : 0;
         madeAt = known.nowMillis;
         base = event.request().state();
         returning = returning.after(plan, base);

@@ -1,8 +1,8 @@
 package org.systole.core.controller;
 
-import org.systole.api.model.NodeId;
-import java.util.SortedMap;
 import java.util.List;
+import java.util.SortedMap;
+import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.fencing.FencingDevices;
 import org.systole.core.fencing.FencingDevices.Device;

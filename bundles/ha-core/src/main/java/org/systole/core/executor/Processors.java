@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import org.systole.api.linux.KernelFile;
 
 /** The processors of this machine, whoever uses them. */
-interface Processors {
+public interface Processors {
     int count();
 
     /** How many threads of all processes run or would like to, at this moment. */

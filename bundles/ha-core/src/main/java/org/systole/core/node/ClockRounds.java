@@ -87,7 +87,7 @@ final class ClockRounds implements AutoCloseable {
         long asked = monotonicMillis();
         dispatch.ask(node, Dispatch.CLOCK, new byte[0], TIMEOUT).whenComplete((answer, failure) -> {
             if (failure != null || answer.length != Long.BYTES) {
-                log.debug("{} does not say what its clock shows: {}", node, failure);
+                log.debug("{} does not say what its clock shows: {}", node, String.valueOf(failure));
                 return;
             }
             long middle = (asked + monotonicMillis()) / 2;

@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.ImaginedLoss;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Life;
 
 /**
  * Plans, while the cluster is calm, what would be done if another node were lost, and throws the plans away. A JVM runs
@@ -57,7 +58,9 @@ final class Rehearsal implements AutoCloseable {
     /** Rehearses if nothing happened in the last looks; ends the thread when it was done often enough. */
     void look() {
         NodeSnapshot snapshot = now.get();
-        calmLooks = snapshot.quorate() && snapshot.state() == before ? calmLooks + 1 : 0;
+        boolean coming = snapshot.view().members().keySet().stream()
+                .anyMatch(member -> snapshot.state().node(member).life() == Life.UNSEEN);
+        calmLooks = snapshot.quorate() && !coming && snapshot.state() == before ? calmLooks + 1 : 0;
         before = snapshot.state();
         if (calmLooks < CALM_LOOKS || isEnough()) {
             return;

@@ -58,6 +58,45 @@ class PlanningTest {
         assertThat(ask().plan()).isPresent();
     }
 
+    /** Three nodes with nothing to run, on which a script has set an attribute five times within 50 ms. */
+    private static Planning afterAFlock(Members idle) {
+        Planning flock = new Planning(idle.known);
+        for (int change = 0; change < 5; change++) {
+            idle.known.nowMillis += 10;
+            count(idle);
+            flock.made(idle.plan(flock));
+        }
+        return flock;
+    }
+
+    private static void count(Members idle) {
+        idle.apply(new Entry.SetAttribute(Members.NODE1, "counter", Optional.of("" + idle.known.nowMillis), 101));
+    }
+
+    @Test
+    void makesOnePlanForAFlockOfChangesThatNeededNothing() {
+        Members idle = new Members("<crm_config/><nodes/><resources/><constraints/>", "systole:node");
+        Planning flock = afterAFlock(idle);
+
+        idle.known.nowMillis += 10;
+        count(idle);
+        flock.ask();
+        assertThat(idle.known.takeEffects()).isEmpty();
+
+        idle.known.nowMillis += 40;
+        assertThat(idle.plan(flock).request().state()).isSameAs(idle.known.state);
+    }
+
+    @Test
+    void aLostNodeDoesNotWaitForTheFlock() {
+        Members idle = new Members("<crm_config/><nodes/><resources/><constraints/>", "systole:node");
+        Planning flock = afterAFlock(idle);
+
+        idle.lost(Members.NODE2);
+
+        assertThat(idle.plan(flock).request().state()).isSameAs(idle.known.state);
+    }
+
     @Test
     void asksAgainWhenTheConfiguredIntervalIsOver() {
         Members often = new Members(

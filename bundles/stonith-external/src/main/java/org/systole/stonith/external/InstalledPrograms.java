@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -90,7 +92,7 @@ public final class InstalledPrograms implements FencingDriverFinder {
             drivers.put(type, kept(type, path, () -> new PlugInDriver(type, new Program(path), runner, ticker)));
         });
         agents.forEach((name, path) -> drivers.put(name, kept(name, path, () -> agent(name, path))));
-        kept.values().removeIf(driver -> !drivers.containsValue(driver));
+        kept.values().retainAll(new HashSet<>(drivers.values()));
         if (agents.containsKey(IPMI_AGENT)) {
             drivers.put(IPMI, new IpmiDriver(drivers.get(IPMI_AGENT), new Program(agents.get(IPMI_AGENT))));
         }
@@ -109,6 +111,7 @@ public final class InstalledPrograms implements FencingDriverFinder {
     /** Files by name; what an earlier place has wins. */
     private static SortedMap<String, Path> files(List<Path> places, String name) {
         SortedMap<String, Path> files = new TreeMap<>();
+        Pattern wanted = Pattern.compile(name);
         for (Path place : places) {
             if (!Files.isDirectory(place)) {
                 continue;
@@ -116,7 +119,7 @@ public final class InstalledPrograms implements FencingDriverFinder {
             try (DirectoryStream<Path> stream = Files.newDirectoryStream(place)) {
                 for (Path file : stream) {
                     String called = file.getFileName().toString();
-                    if (called.matches(name) && Files.isRegularFile(file)) {
+                    if (wanted.matcher(called).matches() && Files.isRegularFile(file)) {
                         files.putIfAbsent(called, file);
                     }
                 }
