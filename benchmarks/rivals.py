@@ -179,7 +179,8 @@ def configure(cluster, nodes, count):
         " interval='%s' timeout='20s'/></operations></primitive>" % (n, n, os.environ.get("INTERVAL", "10s"))
         for n in range(count)))
     begun = time.monotonic()
-    nodes[0].sh(cluster.tools + "cibadmin -R -o resources -x /run/resources.xml")
+    replace = cluster.tools + "cibadmin -R -o resources -x /run/resources.xml"
+    nodes[0].sh(" || ".join([replace] * 10))  # dozens of nodes on a few cores may not confirm it in time
     until("%d resources of %s" % (count, cluster.name), lambda: sum(n.running() for n in nodes) == count, nodes)
     return time.monotonic() - begun
 
