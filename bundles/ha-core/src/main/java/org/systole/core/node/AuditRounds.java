@@ -18,12 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.AuditTrail;
+import org.systole.core.heartbeat.Lookouts;
 import org.systole.core.membership.Membership;
 
 /**
  * Brings the changes that were asked for at one node to all. A node asks another by saying up to where it knows those
  * of each, and gets what it lacks; whoever is asked and sees that the other one knows more asks back. So a change is
  * made known by asking, and a node that was away finds out by the same question. Nothing of the cluster waits for it.
+ * In a large view only the first three ask and are asked when they meet, and whoever has changes of its own to tell.
  */
 final class AuditRounds implements AuditTrail, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AuditRounds.class);
@@ -52,6 +54,7 @@ final class AuditRounds implements AuditTrail, AutoCloseable {
     private boolean asking;
     private boolean telling;
     private boolean told;
+    private boolean hasOwn;
 
     AuditRounds(AuditFiles files, Dispatch dispatch) {
         this.files = files;
@@ -74,8 +77,12 @@ final class AuditRounds implements AuditTrail, AutoCloseable {
     }
 
     private void present(TreeSet<NodeId> now) {
+        List<NodeId> first = Lookouts.of(now);
         now.remove(files.self());
-        now.stream().filter(node -> !present.contains(node)).forEach(waiting::add);
+        now.stream()
+                .filter(node -> !present.contains(node))
+                .filter(node -> first.isEmpty() || first.contains(node) || first.contains(files.self()) || hasOwn)
+                .forEach(waiting::add);
         present = now;
         askNext();
     }
@@ -179,6 +186,7 @@ final class AuditRounds implements AuditTrail, AutoCloseable {
             } catch (IOException e) {
                 trouble(e);
             }
+            hasOwn = true;
             if (!telling) {
                 telling = true;
                 thread.schedule(this::tellAll, TOGETHER_MILLIS, TimeUnit.MILLISECONDS);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.IncarnationSource;
@@ -80,7 +81,8 @@ final class JGroupsLink implements ClusterLink {
 
     @Override
     public void applied(ClusterState state) {
-        node.show(() -> Passport.of(state));
+        AtomicReference<Passport> made = new AtomicReference<>(); // when it is first shown, as most never are
+        node.show(() -> made.updateAndGet(before -> before == null ? Passport.of(state) : before));
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
+import org.systole.core.heartbeat.Lookouts;
 import org.systole.core.membership.Membership;
 import org.systole.core.settings.AuthKeys;
 import org.systole.core.settings.BadSettings;
@@ -27,6 +28,7 @@ import org.systole.core.transport.Messenger;
 /**
  * Reads {@code authkeys} again while the node runs, and talks with the members about their keys as long as something is
  * to be done. A file that is being written is left alone until it says the same twice; of a bad one nothing is used.
+ * In a large view a node only compares its keys with those of three members; both ask all if they differ.
  */
 final class KeyRounds implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(KeyRounds.class);
@@ -109,11 +111,31 @@ final class KeyRounds implements AutoCloseable {
                 take(now);
             }
             Map<NodeId, Incarnation> members = membership.view().members();
-            if (news || unlike || !members.equals(asked) || !problems.isEmpty() || !done()) {
+            boolean large = Lookouts.isLarge(members.size());
+            if (news
+                    || unlike
+                    || !problems.isEmpty()
+                    || !done()
+                    || (large ? differs(members) : !members.equals(asked))) {
                 ask(members);
             }
         } catch (RuntimeException e) {
             log.error("SY-1118 The keys could not be looked after; those in use stay.", e);
+        }
+    }
+
+    /** Whether one of the first three has other keys; each is asked once in its life. */
+    private boolean differs(Map<NodeId, Incarnation> members) {
+        Map<NodeId, Incarnation> first = new TreeMap<>();
+        Lookouts.of(members.keySet()).forEach(node -> first.put(node, members.get(node)));
+        List<CompletableFuture<byte[]>> asking = first.keySet().stream()
+                .filter(node -> !node.equals(self) && !first.get(node).equals(asked.get(node)))
+                .map(this::ask)
+                .toList();
+        asked = first;
+        List<byte[]> answers = asking.stream().map(CompletableFuture::join).toList();
+        synchronized (rotation) {
+            return answers.stream().anyMatch(answer -> answer.length > 0 && !rotation.agrees(answer));
         }
     }
 
@@ -187,7 +209,7 @@ final class KeyRounds implements AutoCloseable {
         return messenger
                 .ask(node, Dispatch.prefixed(Dispatch.KEYS, report), TIMEOUT)
                 .exceptionally(e -> {
-                    log.debug("{} does not say which keys it has", node, e);
+                    log.debug("{} does not say which keys it has: {}", node, Dispatch.messageOf(e));
                     return new byte[0];
                 });
     }

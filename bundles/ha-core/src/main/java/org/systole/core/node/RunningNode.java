@@ -180,7 +180,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         this.reports = reportRounds();
         this.traits =
                 new DriverTraits(plugIns.fencing(), () -> now.state().configuration(), this::sbdDisks, this::offer);
-        this.clocks = new ClockRounds(settings.self(), dispatch, this::tell);
+        this.clocks = new ClockRounds(settings.self(), dispatch, System::currentTimeMillis, this::tell);
         Stalls stalls = new Stalls(link, looks, this::tell, this::fail);
         this.watchdog = new StallWatchdog(stepLimit, System::nanoTime, stalls::begins, stalls::ends);
         this.loop = new NodeLoop(
@@ -286,7 +286,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
             case Dispatch.REPORTS -> reports.answer(body);
             case Dispatch.KEYS -> link.answerKeys(body);
             case Dispatch.OUTLIVE -> CompletableFuture.completedFuture(outliving.answer(body));
-            case Dispatch.CLOCK -> CompletableFuture.completedFuture(ClockRounds.answer());
+            case Dispatch.CLOCK -> CompletableFuture.completedFuture(clocks.answer(body));
             default -> CompletableFuture.failedFuture(
                     new IOException("a question of an unknown kind " + message[0] + " from " + from));
         };

@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
@@ -62,16 +60,16 @@ final class GuardedElection extends BaseElection {
     private final Map<Address, Electorate> lists = new ConcurrentHashMap<>();
     private final Map<Address, Ballot> ballots = new ConcurrentHashMap<>();
     private final ElectionPace pace = new ElectionPace(System.nanoTime());
-    private long survey;
+    private final Ticks ticks = new Ticks(TICK_MILLIS, () -> !isSettled(), this::tick);
+    private volatile long survey;
     private long surveyed;
     private long surveyedTerm;
     private long firstMajority;
-    private boolean missed;
-    private int ticksWithoutLeader;
+    private volatile boolean missed;
+    private volatile int ticksWithoutLeader;
     private volatile boolean founding;
     private volatile int rounds;
     private volatile boolean closed;
-    private Future<?> ticks;
 
     /** The list in a node's log when it voted: from then on only a leader of that term, or a later one, changes it. */
     private record Ballot(long term, Electorate list) {}
@@ -85,17 +83,13 @@ final class GuardedElection extends BaseElection {
     @Override
     public void start() throws Exception {
         super.start();
-        ticks = getTransport()
-                .getTimer()
-                .scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        ticks.start(getTransport().getTimer());
     }
 
     @Override
     public void stop() {
         closed = true;
-        if (ticks != null) {
-            ticks.cancel(false);
-        }
+        ticks.stop();
         super.stop();
     }
 
@@ -131,6 +125,7 @@ final class GuardedElection extends BaseElection {
         if (leader == null && isViewCoordinator()) {
             beginSurvey();
         }
+        ticks.wake();
     }
 
     private boolean majorityOfNames(View of) {
@@ -153,8 +148,9 @@ final class GuardedElection extends BaseElection {
         }
         boolean leaderless = engine.leader() == null;
         ticksWithoutLeader = leaderless ? ticksWithoutLeader + 1 : 0;
+        int crowd = Math.max(1, present.size() / 5); // so many take longer to answer, and to be answered
         if (!isViewCoordinator()) {
-            if (ticksWithoutLeader >= TICKS_WITHOUT_LEADER) {
+            if (ticksWithoutLeader >= TICKS_WITHOUT_LEADER * crowd) {
                 ticksWithoutLeader = 0;
                 tellCoordinator();
             }
@@ -168,7 +164,7 @@ final class GuardedElection extends BaseElection {
             boolean over;
             synchronized (lock) {
                 long since = System.nanoTime() - surveyed;
-                over = survey == 0 || since > SURVEY_NANOS && !awaitsLeader(since);
+                over = survey == 0 || since > SURVEY_NANOS * crowd && !awaitsLeader(since);
             }
             if (over) {
                 beginSurvey();
@@ -180,9 +176,7 @@ final class GuardedElection extends BaseElection {
     private boolean isSettled() {
         boolean led = engine.leader() != null;
         ticksWithoutLeader = led ? 0 : ticksWithoutLeader;
-        synchronized (lock) {
-            return led && survey == 0 && !missed;
-        }
+        return led && survey == 0 && !missed;
     }
 
     /** Tells the coordinator that this node misses a leader, or has ceased to lead. */
@@ -330,6 +324,7 @@ final class GuardedElection extends BaseElection {
         } else if (!(header instanceof VoteResponse) || header.currTerm() == engine.currentTerm()) {
             super.handleMessage(message, header);
         }
+        ticks.wake();
     }
 
     /** Whose votes count by the log of another node, which may be newer than this one's. */

@@ -22,6 +22,22 @@ final class GuardedFollower extends Follower {
     private final GuardedRaft engine;
     private long verified;
     private long verifiedTerm = -1;
+    /** The leader of that term, if it has not been told how far this node has committed. */
+    private volatile Address owed;
+
+    /** Thrown out of an append when the disk is full: the leader gets no answer. */
+    static final class NoRoom extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** Thrown in place of an answer that nobody waits for, as jgroups-raft sends whatever is returned at once. */
+    static final class AnswersLater extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private AnswersLater() {
+            super(null, null, false, false);
+        }
+    }
 
     GuardedFollower(GuardedRaft engine) {
         super(engine);
@@ -34,7 +50,7 @@ final class GuardedFollower extends Follower {
         engine.leader(leader);
         beginTermIfNew();
         if (entries == null || entries.size() == 0) {
-            return committed(leaderCommit);
+            return toldOfCommit(leader, leaderCommit);
         }
         if (prevIndex > engine.commitIndex()) {
             LogStore.Entry previous = engine.store().get(prevIndex);
@@ -54,6 +70,36 @@ final class GuardedFollower extends Follower {
         return committed(leaderCommit);
     }
 
+    /** The answer to the next entry says all that this one would; only that its disk counts the leader needs at once. */
+    private AppendResult toldOfCommit(Address leader, long leaderCommit) {
+        long admitted = engine.admissions().own();
+        AppendResult result = committed(leaderCommit);
+        if (engine.admissions().own() != admitted) {
+            return result;
+        }
+        owed = leader;
+        throw new AnswersLater();
+    }
+
+    boolean owesAnswer() {
+        return owed != null;
+    }
+
+    /** Tells the leader how far this node has committed, if no answer has since. */
+    void answerIfOwed() {
+        Address leader = owed;
+        owed = null;
+        if (leader != null && verifiedTerm == engine.currentTerm()) {
+            answer(leader);
+        }
+    }
+
+    private void answer(Address leader) {
+        AppendResult result = confirmed().commitIndex(engine.commitIndex());
+        engine.send(new EmptyMessage(leader)
+                .putHeader(engine.getId(), new AppendEntriesResponse(engine.currentTerm(), result)));
+    }
+
     private AppendResult committed(long leaderCommit) {
         long known = Math.min(leaderCommit, verified);
         if (known > engine.commitIndex()) {
@@ -64,6 +110,7 @@ final class GuardedFollower extends Follower {
 
     /** The last field, which a positive answer does not use, says which entry admitted this node's disk. */
     private AppendResult confirmed() {
+        owed = null;
         return new AppendResult(Result.OK, verified, engine.admissions().own());
     }
 
@@ -90,7 +137,7 @@ final class GuardedFollower extends Follower {
             return;
         }
         if (!engine.store().reserve(firstMissing, missing.size(), bytes)) {
-            throw new GuardedRaft.NoRoom();
+            throw new NoRoom();
         }
         engine.store().append(firstMissing, missing);
         engine.appended(firstMissing, missing);
@@ -122,9 +169,7 @@ final class GuardedFollower extends Follower {
                 install(message, new Position(term, index));
             }
         }
-        AppendResult result = confirmed().commitIndex(engine.commitIndex());
-        engine.send(new EmptyMessage(message.getSrc())
-                .putHeader(engine.getId(), new AppendEntriesResponse(engine.currentTerm(), result)));
+        answer(message.getSrc());
     }
 
     private void install(Message message, Position position) {
@@ -132,7 +177,7 @@ final class GuardedFollower extends Follower {
         System.arraycopy(message.getArray(), message.getOffset(), data, 0, data.length);
         SnapshotFile.Snapshot snapshot = new SnapshotFile.Snapshot(position, data);
         if (!engine.store().installSnapshot(snapshot)) {
-            throw new GuardedRaft.NoRoom();
+            throw new NoRoom();
         }
         engine.machine().restore(snapshot);
         engine.installed(position);
@@ -143,6 +188,7 @@ final class GuardedFollower extends Follower {
         if (verifiedTerm != engine.currentTerm()) {
             verifiedTerm = engine.currentTerm();
             verified = engine.commitIndex();
+            owed = null;
         }
         verified = Math.max(verified, engine.commitIndex());
     }

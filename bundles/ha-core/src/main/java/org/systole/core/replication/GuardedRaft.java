@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.Message;
@@ -55,12 +53,12 @@ final class GuardedRaft extends OneAtATimeRaft {
     private final Shipping shipping;
     private final Admissions admissions;
     private final Voters voters;
+    private final Ticks ticks = new Ticks(TICK_MILLIS, this::hasChores, () -> enqueue(this::tick));
 
     private Leadership announced = Leadership.NONE;
-    private boolean full;
+    private volatile boolean full;
     private boolean snapshotMissing;
     private long snapshotRefused = System.nanoTime() - SNAPSHOT_AGAIN_NANOS;
-    private Future<?> ticks;
 
     /** What the engine tells; called while it holds its lock, so it must only queue. */
     interface Events {
@@ -96,17 +94,13 @@ final class GuardedRaft extends OneAtATimeRaft {
     @Override
     public void start() throws Exception {
         super.start();
-        ticks = getTransport()
-                .getTimer()
-                .scheduleWithFixedDelay(() -> enqueue(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        ticks.start(getTransport().getTimer());
     }
 
     @Override
     public void stop() {
         haltQuietly();
-        if (ticks != null) {
-            ticks.cancel(false);
-        }
+        ticks.stop();
         super.stop();
     }
 
@@ -132,6 +126,7 @@ final class GuardedRaft extends OneAtATimeRaft {
     @Override
     void changed() {
         announce();
+        ticks.wake();
     }
 
     // ---------------------------------------------------------------- roles
@@ -226,14 +221,15 @@ final class GuardedRaft extends OneAtATimeRaft {
             super.handleUpRequest(message, header);
         } catch (LogFailed e) {
             halt(e.getMessage());
-        } catch (NoRoom e) {
+        } catch (GuardedFollower.NoRoom e) {
             setFull(true);
+        } catch (GuardedFollower.AnswersLater e) {
+            ticks.wake();
         }
     }
 
-    /** Thrown out of a follower's append when the disk is full: the leader gets no answer. */
-    static final class NoRoom extends RuntimeException {
-        private static final long serialVersionUID = 1L;
+    private boolean hasChores() {
+        return full || !(impl instanceof GuardedFollower following) || following.owesAnswer();
     }
 
     private void tick() {
@@ -243,6 +239,8 @@ final class GuardedRaft extends OneAtATimeRaft {
         if (impl instanceof GuardedLeader leading) {
             sendMissing();
             leading.admitNewDisks(view);
+        } else if (impl instanceof GuardedFollower following) {
+            following.answerIfOwed();
         }
     }
 

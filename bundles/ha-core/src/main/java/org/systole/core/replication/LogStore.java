@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.systole.core.membership.StallWatchdog;
+import org.systole.core.replication.ReplicatedLog.Position;
 import org.systole.core.replication.SnapshotFile.Snapshot;
 
 /**
@@ -202,9 +203,14 @@ final class LogStore implements AutoCloseable {
             return false;
         }
         check();
+        int size = LogContent.batchSize(entries, bytes);
+        Position before = content.position(index - 1);
+        if (writer.hasRoom(size, before)) {
+            return true;
+        }
         try {
             thread.run(() -> {
-                writer.reserve(LogContent.batchSize(entries, bytes), content.position(index - 1));
+                writer.reserve(size, before);
                 return null;
             });
             return true;

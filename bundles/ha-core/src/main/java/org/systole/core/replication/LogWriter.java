@@ -73,12 +73,15 @@ final class LogWriter {
      * @throws NoSpace when it cannot; nothing is changed then
      */
     void reserve(int bytes, Position before) throws IOException {
-        int wanted = Sectors.count(bytes);
-        boolean within = active != null && before.index() >= current.base().index();
-        if (within && nextSector + wanted <= current.sectors()) {
-            return;
+        if (!hasRoom(bytes, before)) {
+            activate(takeSpare(Sectors.count(bytes) + 1), before, false, live);
         }
-        activate(takeSpare(wanted + 1), before, false, live);
+    }
+
+    /** Whether such a batch fits the present segment; touches no file. */
+    boolean hasRoom(int bytes, Position before) {
+        boolean within = active != null && before.index() >= current.base().index();
+        return within && nextSector + Sectors.count(bytes) <= current.sectors();
     }
 
     /** Appends a batch, for which there is room, and returns when it is on disk. */

@@ -70,7 +70,7 @@ final class Shipping {
             entries(member, known.nextIndex(), known.sendSingleMessage() ? known.nextIndex() : last);
         } else if (last > known.matchIndex() && last >= store.first()) {
             wire.entries(member, last, last);
-        } else if (committed > known.commitIndex()) {
+        } else if (committed > known.commitIndex() && same) { // not at first: all were told, and answer at leisure
             wire.committed(member);
         }
     }

@@ -160,8 +160,8 @@ final class Heartbeats implements AutoCloseable {
                     detector.woke(listened);
                 }
                 boolean news = several() && judge();
-                size();
                 if (news || listened >= next) {
+                    size();
                     beat();
                     next = listened + (several() ? BEAT_MILLIS : SLOW_BEAT_MILLIS * slower);
                 }

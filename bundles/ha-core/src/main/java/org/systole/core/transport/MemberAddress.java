@@ -1,8 +1,10 @@
 package org.systole.core.transport;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jgroups.Address;
 import org.jgroups.util.ExtendedUUID;
 import org.systole.api.model.NodeId;
@@ -20,6 +22,10 @@ public record MemberAddress(NodeId node, Incarnation incarnation, String disk) {
     private static final byte[] NAME = key("raft-id");
     private static final byte[] LIFE = key("life");
     private static final byte[] DISK = key("disk");
+    private static final int MOST_KNOWN = 1024;
+
+    /** Asked of every member for many a message. An address is random, and never carries anything else. */
+    private static final Map<Address, MemberAddress> KNOWN = new ConcurrentHashMap<>();
 
     public MemberAddress {
         Objects.requireNonNull(node);
@@ -40,6 +46,19 @@ public record MemberAddress(NodeId node, Incarnation incarnation, String disk) {
         if (!(address instanceof ExtendedUUID extended)) {
             return Optional.empty();
         }
+        MemberAddress known = KNOWN.get(extended);
+        if (known != null) {
+            return Optional.of(known);
+        }
+        if (KNOWN.size() >= MOST_KNOWN) {
+            KNOWN.clear();
+        }
+        Optional<MemberAddress> read = read(extended);
+        read.ifPresent(member -> KNOWN.put(extended, member));
+        return read;
+    }
+
+    private static Optional<MemberAddress> read(ExtendedUUID extended) {
         byte[] name = extended.get(NAME);
         byte[] life = extended.get(LIFE);
         byte[] disk = extended.get(DISK);

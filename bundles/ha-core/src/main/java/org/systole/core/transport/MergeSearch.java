@@ -1,8 +1,13 @@
 package org.systole.core.transport;
 
+import static org.jgroups.Message.TransientFlag.DONT_BLOCK;
+
+import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jgroups.Address;
+import org.jgroups.EmptyMessage;
 import org.jgroups.Event;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.View;
@@ -15,6 +20,9 @@ import org.systole.core.heartbeat.Lookouts;
  * Looks for members of other views. Where all are alone, as at a cold start, a round costs the square of their number,
  * and rounds are as much rarer. A view that has all nodes only looks for those who hold another one. In a large cluster
  * the first member looks for its whole view; the others do seldom, and at once when they hear that they are behind.
+ *
+ * <p>Without multicast JGroups asks who is there, tells each who answers, and from then on whoever asks: several messages
+ * for one. That brings the parts of a small cluster together sooner; otherwise every known host is just told.
  */
 final class MergeSearch extends MERGE3 {
     private static final long SHORTEST_MILLIS = 120;
@@ -24,6 +32,7 @@ final class MergeSearch extends MERGE3 {
     private static final int ALL_ARE_HERE = 3;
 
     private final AtomicBoolean behind = new AtomicBoolean();
+    private volatile Supplier<Collection<PhysicalAddress>> hosts;
     private volatile int nodes;
     private volatile long betweenChecks;
 
@@ -35,6 +44,11 @@ final class MergeSearch extends MERGE3 {
         this.nodes = nodes;
         setId(ClassConfigurator.getProtocolId(MERGE3.class)); // the same messages
         pace(1);
+    }
+
+    /** Without multicast: where other views may be. */
+    void among(Supplier<Collection<PhysicalAddress>> known) {
+        hosts = known;
     }
 
     /** From now on the cluster has so many nodes; counts from the next view on. */
@@ -53,10 +67,31 @@ final class MergeSearch extends MERGE3 {
     }
 
     @Override
+    public void sendInfo() {
+        View own = view;
+        if (hosts == null || own == null || !Lookouts.isLarge(nodes) && own.size() < nodes) {
+            super.sendInfo();
+            return;
+        }
+        Object home = down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, local_addr));
+        for (PhysicalAddress host : hosts.get()) {
+            if (!host.equals(home)) {
+                down_prot.down(
+                        new EmptyMessage(host).putHeader(id, createInfo()).setFlag(DONT_BLOCK));
+            }
+        }
+    }
+
+    @Override
     protected synchronized void startInfoSender() {
         if (!isInfoSenderRunning()) {
             info_sender_future = timer.scheduleWithDynamicInterval(
                     new InfoSender() {
+                        @Override
+                        public void run() {
+                            sendInfo();
+                        }
+
                         @Override
                         public long nextInterval() {
                             return seldom * super.nextInterval();

@@ -11,7 +11,6 @@ import java.util.List;
 import org.jgroups.protocols.FRAG4;
 import org.jgroups.protocols.MFC;
 import org.jgroups.protocols.PING;
-import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.TP;
 import org.jgroups.protocols.UFC;
 import org.jgroups.protocols.UNICAST3;
@@ -28,6 +27,7 @@ import org.systole.core.settings.NodeSettings.Transport;
 /** Lays out the protocols from the network up. Everything binds to one address; JGroups' diagnostics are off. */
 final class StackDesign {
     private static final long FLOW_CREDITS = 4_000_000;
+    private static final long SEND_AGAIN_MILLIS = 200;
     /** Leaves room in a datagram for headers, addresses and the seal. */
     private static final int FRAGMENT = 40_000;
     /**
@@ -98,8 +98,11 @@ final class StackDesign {
         stack.add(silence);
         stack.add(doubts.setTimeout(timings.verify()));
         stack.add(condemnation);
-        stack.add(new NAKACK2().useMcastXmit(multicast).setXmitInterval(200));
-        stack.add(new UNICAST3().setXmitInterval(200));
+        // TCP seldom loses anything, and what is sent again to many busy members only makes them busier.
+        long again = Math.round(SEND_AGAIN_MILLIS
+                * (multicast ? 1 : Timings.crowd(settings.nodes().size())));
+        stack.add(new NAKACK2().useMcastXmit(multicast).setXmitInterval(again));
+        stack.add(new UNICAST3().setXmitInterval(again));
         stack.add(new STABLE().setDesiredAverageGossip(20_000).setMaxBytes(FLOW_CREDITS));
         stack.add(admission);
         stack.add(views());
@@ -132,9 +135,10 @@ final class StackDesign {
             for (String peer : unicast.peers()) {
                 peers.add(new InetSocketAddress(InetAddress.getByName(peer), unicast.port()));
             }
+            KnownHosts hosts = new KnownHosts();
+            merging.among(hosts::all);
             // Who joins has asked everybody. Telling each member of each once more takes a message for each pair.
-            return new TCPPING()
-                    .initialHosts(peers)
+            return hosts.initialHosts(peers)
                     .portRange(0)
                     .sendCacheOnJoin(!large)
                     .numDiscoveryRuns(asks);

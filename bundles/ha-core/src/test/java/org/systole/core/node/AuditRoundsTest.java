@@ -24,7 +24,7 @@ import org.systole.core.membership.Membership;
 import org.systole.core.state.Incarnation;
 import org.systole.core.transport.Messenger;
 
-/** Three nodes whose messages arrive at once, or not at all. */
+/** Nodes whose messages arrive at once, or not at all. */
 class AuditRoundsTest {
     @TempDir
     private Path base;
@@ -124,5 +124,25 @@ class AuditRoundsTest {
         start("node3");
 
         awaitEverywhere("node1 a", "node2 b", "node1 c");
+    }
+
+    @Test
+    void inALargeViewTheFirstThreeBringChangesToWhoComesAndWhoHasMadeOneTellsAll() {
+        AskingNodes large = new AskingNodes(12);
+        for (NodeId self : large.names()) {
+            AuditFiles files = new AuditFiles(base.resolve(self.value()), self);
+            nodes.put(self, new AuditRounds(files, new Dispatch(self, null, large.messenger(self))));
+            large.answer(self, nodes.get(self)::answer);
+        }
+        ask("n10", "of the first");
+        ask("n21", "of the last");
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> whats(nodes.get(new NodeId("n21"))).size() == 1);
+
+        nodes.values().forEach(rounds -> rounds.start(large));
+
+        awaitEverywhere("n10 of the first", "n21 of the last");
+        List<NodeId> quiet = large.names().subList(3, 11);
+        assertThat(large.pairs()).noneMatch(quiet::containsAll);
     }
 }

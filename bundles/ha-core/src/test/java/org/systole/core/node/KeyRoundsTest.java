@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.core.settings.AuthKeys;
 import org.systole.core.settings.BadSettings;
@@ -92,5 +94,39 @@ class KeyRoundsTest {
         write("auth 1\n1 sha1 " + SECRET + "\n");
         look(3);
         assertThat(rounds.problems()).isEmpty();
+    }
+
+    /** Twelve nodes that have looked a few times; one of them may list another key besides. */
+    private List<KeyRounds> large(AskingNodes nodes, int odd) throws IOException, BadSettings {
+        List<KeyRounds> all = new ArrayList<>();
+        for (NodeId node : nodes.names()) {
+            file = directory.resolve(node.value());
+            write("auth 1\n1 sha1 " + SECRET + "\n" + (all.size() == odd ? "2 sha1 new\n" : ""));
+            KeyRounds one = new KeyRounds(node, file, AuthKeys.read(file), nodes.messenger(node), nodes, used::add);
+            nodes.answer(node, (from, report) -> one.answer(report));
+            all.add(one);
+        }
+        for (int round = 0; round < 3; round++) {
+            all.forEach(KeyRounds::look);
+        }
+        all.forEach(KeyRounds::close);
+        return all;
+    }
+
+    @Test
+    void inALargeViewEqualKeysAreOnlyComparedWithTheFirstThree() throws IOException, BadSettings {
+        AskingNodes nodes = new AskingNodes(12);
+        assertThat(large(nodes, -1)).allMatch(node -> node.problems().isEmpty());
+        assertThat(nodes.pairs()).hasSize(3 * 11).allMatch(pair -> nodes.names().indexOf(pair.get(1)) < 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 11})
+    void inALargeViewEveryNodeTellsOfOneThatDiffers(int odd) throws IOException, BadSettings {
+        AskingNodes nodes = new AskingNodes(12);
+        assertThat(large(nodes, odd)).allSatisfy(node -> assertThat(node.problems())
+                .singleElement()
+                .asString()
+                .contains(nodes.names().get(odd) + ": auth 1 of keys 1, 2"));
     }
 }

@@ -25,6 +25,7 @@ class RehearsalTest {
 
     private ClusterState state = ClusterState.empty();
     private long index;
+    private List<NodeId> coming = List.of();
     private boolean quorate = true;
     private final Rehearsal rehearsal = new Rehearsal(this::snapshot);
 
@@ -55,6 +56,7 @@ class RehearsalTest {
     private NodeSnapshot snapshot() {
         TreeMap<NodeId, Incarnation> members = new TreeMap<>();
         NODES.forEach(n -> members.put(n, life(n)));
+        coming.forEach(n -> members.put(n, life(n)));
         return new NodeSnapshot(
                 NODES.get(1),
                 state,
@@ -86,6 +88,16 @@ class RehearsalTest {
         assertThat(rehearsal.plans()).isEqualTo(first);
         rehearsal.look();
         assertThat(rehearsal.plans()).isGreaterThan(first);
+    }
+
+    @Test
+    void waitsForAMemberThatIsNotTakenInYet() {
+        coming = List.of(new NodeId("node4"));
+        looks(10);
+        assertThat(rehearsal.plans()).isZero();
+        coming = List.of();
+        looks(4);
+        assertThat(rehearsal.plans()).isPositive();
     }
 
     @Test

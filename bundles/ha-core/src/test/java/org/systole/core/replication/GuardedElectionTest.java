@@ -1,0 +1,56 @@
+package org.systole.core.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.systole.core.replication.OrderedCluster.SOON;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jgroups.Header;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.systole.core.replication.OrderedCluster.Member;
+
+class GuardedElectionTest {
+    @TempDir
+    Path base;
+
+    @Test
+    void aLeaderThatIsSlowForAMomentStaysWhenAMemberMissesIt() throws Exception {
+        try (OrderedCluster cluster = new OrderedCluster(base)) {
+            cluster.start(1, 2, 3);
+            cluster.write("all");
+            cluster.stop(1);
+            cluster.write("missed by the first");
+            cluster.stop(2, 3);
+            cluster.start(1, 2, 3);
+            cluster.write("again");
+            Member leader = cluster.leader();
+            Member first = cluster.member(1);
+            Member third = cluster.member(leader == cluster.member(2) ? 3 : 2);
+            assertThat(leader).isNotSameAs(first);
+            long term = leader.leadership().term();
+
+            leader.engine().alone(() -> {
+                long before = third.sent(GuardedElectionTest::isStanding);
+                third.election().tellCoordinator();
+                await().atMost(SOON)
+                        .pollInterval(Duration.ofMillis(10))
+                        .until(() -> third.sent(GuardedElectionTest::isStanding) > before);
+                await("the term stays although a majority could vote")
+                        .during(Duration.ofSeconds(1))
+                        .atMost(Duration.ofSeconds(10))
+                        .until(() -> first.leadership().term() == term);
+                return null;
+            });
+
+            cluster.write("afterwards");
+            assertThat(leader.leadership().self()).isTrue();
+            assertThat(leader.leadership().term()).isEqualTo(term);
+        }
+    }
+
+    private static boolean isStanding(Header header) {
+        return header instanceof ElectionNotice notice && notice.kind() == ElectionNotice.Kind.STANDING;
+    }
+}
