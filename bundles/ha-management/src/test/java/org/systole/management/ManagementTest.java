@@ -213,6 +213,19 @@ class ManagementTest {
                 .isInstanceOf(SecurityException.class);
     }
 
+    @Test
+    void remoteJmxMakesNoObjectsOfTheGroupCommunication() throws Exception {
+        try (JMXConnector connector = jmx("admin", password)) {
+            MBeanServerConnection server = connector.getMBeanServerConnection();
+            Object ofJGroups = Class.forName("org.jgroups.StateTransferException")
+                    .getConstructor()
+                    .newInstance();
+            assertThatThrownBy(() -> server.invoke(NODE2, "standby", new Object[] {ofJGroups}, new String[] {"x"}))
+                    .hasStackTraceContaining("filter status: REJECTED");
+            assertThat(console.calls()).isEmpty();
+        }
+    }
+
     /** A connection may last for weeks. */
     @Test
     void whoIsRemovedSeesNothingMoreOverAnOpenConnection() throws Exception {

@@ -237,7 +237,7 @@ final class GuardedRaft extends OneAtATimeRaft {
             setFull(false);
         }
         if (impl instanceof GuardedLeader leading) {
-            sendMissing();
+            commit_table.forEach((member, known) -> shipping.remind(member, known, commit_index, System.nanoTime()));
             leading.admitNewDisks(view);
         } else if (impl instanceof GuardedFollower following) {
             following.answerIfOwed();

@@ -49,6 +49,16 @@ final class Shipping {
         clipped.retainAll(members);
     }
 
+    /** As {@link #send}, but no entries to a member that gets on: new ones went to all, and are on their way to it. */
+    void remind(Address member, CommitTable.Entry known, long committed, long now) {
+        Sent before = sent.get(member);
+        if (before != null && before.next < known.nextIndex() && known.nextIndex() >= store.first()) {
+            sent.put(member, new Sent(known.nextIndex(), now, 0));
+        } else {
+            send(member, known, committed, now);
+        }
+    }
+
     /**
      * Sends what a member lacks, unless it was sent a moment ago.
      *
@@ -70,7 +80,7 @@ final class Shipping {
             entries(member, known.nextIndex(), known.sendSingleMessage() ? known.nextIndex() : last);
         } else if (last > known.matchIndex() && last >= store.first()) {
             wire.entries(member, last, last);
-        } else if (committed > known.commitIndex() && same) { // not at first: all were told, and answer at leisure
+        } else if (committed > known.commitIndex()) {
             wire.committed(member);
         }
     }

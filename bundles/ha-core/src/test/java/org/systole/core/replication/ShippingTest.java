@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
@@ -24,7 +25,14 @@ class ShippingTest {
 
     /** What a follower without an answer is sent, each 50 ms a chance to. */
     private void ship(LogStore store, CommitTable.Entry known, long until) {
-        Shipping shipping = new Shipping(store, new Shipping.Wire() {
+        Shipping shipping = shipping(store);
+        for (millis = 0; millis < until; millis += 50) {
+            shipping.send(FOLLOWER, known, 0, TimeUnit.MILLISECONDS.toNanos(millis));
+        }
+    }
+
+    private Shipping shipping(LogStore store) {
+        return new Shipping(store, new Shipping.Wire() {
             @Override
             public void entries(Address to, long first, long last) {
                 sent.add(millis);
@@ -36,9 +44,6 @@ class ShippingTest {
             @Override
             public void committed(Address to) {}
         });
-        for (millis = 0; millis < until; millis += 50) {
-            shipping.send(FOLLOWER, known, 0, TimeUnit.MILLISECONDS.toNanos(millis));
-        }
     }
 
     @Test
@@ -49,5 +54,21 @@ class ShippingTest {
         }
         assertThat(sent).startsWith(0L, 150L, 450L).hasSizeBetween(10, 20);
         assertThat(sent.get(sent.size() - 1)).as("it goes on").isGreaterThan(50_000);
+    }
+
+    @Test
+    void aFollowerThatIsOneEntryBehindIsSentItAgainOnlyWhenItGetsOnNoMore() throws IOException {
+        try (LogStore store = LogStore.open(directory, FileOperations.REAL, LogStore.Limits.NORMAL)) {
+            Shipping shipping = shipping(store);
+            shipping.remind(FOLLOWER, new CommitTable.Entry(1), 0, 0);
+            for (millis = 100; millis <= 1300; millis += 100) {
+                if (millis <= 1000) {
+                    store.append(store.last() + 1, Collections.nCopies(2, new LogStore.Entry(1, new byte[1])));
+                }
+                shipping.remind(
+                        FOLLOWER, new CommitTable.Entry(store.last()), 0, TimeUnit.MILLISECONDS.toNanos(millis));
+            }
+        }
+        assertThat(sent).containsExactly(1200L);
     }
 }
