@@ -5,16 +5,25 @@ import static org.awaitility.Awaitility.await;
 import static org.systole.core.transport.LargeView.SIZE;
 import static org.systole.core.transport.LargeView.range;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jgroups.Event;
 import org.jgroups.JChannel;
+import org.jgroups.Message;
 import org.jgroups.protocols.DISCARD;
+import org.jgroups.protocols.PingHeader;
 import org.jgroups.protocols.SHARED_LOOPBACK;
 import org.jgroups.protocols.SHARED_LOOPBACK_PING;
+import org.jgroups.protocols.TCP;
 import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.protocols.pbcast.STABLE;
+import org.jgroups.stack.IpAddress;
+import org.jgroups.stack.Protocol;
 import org.junit.jupiter.api.Test;
 
 class MergeSearchTest {
@@ -64,6 +73,65 @@ class MergeSearchTest {
             network.discardAll(false);
             await().atMost(SOON).until(() -> first.getView().size() == 2);
             await().atMost(SOON).until(() -> second.getView().size() == 2);
+        }
+    }
+
+    /** Counts the questions for members that go out. */
+    private static final class Questions extends Protocol {
+        private final AtomicInteger count;
+
+        Questions(AtomicInteger count) {
+            this.count = count;
+        }
+
+        @Override
+        public Object down(Message message) {
+            if (message.getHeaders().values().stream().anyMatch(PingHeader.class::isInstance)) {
+                count.incrementAndGet();
+            }
+            return down_prot.down(message);
+        }
+    }
+
+    /** One of eight nodes without multicast, on the first port that is free. */
+    private static JChannel listed(DISCARD network, AtomicInteger questions, List<InetSocketAddress> others)
+            throws Exception {
+        KnownHosts hosts = new KnownHosts().initialHosts(others).portRange(0);
+        MergeSearch search = new MergeSearch(8);
+        search.among(hosts::all);
+        return new JChannel(
+                        new TCP()
+                                .setBindAddress(InetAddress.getByName("127.0.2.1"))
+                                .setBindPort(9400)
+                                .setPortRange(200),
+                        network,
+                        new Questions(questions),
+                        hosts,
+                        search,
+                        new NAKACK2().useMcastXmit(false),
+                        new UNICAST3(),
+                        new STABLE(),
+                        new GMS().setJoinTimeout(200).printLocalAddress(false))
+                .connect("merging");
+    }
+
+    @Test
+    void withoutMulticastALargeClusterMergesWithoutAskingWhoIsThereAlsoWithANodeThatIsNotListed() throws Exception {
+        DISCARD network = new DISCARD();
+        network.discardAll(true);
+        AtomicInteger questions = new AtomicInteger();
+        try (JChannel first = listed(network, questions, List.of())) {
+            IpAddress home = (IpAddress) first.down(new Event(Event.GET_PHYSICAL_ADDRESS, first.getAddress()));
+            try (JChannel second = listed(
+                    new DISCARD(), questions, List.of(new InetSocketAddress(home.getIpAddress(), home.getPort())))) {
+                assertThat(second.getView().size()).isEqualTo(1);
+                questions.set(0);
+                network.discardAll(false);
+                await().atMost(SOON)
+                        .until(() ->
+                                first.getView().size() == 2 && second.getView().size() == 2);
+                assertThat(questions).hasValue(0);
+            }
         }
     }
 
