@@ -73,13 +73,16 @@ final class MergeSearch extends MERGE3 {
             super.sendInfo();
             return;
         }
-        Object home = down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, local_addr));
-        for (PhysicalAddress host : hosts.get()) {
-            if (!host.equals(home)) {
-                down_prot.down(
-                        new EmptyMessage(host).putHeader(id, createInfo()).setFlag(DONT_BLOCK));
-            }
-        }
+        Object home = addressOf(local_addr);
+        hosts.get().stream().filter(host -> !host.equals(home)).forEach(this::tell);
+    }
+
+    private Object addressOf(Address member) {
+        return down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, member));
+    }
+
+    private void tell(PhysicalAddress host) {
+        down_prot.down(new EmptyMessage(host).putHeader(id, createInfo()).setFlag(DONT_BLOCK));
     }
 
     @Override
@@ -115,8 +118,11 @@ final class MergeSearch extends MERGE3 {
 
     @Override
     protected void addInfo(Address sender, ViewId theirs, String name, PhysicalAddress address) {
-        super.addInfo(sender, theirs, name, address);
         View own = view;
+        if (hosts != null && own != null && address != null && addressOf(sender) == null) {
+            tell(address); // neither knows where the other is, and what is sent to an unknown place is dropped
+        }
+        super.addInfo(sender, theirs, name, address);
         if (seldom > 1
                 && own != null
                 && own.containsMember(sender)

@@ -86,7 +86,8 @@ class MergeSearchTest {
 
         @Override
         public Object down(Message message) {
-            if (message.getHeaders().values().stream().anyMatch(PingHeader.class::isInstance)) {
+            if (message.getHeaders().values().stream()
+                    .anyMatch(header -> header instanceof PingHeader ping && ping.type() == PingHeader.GET_MBRS_REQ)) {
                 count.incrementAndGet();
             }
             return down_prot.down(message);
