@@ -32,8 +32,8 @@ import org.systole.core.state.NodeRecord;
  * to be of the middle between question and answer; one that took long says too little and is dropped. Nodes of earlier
  * versions do not know the question, and their clocks stay unknown.
  *
- * <p>In a large view the first member asks all, and the others ask it for what it has read. While it does not tell them,
- * they ask for themselves.
+ * <p>In a large view the first member asks all, and the others ask it for what it has read. While it does not tell
+ * them, they ask for themselves.
  */
 final class ClockRounds implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ClockRounds.class);

@@ -70,7 +70,7 @@ final class GuardedFollower extends Follower {
         return committed(leaderCommit);
     }
 
-    /** The answer to the next entry says all that this one would; only that its disk counts the leader needs at once. */
+    /** The next answer says all that this one would. Only that this disk counts is told at once. */
     private AppendResult toldOfCommit(Address leader, long leaderCommit) {
         long admitted = engine.admissions().own();
         AppendResult result = committed(leaderCommit);

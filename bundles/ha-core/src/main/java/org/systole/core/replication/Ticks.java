@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jgroups.util.TimeScheduler;
 
-/** Does something again and again, one time after the other, while there is a reason to; without one it wakes nobody. */
+/** Does something again and again, one time after the other, for as long as there is a reason to. */
 final class Ticks {
     /** For a reason that nobody has told of. */
     private static final long LOOK_MILLIS = 250;

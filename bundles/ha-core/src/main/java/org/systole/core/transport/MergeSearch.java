@@ -21,8 +21,8 @@ import org.systole.core.heartbeat.Lookouts;
  * and rounds are as much rarer. A view that has all nodes only looks for those who hold another one. In a large cluster
  * the first member looks for its whole view; the others do seldom, and at once when they hear that they are behind.
  *
- * <p>Without multicast JGroups asks who is there, tells each who answers, and from then on whoever asks: several messages
- * for one. That brings the parts of a small cluster together sooner; otherwise every known host is just told.
+ * <p>Without multicast JGroups asks who is there, tells each who answers, and from then on whoever asks: several
+ * messages for one. That brings the parts of a small cluster together sooner; otherwise every known host is just told.
  */
 final class MergeSearch extends MERGE3 {
     private static final long SHORTEST_MILLIS = 120;
