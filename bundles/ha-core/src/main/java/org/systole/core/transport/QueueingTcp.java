@@ -1,13 +1,19 @@
 package org.systole.core.transport;
 
+import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.PhysicalAddress;
+import org.jgroups.blocks.cs.Connection;
 import org.jgroups.protocols.TCP;
 
 /**
@@ -19,6 +25,7 @@ import org.jgroups.protocols.TCP;
 final class QueueingTcp extends TCP {
     private static final int MOST_QUEUED = 2000;
     private static final long IDLE_SECONDS = 30;
+    private static final long FAREWELL_MILLIS = 100;
 
     private final Map<Address, ThreadPoolExecutor> senders = new ConcurrentHashMap<>();
     private final Detours detours;
@@ -67,7 +74,45 @@ final class QueueingTcp extends TCP {
     }
 
     @Override
+    public void retainAll(Collection<Address> members) {
+        cutSoonAllBut(members);
+        super.retainAll(members);
+    }
+
+    /**
+     * JGroups writes a farewell into a connection before it closes it. Into one that is full, as the other end is
+     * silent, that takes until the kernel gives up, and the view that is to be rid of that node would wait as long.
+     */
+    private void cutSoonAllBut(Collection<Address> staying) {
+        if (srv != null) {
+            Executor soon = CompletableFuture.delayedExecutor(FAREWELL_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
+            srv.forAllConnections((peer, connection) -> {
+                if (!staying.contains(peer)) {
+                    soon.execute(() -> cut(connection));
+                }
+            });
+        }
+    }
+
+    private void cut(Connection connection) {
+        try {
+            if (!connection.isClosed()) {
+                connection.close(false);
+            }
+        } catch (IOException e) {
+            log.trace("cutting %s failed: %s", connection, e);
+        }
+    }
+
+    @Override
+    protected void handleDisconnect() {
+        cutSoonAllBut(List.of());
+        super.handleDisconnect();
+    }
+
+    @Override
     public void stop() {
+        cutSoonAllBut(List.of());
         super.stop();
         senders.values().forEach(ThreadPoolExecutor::shutdownNow);
         senders.clear();
