@@ -49,6 +49,7 @@ class MixedVersionsIT {
     @Test
     void versionsWorkTogetherUntilAllNodesHaveTheNewOne() throws IOException {
         startWithTheOldOneLeading();
+        aNewOneShowsWhatItHasChanged();
         lamps.create("first", "red");
         lamps.move("first", "node2");
         lamps.awaitLit("node2:first.red");
@@ -97,6 +98,16 @@ class MixedVersionsIT {
                     .containsPattern("operation=\"start\" resource=\"fourth\"[^>]*>" + OF_LEVEL_2);
         }
         backAgainWhenNothingNewIsInUse();
+    }
+
+    /** The old leader does not say how far the log was when it answered. */
+    private void aNewOneShowsWhatItHasChanged() {
+        String missed = lamps.ask(
+                "sh",
+                "-c",
+                "for n in $(seq 60); do crm_attribute -n round -v $n -q;"
+                        + " [ \"$(crm_attribute -n round -G -q)\" = $n ] || echo $n; done");
+        assertThat(missed).isBlank();
     }
 
     private void backAgainWhenNothingNewIsInUse() {

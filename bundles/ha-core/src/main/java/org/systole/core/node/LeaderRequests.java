@@ -14,7 +14,8 @@ import org.systole.core.transport.TimeLimit;
 
 /**
  * Puts what an operator asks to the node that leads. While nobody does, it waits; once something was sent, it is sent
- * again only after an answer, or a failure, that proves it was not done.
+ * again only after an answer, or a failure, that proves it was not done. The answer is given when this node shows
+ * what it speaks of.
  */
 final class LeaderRequests {
     /** What a node answers that does not coordinate, or not yet. */
@@ -25,6 +26,7 @@ final class LeaderRequests {
     private final NodeId self;
     private final Supplier<NodeSnapshot> now;
     private final Dispatch dispatch;
+    private final OwnChanges own;
     private final Function<Verb, CompletableFuture<Answer>> here;
 
     /** @param here asks this node, when it leads */
@@ -32,10 +34,12 @@ final class LeaderRequests {
             NodeId self,
             Supplier<NodeSnapshot> now,
             Dispatch dispatch,
+            OwnChanges own,
             Function<Verb, CompletableFuture<Answer>> here) {
         this.self = self;
         this.now = now;
         this.dispatch = dispatch;
+        this.own = own;
         this.here = here;
     }
 
@@ -54,6 +58,7 @@ final class LeaderRequests {
         private final Duration timeout;
         private final long end;
         private boolean sent;
+        private Optional<Answer> heldBack = Optional.empty();
         private String why = "nobody leads the cluster";
 
         Request(Verb verb, Duration timeout) {
@@ -82,14 +87,22 @@ final class LeaderRequests {
         }
 
         private CompletableFuture<Answer> send(NodeId leader) {
-            return leader.equals(self)
-                    ? here.apply(verb)
-                    : dispatch.ask(
-                                    leader,
-                                    Dispatch.VERB,
-                                    VerbCodec.encode(verb),
-                                    Duration.ofNanos(Math.max(1_000_000, end - System.nanoTime())))
-                            .thenApply(VerbCodec::answer);
+            if (leader.equals(self)) {
+                return here.apply(verb);
+            }
+            OwnChanges.Shown before = own.shown();
+            Duration left = Duration.ofNanos(Math.max(1_000_000, end - System.nanoTime()));
+            return dispatch.ask(leader, Dispatch.VERB, VerbCodec.encode(verb), left)
+                    .thenApply(VerbCodec::answered)
+                    .thenCompose(said -> holdBack(said.answer())
+                            ? own.whenShown(verb, before, said.answer(), said.index())
+                            : CompletableFuture.completedFuture(said.answer()));
+        }
+
+        /** Whether the answer is the last word; if so, it is given when the time is over at the latest. */
+        private synchronized boolean holdBack(Answer said) {
+            heldBack = Optional.of(said).filter(a -> !(a instanceof Answer.Refused no && no.code() == NOT_NOW));
+            return heldBack.isPresent();
         }
 
         private synchronized boolean begin() {
@@ -108,6 +121,7 @@ final class LeaderRequests {
         }
 
         private synchronized void timeOut() {
+            heldBack.map(own::late).ifPresent(answer::complete);
             String waited = " within " + timeout.toSeconds() + " s";
             answer.complete(
                     sent

@@ -77,6 +77,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
     private final NodeLoop loop;
     private final LocalCheck localCheck;
     private final ChangeCheck changeCheck;
+    private final OwnChanges own = new OwnChanges(OwnChanges.PATIENCE);
     private final LeaderRequests requests;
     private final AgentAttributes agentAttributes;
     private final SeedSearch seedSearch;
@@ -167,7 +168,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
                         settings.self(), plugIns.runner(), plugIns::isProgram, plugIns.fencing()::metadata)
                 .revealing(this::secrets);
         this.changeCheck = new ChangeCheck(settings.self(), localCheck, dispatch);
-        this.requests = new LeaderRequests(settings.self(), this::now, dispatch, this::ask);
+        this.requests = new LeaderRequests(settings.self(), this::now, dispatch, own, this::ask);
         this.agentAttributes = new AgentAttributes(this::now, requests::submit);
         this.hosting = new Hosting(settings, this::now, requests::submit);
         this.tempo = new Tempo(settings, this::use);
@@ -186,11 +187,16 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         this.loop = new NodeLoop(
                 controller,
                 effect -> effect.accept(edge),
-                c -> now = NodeSnapshot.of(settings.self(), c),
+                this::show,
                 ClockRounds::monotonicMillis,
                 () -> TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
                 settings.deadtime(),
                 watchdog);
+    }
+
+    private void show(NodeController controller) {
+        now = NodeSnapshot.of(settings.self(), controller);
+        own.shows(controller.position().index(), controller.state().version());
     }
 
     private ReportRounds reportRounds() {
@@ -277,7 +283,8 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         byte[] body = java.util.Arrays.copyOfRange(message, 1, message.length);
         return switch (message[0]) {
             case Dispatch.ENTRY -> dispatch.propose(body).thenApply(Dispatch::encode);
-            case Dispatch.VERB -> ask(VerbCodec.verb(body)).thenApply(VerbCodec::encode);
+            case Dispatch.VERB -> ask(VerbCodec.verb(body))
+                    .thenApply(a -> VerbCodec.encode(a, own.shown().index()));
             case Dispatch.CHECK -> localCheck.check(ParameterCheck.sheet(body)).thenApply(ParameterCheck::encode);
             case Dispatch.SEED -> CompletableFuture.completedFuture(seedSearch.own());
             case Dispatch.PLANS -> MergedPlans.answer(planFiles, body);

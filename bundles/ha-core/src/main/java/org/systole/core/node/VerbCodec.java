@@ -3,6 +3,7 @@ package org.systole.core.node;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
@@ -19,6 +20,7 @@ import org.systole.core.console.Role;
 final class VerbCodec {
     private static final String CALLER = "on-behalf-of";
     private static final String GROUPS = "in-groups";
+    private static final String INDEX = "at-index";
 
     private VerbCodec() {}
 
@@ -170,7 +172,8 @@ final class VerbCodec {
         return new NodeId(e.attribute("node", ""));
     }
 
-    static byte[] encode(Answer answer) {
+    /** @param index the last entry of the log that the answering node shows */
+    static byte[] encode(Answer answer, long index) {
         Element e;
         if (answer instanceof Answer.Done a) {
             e = Element.of("done", "text", a.sentence());
@@ -182,11 +185,24 @@ final class VerbCodec {
         } else {
             e = Element.of("unknown", "text", ((Answer.Unknown) answer).sentence());
         }
-        return Xml.compact(e).getBytes(StandardCharsets.UTF_8);
+        return Xml.compact(e.with(INDEX, String.valueOf(index))).getBytes(StandardCharsets.UTF_8);
     }
 
-    static Answer answer(byte[] bytes) {
+    /**
+     * An answer as it arrives.
+     *
+     * @param index the last entry of the log that its sender showed; earlier versions do not say
+     */
+    record Answered(Answer answer, OptionalLong index) {}
+
+    static Answered answered(byte[] bytes) {
         Element e = parse(bytes);
+        return new Answered(
+                answer(e),
+                e.attribute(INDEX).stream().mapToLong(Long::parseLong).findAny());
+    }
+
+    private static Answer answer(Element e) {
         String text = e.attribute("text", "");
         return switch (e.name()) {
             case "done" -> new Answer.Done(

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.Caller;
+import org.systole.core.command.ClusterAccess.Answer;
 import org.systole.core.command.ClusterAccess.Verb;
 
 class VerbCodecTest {
@@ -35,5 +37,15 @@ class VerbCodecTest {
                 new Verb.Drain(NODE, "ana crm_node"), Caller.user("ana", List.of("domain users", "haclient")));
 
         assertThat(VerbCodec.verb(VerbCodec.encode(verb))).isEqualTo(verb);
+    }
+
+    @Test
+    void anAnswerSaysHowFarItsSenderWasUnlessThatIsOfAnEarlierVersion() {
+        Answer done = new Answer.Done("changed", List.of("take care"));
+        byte[] earlier = "<done text='changed'><warning text='take care'/></done>".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(VerbCodec.answered(VerbCodec.encode(done, 12)))
+                .isEqualTo(new VerbCodec.Answered(done, OptionalLong.of(12)));
+        assertThat(VerbCodec.answered(earlier)).isEqualTo(new VerbCodec.Answered(done, OptionalLong.empty()));
     }
 }

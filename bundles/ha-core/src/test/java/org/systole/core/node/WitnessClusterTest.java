@@ -29,6 +29,7 @@ import org.systole.api.notify.Notifier;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
+import org.systole.cib.Xml;
 import org.systole.core.command.ClusterAccess.Answer;
 import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.executor.OperationLedger;
@@ -140,6 +141,29 @@ class WitnessClusterTest {
         await().atMost(LONG).until(() -> running.containsKey(other));
         assertThat(running).containsOnlyKeys(other);
         assertThat(nodes.get(other).snapshot().quorate()).isTrue();
+    }
+
+    @Test
+    void aNodeShowsAChangeWhenItSaysThatItIsDone() {
+        for (int round = 0; round < 20; round++) {
+            for (RunningNode node : nodes.values()) {
+                String id = "r" + round + node.snapshot().self();
+                Element resource = Element.of("primitive", "id", id, "class", "ocf", "provider", "test", "type", "Demo")
+                        .and(Element.of("meta_attributes", "id", id + "-m")
+                                .and(Element.of("nvpair", "id", id + "-t", "name", "target-role", "value", "Stopped")));
+                CibRequest create =
+                        new CibRequest(Operation.CREATE, "//resources", Optional.of(resource), "root", "test", "");
+
+                String shown = node.submit(new Verb.ChangeConfiguration(create, "root test", true), LONG)
+                        .thenApply(answer -> {
+                            assertThat(answer).isInstanceOf(Answer.Done.class);
+                            return Xml.compact(node.snapshot().cib());
+                        })
+                        .join();
+
+                assertThat(shown.contains(id + "-t")).as("%s is shown", id).isTrue();
+            }
+        }
     }
 
     @Test
