@@ -1,17 +1,38 @@
 package org.systole.core.transport;
 
 import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_SOCK2;
+import org.jgroups.stack.IpAddress;
 
 /**
  * Notices by their connections that processes end. These go over the first network alone, so nobody whom only another
  * network reaches is suspected for want of one.
+ *
+ * <p>Connects on a thread of its own. JGroups does it while it installs a view, for seconds with each member that is
+ * silent, so that a node that is cut off would learn of it only when it has tried them all.
  */
 final class ConnectionWatch extends FD_SOCK2 {
+    private static final long IDLE_SECONDS = 30;
+
     private final Detours detours;
+    private final ThreadPoolExecutor connecting = new ThreadPoolExecutor(
+            0,
+            1,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            work -> {
+                Thread thread = new Thread(work, "systole-neighbour");
+                thread.setDaemon(true);
+                return thread;
+            },
+            new ThreadPoolExecutor.DiscardPolicy());
 
     ConnectionWatch(Detours detours) {
         this.detours = detours;
@@ -19,10 +40,36 @@ final class ConnectionWatch extends FD_SOCK2 {
     }
 
     @Override
+    protected void connectToNextPingDest(Address ended) {
+        if (ended != null) {
+            broadcastSuspectMessage(List.of(ended)); // at once, however long the next one takes to answer
+        }
+        connecting.execute(() -> super.connectToNextPingDest(null));
+    }
+
+    @Override
+    protected void closeConnectionToPingDest() {
+        connecting.execute(super::closeConnectionToPingDest);
+    }
+
+    /** Who has left the view meanwhile is not tried at its further ports. */
+    @Override
+    protected boolean connectTo(IpAddress port, Address member) {
+        return !shutting_down && members.contains(member) && super.connectTo(port, member);
+    }
+
+    @Override
     protected void broadcastSuspectMessage(List<Address> suspects) {
         super.broadcastSuspectMessage(suspects.stream()
+                .filter(suspect -> !shutting_down && members.contains(suspect))
                 .filter(suspect ->
                         !detours.leadTo((Address) down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, suspect))))
                 .toList());
+    }
+
+    @Override
+    public void destroy() {
+        connecting.shutdownNow();
+        super.destroy();
     }
 }

@@ -1,0 +1,46 @@
+package org.systole.core.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jgroups.Address;
+import org.jgroups.Event;
+import org.jgroups.JChannel;
+import org.jgroups.View;
+import org.jgroups.protocols.TCP;
+import org.jgroups.stack.IpAddress;
+import org.jgroups.util.Tuple;
+import org.jgroups.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class ConnectionWatchTest {
+    @Test
+    void aViewIsInstalledWhileTheNeighbourHasNotAnswered() throws Exception {
+        InetAddress host = InetAddress.getByName("127.0.2.1");
+        ConnectionWatch watch = new ConnectionWatch(new Detours());
+        watch.setBindAddress(host).setOffset(Ports.BESIDE).setPortRange(3);
+        watch.setValue("connect_timeout", Integer.MAX_VALUE);
+        TCP transport = new TCP().setBindAddress(host).setBindPort(9700).setPortRange(50);
+        try (ServerSocket silent = new ServerSocket(0, 1, host);
+                JChannel channel = new JChannel(transport, watch).connect("neighbours")) {
+            Address self = channel.getAddress();
+            Address neighbour = UUID.randomUUID();
+            IpAddress home = new IpAddress(host, silent.getLocalPort() - Ports.BESIDE);
+            channel.down(new Event(Event.ADD_PHYSICAL_ADDRESS, new Tuple<>(neighbour, home)));
+
+            CompletableFuture<?> installed = CompletableFuture.runAsync(
+                    () -> channel.down(new Event(Event.VIEW_CHANGE, View.create(self, 1, self, neighbour))));
+
+            try (Socket attempt = silent.accept()) {
+                assertThat(attempt.getInputStream().read()).as("it is asked").isNotNegative();
+                assertThat(installed).succeedsWithin(Duration.ofSeconds(30));
+            }
+        }
+    }
+}
