@@ -67,7 +67,11 @@ final class PacketSizes {
         int size = trailer.getInt();
         byte flags = trailer.get();
         Peer before = peers.get(from);
-        boolean anew = before == null || count < before.count() || now - before.heard() > SILENT_MILLIS;
+        // Where the count leaps, the small ones between two large ones were lost as well.
+        boolean anew = before == null
+                || count < before.count()
+                || count > before.count() + 1
+                || now - before.heard() > SILENT_MILLIS;
         int arrived = anew || (flags & LARGE) != 0 ? count : before.arrived();
         peers.put(from, new Peer(arrived, count, size, (flags & MISSES) != 0, now));
     }

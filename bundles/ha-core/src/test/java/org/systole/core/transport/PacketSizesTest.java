@@ -53,6 +53,15 @@ class PacketSizesTest {
     }
 
     @Test
+    void doesNotTakeAFewSecondsWithoutAnyPacketForIt() {
+        live(4, size -> true);
+        live(4, size -> false);
+        live(1, size -> size < 1000);
+
+        assertThat(b.narrow(now)).isFalse();
+    }
+
+    @Test
     void doesNotTakeSilenceOrAnEarlierVersionForIt() {
         live(5, size -> true);
         live(30, size -> false);
