@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -68,8 +69,33 @@ final class PlainCluster implements AutoCloseable {
         return start(name, nodes, 0, settings, base -> {});
     }
 
+    /** One after the other, so that the view has them in the order of their names. */
+    static PlainCluster startInTurn(
+            String name, int nodes, BiFunction<Bed, String, String> settings, Preparation preparation)
+            throws IOException {
+        return start(name, nodes, 0, settings, preparation, (cluster, members) -> {
+            for (String node : members) {
+                cluster.bed.startNode(node);
+                String view = " sees " + members.subList(0, members.indexOf(node) + 1);
+                await().atMost(SOON).until(() -> cluster.console(node).stream().anyMatch(line -> line.endsWith(view)));
+            }
+        });
+    }
+
     private static PlainCluster start(
             String name, int nodes, int spare, BiFunction<Bed, String, String> settings, Preparation preparation)
+            throws IOException {
+        return start(name, nodes, spare, settings, preparation, (cluster, members) -> members.parallelStream()
+                .forEach(cluster.bed::startNode));
+    }
+
+    private static PlainCluster start(
+            String name,
+            int nodes,
+            int spare,
+            BiFunction<Bed, String, String> settings,
+            Preparation preparation,
+            BiConsumer<PlainCluster, List<String>> starting)
             throws IOException {
         Workspace workspace = Workspace.find();
         Bed bed = Bed.create(new BedOptions(
@@ -89,7 +115,7 @@ final class PlainCluster implements AutoCloseable {
                 Files.writeString(haCf, settings.apply(bed, Files.readString(haCf)));
                 preparation.prepare(bed.inside(node, BASE));
             }
-            members.parallelStream().forEach(bed::startNode);
+            starting.accept(cluster, members);
             await().atMost(SOON).until(() -> cluster.online("node1").size() == nodes);
             return cluster;
         } catch (RuntimeException | AssertionError | IOException e) {

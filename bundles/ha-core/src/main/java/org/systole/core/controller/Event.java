@@ -24,6 +24,9 @@ public sealed interface Event {
 
     record ViewChanged(View view) implements Event {}
 
+    /** These members of the view are silent, or seem to have gone on without this node; told as long as it lasts. */
+    record OutOfTouch(SortedSet<NodeId> members) implements Event {}
+
     record LeadershipChanged(Leadership leadership) implements Event {}
 
     /** Whether this node's disk takes the log's entries: without, it knows nothing new and counts as being alone. */

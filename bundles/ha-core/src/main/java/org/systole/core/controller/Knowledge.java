@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -77,6 +78,11 @@ final class Knowledge {
 
     boolean inMajority() {
         return logUsable && presentVoters() >= majority();
+    }
+
+    /** Whether the view would have a majority also without these. */
+    boolean inMajorityWithout(Set<NodeId> members) {
+        return presentVoters() - voters().stream().filter(members::contains).count() >= majority();
     }
 
     private int presentVoters() {

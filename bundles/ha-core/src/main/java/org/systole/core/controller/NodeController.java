@@ -74,6 +74,8 @@ public final class NodeController {
             known.view = e.view();
             known.effect(Effect.Say.debug(
                     "view " + e.view().number() + ": " + e.view().members().keySet()));
+        } else if (event instanceof Event.OutOfTouch e) {
+            selfFencing.outOfTouch(e.members());
         } else if (event instanceof Event.LeadershipChanged e) {
             known.leadership = e.leadership();
             coordinator.leadershipChanged();

@@ -3,6 +3,7 @@ package org.systole.core.controller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -53,6 +54,7 @@ final class Participant {
     private boolean suspended;
     private boolean proofNeeded;
     private boolean membershipDoubted;
+    private OptionalLong questionedAt = OptionalLong.empty();
     private boolean proofUnderWay;
     private long quietUntil;
     private long gatherUntil = Long.MIN_VALUE;
@@ -88,6 +90,18 @@ final class Participant {
     /** It may have been given up meanwhile, and its own state may not say so yet. */
     void doubtMembership() {
         membershipDoubted = true;
+    }
+
+    /** Has the log asked whether this node is a member still; it counts as one meanwhile. */
+    void questionMembership() {
+        if (questionedAt.isEmpty()) {
+            questionedAt = OptionalLong.of(known.nowMillis);
+        }
+    }
+
+    /** For how long that question has been without a yes; 0 if none is open. */
+    long questionedMillis() {
+        return known.nowMillis - questionedAt.orElse(known.nowMillis);
     }
 
     void drainSelf() {
@@ -205,13 +219,18 @@ final class Participant {
 
     /** After a pause: one harmless entry through the log shows that the log still takes this life's entries. */
     private void prove() {
-        if ((proofNeeded || membershipDoubted) && !proofUnderWay && known.quorate() && known.nowMillis >= quietUntil) {
+        boolean questioned = questionedAt.isPresent();
+        boolean wanted = proofNeeded || membershipDoubted || questioned;
+        if (wanted && !proofUnderWay && known.quorate() && known.nowMillis >= quietUntil) {
             proofUnderWay = true;
             Entry proof = new Entry.Agents(known.self(), known.incarnation, offered, known.at());
             known.submit(proof, s -> {
                 proofUnderWay = false;
                 proofNeeded = s.how() != Event.Submission.How.ACCEPTED;
                 membershipDoubted = proofNeeded || !s.text().isEmpty();
+                if (questioned && !membershipDoubted) {
+                    questionedAt = OptionalLong.empty();
+                }
                 quietUntil = known.nowMillis + RESEND_MILLIS;
             });
         }

@@ -1,6 +1,9 @@
 package org.systole.core.controller;
 
 import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.systole.api.model.NodeId;
 import org.systole.core.fencing.FencingTimes;
 import org.systole.core.state.ClusterState;
 
@@ -10,14 +13,24 @@ import org.systole.core.state.ClusterState;
  * log has to take an entry of it as a clean member first: else it could feed on while the others wait for its end.
  * A node that never was in a majority does not touch the watchdog: what an earlier process of this boot left running
  * must not be kept alive by one that knows nothing.
+ *
+ * <p>The view alone is not relied on, as it may be late, or stand still on a node that nobody hears. At each sign that
+ * its majority is not there, the log has to take such an entry soon.
  */
 final class SelfFencing {
     private static final String OPTION = "stonith-watchdog-timeout";
 
+    /** Less than the margin of {@link org.systole.core.settings.WatchdogSettings#certainlyOff}. */
+    static final long ANSWER_MILLIS = 3000;
+
+    /** An election interrupts the feeding for a moment, which is nothing to tell. */
+    static final long TELL_AFTER_MILLIS = 2000;
+
     private final Knowledge known;
     private final Participant participant;
     private boolean fed;
-    private boolean starved;
+    private OptionalLong starvedAt = OptionalLong.empty();
+    private boolean told;
 
     SelfFencing(Knowledge known, Participant participant) {
         this.known = known;
@@ -40,17 +53,30 @@ final class SelfFencing {
         return text.startsWith("-") ? needed : FencingTimes.parse(text, Duration.ZERO);
     }
 
+    /** These members of the view may not be with this node any more. */
+    void outOfTouch(Set<NodeId> members) {
+        if (fed && isCountedOn(known.state) && !known.inMajorityWithout(members)) {
+            participant.questionMembership();
+        }
+    }
+
     /** Time passed. */
     void tick() {
-        boolean member = known.me().isLiving(known.incarnation) && known.quorate() && participant.isProved();
+        boolean member = known.me().isLiving(known.incarnation)
+                && known.quorate()
+                && participant.isProved()
+                && participant.questionedMillis() < ANSWER_MILLIS;
         boolean drained = known.me().drained(known.incarnation); // nobody counts on its end, others on its vote
         if (member || fed && (drained || !isCountedOn(known.state))) {
             fed = true;
-            starved = false;
+            starvedAt = OptionalLong.empty();
+            told = false;
             known.effect(new Effect.FeedWatchdog());
-        } else if (fed && !starved) {
-            starved = true;
+        } else if (fed && starvedAt.isEmpty()) {
+            starvedAt = OptionalLong.of(known.nowMillis);
             participant.doubtMembership();
+        } else if (fed && !told && known.nowMillis - starvedAt.getAsLong() >= TELL_AFTER_MILLIS) {
+            told = true;
             known.effect(new Effect.Say(
                     Effect.Say.Level.ERROR,
                     "SY-1508 the watchdog is not fed any more, because this node is in no majority: the others count on it that"

@@ -2,6 +2,7 @@ package org.systole.core.membership;
 
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ public final class JGroupsMembership implements Membership {
 
     private final NodeId self;
     private final List<Consumer<View>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<SortedSet<NodeId>>> doubters = new CopyOnWriteArrayList<>();
     private View view;
 
     /** Before the first view the local node is alone. */
@@ -29,6 +31,7 @@ public final class JGroupsMembership implements Membership {
     /** Follows this channel from now on; until its first view the local node is alone. */
     public void attach(ClusterChannel channel, Incarnation incarnation) {
         install(new TreeMap<>(java.util.Map.of(self, incarnation)));
+        channel.onDoubt(members -> doubters.forEach(listener -> listener.accept(members)));
         channel.onView(next -> {
             SortedMap<NodeId, Incarnation> members = new TreeMap<>();
             next.getMembers().forEach(address -> MemberAddress.of(address)
@@ -52,6 +55,11 @@ public final class JGroupsMembership implements Membership {
     public synchronized void listen(Consumer<View> listener) {
         listeners.add(listener);
         listener.accept(view);
+    }
+
+    @Override
+    public void onDoubt(Consumer<SortedSet<NodeId>> listener) {
+        doubters.add(listener);
     }
 
     private synchronized void install(SortedMap<NodeId, Incarnation> members) {

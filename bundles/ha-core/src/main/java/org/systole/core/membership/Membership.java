@@ -2,6 +2,7 @@ package org.systole.core.membership;
 
 import java.util.Collections;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.systole.api.model.NodeId;
@@ -17,6 +18,12 @@ public interface Membership {
 
     /** Tells the listener the present view and every later one, on the transport's thread; must only queue. */
     void listen(Consumer<View> listener);
+
+    /**
+     * Tells the listener, again and again while it lasts, of members that the view should have lost: they are silent,
+     * or have gone on without this node. On the transport's thread; must only queue.
+     */
+    default void onDoubt(Consumer<SortedSet<NodeId>> listener) {}
 
     /**
      * Nodes reachable now.

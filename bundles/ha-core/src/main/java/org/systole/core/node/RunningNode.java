@@ -237,6 +237,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         localCib.start();
         offer();
         link.membership().listen(view -> tell(new Event.ViewChanged(view)));
+        link.membership().onDoubt(members -> tell(new Event.OutOfTouch(members)));
         clocks.start(link.membership());
         audit.start(link.membership());
         alerts.start();

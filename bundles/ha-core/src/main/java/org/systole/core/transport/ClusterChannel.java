@@ -9,6 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -92,7 +94,7 @@ public final class ClusterChannel implements AutoCloseable {
         channel.setReceiver(new Receiver() {
             @Override
             public void viewAccepted(View view) {
-                heartbeats.members(names(view));
+                heartbeats.members(names(view.getMembers()));
                 viewListeners.forEach(listener -> listener.accept(view));
             }
 
@@ -192,8 +194,8 @@ public final class ClusterChannel implements AutoCloseable {
         return bind;
     }
 
-    private static Set<NodeId> names(View view) {
-        return view.getMembers().stream()
+    private static Set<NodeId> names(List<Address> members) {
+        return members.stream()
                 .flatMap(member -> MemberAddress.of(member).stream())
                 .map(MemberAddress::node)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
@@ -235,6 +237,11 @@ public final class ClusterChannel implements AutoCloseable {
     /** Tells of every view from now on. */
     public void onView(Consumer<View> listener) {
         viewListeners.add(listener);
+    }
+
+    /** Tells one listener of members that are silent, or that hold another view, as long as this one has them. */
+    public void onDoubt(Consumer<SortedSet<NodeId>> listener) {
+        design.onDoubt(members -> listener.accept(new TreeSet<>(names(members))));
     }
 
     /** Tells of every message sent with {@link #send}. */

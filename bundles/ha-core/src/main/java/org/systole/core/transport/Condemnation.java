@@ -2,6 +2,7 @@ package org.systole.core.transport;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.View;
@@ -10,8 +11,8 @@ import org.jgroups.stack.Protocol;
 import org.systole.api.model.NodeId;
 
 /**
- * Where verdicts of the heartbeats enter the group communication: above its own detection, which would ask and wait
- * once more. As there, only the first of those who remain acts, and installs a view without the condemned.
+ * Where verdicts, as those of the heartbeats, enter the group communication: above its own detection, which would ask
+ * and wait once more. As there, only the first of those who remain acts, and installs a view without the condemned.
  */
 final class Condemnation extends Protocol {
     private static final short ID = 2404;
@@ -20,10 +21,24 @@ final class Condemnation extends Protocol {
         ClassConfigurator.addProtocol(ID, Condemnation.class);
     }
 
+    private final LeftBehind leftBehind;
     private volatile View view;
 
-    Condemnation() {
+    /** @param leftBehind is shown the views that are to be merged, and has verdicts of its own */
+    Condemnation(LeftBehind leftBehind) {
+        this.leftBehind = leftBehind;
+        leftBehind.onVerdict(this::giveUp);
         setId(ID);
+    }
+
+    @Override
+    public Object up(Event event) {
+        View present = view;
+        if (event.getType() == Event.MERGE && present != null) {
+            Map<Address, View> parts = event.getArg();
+            leftBehind.shown(local_addr, present, parts.values());
+        }
+        return up_prot.up(event);
     }
 
     @Override
@@ -48,7 +63,11 @@ final class Condemnation extends Protocol {
                 .toList();
         remaining.removeAll(gone);
         if (!gone.isEmpty() && !remaining.isEmpty() && remaining.get(0).equals(local_addr)) {
-            getTransport().getThreadPool().execute(() -> up_prot.up(new Event(Event.SUSPECT, gone)));
+            giveUp(gone);
         }
+    }
+
+    private void giveUp(List<Address> gone) {
+        getTransport().getThreadPool().execute(() -> up_prot.up(new Event(Event.SUSPECT, gone)));
     }
 }

@@ -29,9 +29,15 @@ final class MergeSearch extends MERGE3 {
     private static final long LONGEST_MILLIS = 300;
     private static final long CHECK_MILLIS = 350;
 
+    /** Those that a view has lost hear of it after this time, however rare the rounds are. */
+    private static final long FAREWELL_MILLIS = 1000;
+
     private static final int ALL_ARE_HERE = 3;
 
     private final AtomicBoolean behind = new AtomicBoolean();
+    private final LeftBehind leftBehind = new LeftBehind(
+            () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+            members -> up_prot.up(new Event(Event.SUSPECT, members)));
     private volatile Supplier<Collection<PhysicalAddress>> hosts;
     private volatile int nodes;
     private volatile long betweenChecks;
@@ -51,6 +57,11 @@ final class MergeSearch extends MERGE3 {
         hosts = known;
     }
 
+    /** What makes use of the search to find out that this node was given up. */
+    LeftBehind leftBehind() {
+        return leftBehind;
+    }
+
     /** From now on the cluster has so many nodes; counts from the next view on. */
     void nodes(int now) {
         nodes = now;
@@ -62,8 +73,16 @@ final class MergeSearch extends MERGE3 {
             View next = event.getArg();
             seldom = Lookouts.isLarge(nodes) && !next.getCoord().equals(local_addr) ? next.size() : 1;
             pace(next.size());
+            if (Lookouts.isLarge(nodes) && next.getCoord().equals(local_addr) && hasLost(next)) {
+                timer.schedule(this::sendInfo, FAREWELL_MILLIS, TimeUnit.MILLISECONDS);
+            }
         }
         return super.down(event);
+    }
+
+    private boolean hasLost(View next) {
+        View before = view;
+        return before != null && !next.containsMembers(before.getMembersRaw());
     }
 
     @Override
@@ -123,6 +142,9 @@ final class MergeSearch extends MERGE3 {
             tell(address); // neither knows where the other is, and what is sent to an unknown place is dropped
         }
         super.addInfo(sender, theirs, name, address);
+        if (own != null) {
+            leftBehind.told(local_addr, own, sender, theirs);
+        }
         if (seldom > 1
                 && own != null
                 && own.containsMember(sender)

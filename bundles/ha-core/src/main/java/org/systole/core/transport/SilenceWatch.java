@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
@@ -20,6 +22,9 @@ import org.systole.core.heartbeat.Lookouts;
  * <p>Only the first member that is left acts on a silence. So in a large view the first three, the lookouts, speak to
  * all, and the others to them alone. Who hears no lookout speaks to all, and who speaks to all is answered: a part that
  * is cut off from the lookouts knows who belongs to it by the time it gives them up.
+ *
+ * <p>A node that has gone deaf is still heard, and its views are followed. So it acts on a silence only if it has heard
+ * somebody since, or when all are silent: that makes a view for itself alone, and costs no healthy node.
  */
 final class SilenceWatch extends FD_ALL3 {
     /** After so many own keepalives without a word of any lookout, one of theirs is missing. */
@@ -30,8 +35,13 @@ final class SilenceWatch extends FD_ALL3 {
     /** Members that have spoken to all, and for how many more keepalives they are answered. */
     private final Map<Address, Integer> callers = new ConcurrentHashMap<>();
 
+    /** When each member was last heard, or vouched for, in nanoseconds. */
+    private final Map<Address, Long> heardAt = new ConcurrentHashMap<>();
+
     /** Those this node relies on; none if it watches everybody itself. */
     private volatile List<Address> lookouts = List.of();
+
+    private volatile Consumer<List<Address>> doubts = silent -> {};
 
     SilenceWatch(Timings timings) {
         setId(ClassConfigurator.getProtocolId(FD_ALL3.class)); // the same messages
@@ -47,6 +57,7 @@ final class SilenceWatch extends FD_ALL3 {
         stopHeartbeatSender();
         setTimeout(timings.silence());
         setInterval(timings.heartbeat());
+        heardAt.replaceAll((member, at) -> System.nanoTime());
         timestamps.replaceAll((member, heard) -> new Bitmap(num_bits).set());
         if (says) {
             startHeartbeatSender();
@@ -56,11 +67,44 @@ final class SilenceWatch extends FD_ALL3 {
         }
     }
 
+    /** Tells with each keepalive who is silent, on every member and whatever becomes of the view. */
+    void onDoubt(Consumer<List<Address>> listener) {
+        doubts = listener;
+    }
+
+    @Override
+    protected void suspect(List<Address> silent) {
+        doubts.accept(silent);
+        if (!mayBeDeaf(silent)) {
+            super.suspect(silent);
+        }
+    }
+
+    /** Whether members are left, and none of them was heard clearly later than the silent ones. */
+    private boolean mayBeDeaf(List<Address> silent) {
+        long now = System.nanoTime();
+        long clearly = TimeUnit.MILLISECONDS.toNanos(Math.max(timeout / 2, MISSED * interval));
+        ToLongFunction<Address> age = member -> now - heardAt.getOrDefault(member, now);
+        long silence = silent.stream().mapToLong(age).min().orElse(0);
+        List<Address> rest =
+                timestamps.keySet().stream().filter(m -> !silent.contains(m)).toList();
+        return !rest.isEmpty() && rest.stream().mapToLong(age).allMatch(other -> silence - other < clearly);
+    }
+
+    @Override
+    protected void update(Address sender, boolean logged, boolean onlyIfNew) {
+        if (sender != null && !(onlyIfNew && heardAt.containsKey(sender))) {
+            heardAt.put(sender, System.nanoTime());
+        }
+        super.update(sender, logged, onlyIfNew);
+    }
+
     @Override
     protected void handleViewChange(View view) {
         List<Address> first = Lookouts.of(view.getMembers());
         lookouts = first.contains(local_addr) ? List.of() : first;
         callers.keySet().retainAll(view.getMembers());
+        heardAt.keySet().retainAll(view.getMembers());
         super.handleViewChange(view);
     }
 

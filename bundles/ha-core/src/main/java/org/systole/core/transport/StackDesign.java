@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jgroups.Address;
 import org.jgroups.protocols.FRAG4;
 import org.jgroups.protocols.MFC;
 import org.jgroups.protocols.PING;
@@ -46,14 +48,16 @@ final class StackDesign {
     private final VERIFY_SUSPECT2 doubts = new VERIFY_SUSPECT2();
     private final InetAddress bind;
     private final Detours detours = new Detours();
-    private final Condemnation condemnation = new Condemnation();
+    private final Condemnation condemnation;
 
     StackDesign(NodeSettings settings) throws IOException {
         this.settings = settings;
         this.timings = Timings.of(settings.keepalive(), settings.deadtime());
         this.silence = new SilenceWatch(timings);
         this.merging = new MergeSearch(settings.nodes().size());
+        this.condemnation = new Condemnation(merging.leftBehind());
         this.bind = bindAddress(settings);
+        waitForMerges(timings);
     }
 
     /** In the stack that was made: how often this node says that it lives, and which silence means an end. */
@@ -61,11 +65,23 @@ final class StackDesign {
         Timings next = Timings.of(keepalive, deadtime);
         doubts.setTimeout(next.verify());
         silence.use(next);
+        waitForMerges(next);
+    }
+
+    private void waitForMerges(Timings by) {
+        double crowd = Timings.crowd(settings.nodes().size());
+        merging.leftBehind().patience(Math.round(by.silence() * crowd));
     }
 
     /** From now on the cluster has so many nodes. */
     void nodes(int now) {
         merging.nodes(now);
+    }
+
+    /** Who is told of members that are silent, or hold another view. */
+    void onDoubt(Consumer<List<Address>> listener) {
+        silence.onDoubt(listener);
+        merging.leftBehind().onDoubt(listener);
     }
 
     /** The address everything binds to. */

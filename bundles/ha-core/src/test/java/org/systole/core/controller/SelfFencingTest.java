@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
@@ -46,6 +49,70 @@ class SelfFencingTest {
         participant.decide();
         cluster.effects();
         assertThat(feeds(cluster, dog)).as("its word was taken").isTrue();
+    }
+
+    @Test
+    void aViewWhoseMajorityIsOutOfTouchFeedsOnlyAsLongAsTheLogAnswers() {
+        Members cluster = cluster("30");
+        Participant participant = new Participant(cluster.known);
+        participant.offered(new TreeSet<>(List.of(MARK)));
+        SelfFencing dog = new SelfFencing(cluster.known, participant);
+        participant.decide();
+        feeds(cluster, dog);
+        for (int second = 0; second < 10; second++) {
+            dog.outOfTouch(Set.of(Members.NODE1, Members.NODE2));
+            cluster.known.nowMillis += 1000;
+            participant.decide();
+            assertThat(feeds(cluster, dog)).as("the log answers").isTrue();
+        }
+
+        dog.outOfTouch(Set.of(Members.NODE1, Members.NODE2));
+        cluster.known.nowMillis += SelfFencing.ANSWER_MILLIS - 1;
+        dog.outOfTouch(Set.of(Members.NODE1, Members.NODE2));
+        assertThat(feeds(cluster, dog)).as("the answer may yet come").isTrue();
+        cluster.known.nowMillis += 1;
+        assertThat(feeds(cluster, dog)).isFalse();
+
+        participant.decide();
+        cluster.effects();
+        assertThat(feeds(cluster, dog)).as("it came late").isTrue();
+    }
+
+    @Test
+    void theLogIsNotAskedForAMinorityThatIsOutOfTouchNorWhereNobodyCountsOnWatchdogs() {
+        for (Map.Entry<String, Set<NodeId>> silent : Map.of(
+                        "30", Set.of(Members.NODE1), "0", Set.of(Members.NODE1, Members.NODE2))
+                .entrySet()) {
+            Members cluster = cluster(silent.getKey());
+            Participant participant = new Participant(cluster.known);
+            participant.offered(new TreeSet<>(List.of(MARK)));
+            SelfFencing dog = new SelfFencing(cluster.known, participant);
+            participant.decide();
+            feeds(cluster, dog);
+            cluster.known.nowMillis += 1000;
+
+            dog.outOfTouch(silent.getValue());
+            participant.decide();
+
+            assertThat(cluster.submitted()).isEmpty();
+        }
+    }
+
+    @Test
+    void thatItIsNotFedIsSaidOnceAndNotForTheMomentOfAnElection() {
+        Members cluster = cluster("30");
+        SelfFencing dog = new SelfFencing(cluster.known, new Participant(cluster.known));
+        feeds(cluster, dog);
+        cluster.see(List.of(Members.SELF));
+
+        dog.tick();
+        cluster.known.nowMillis += SelfFencing.TELL_AFTER_MILLIS - 1;
+        dog.tick();
+        assertThat(cluster.effects()).isEmpty();
+        cluster.known.nowMillis += 1;
+        dog.tick();
+        dog.tick();
+        assertThat(cluster.effects()).singleElement().asString().contains("SY-1508");
     }
 
     @Test
@@ -175,8 +242,8 @@ class SelfFencingTest {
                         "Its watchdog is not counted on: web was being sent to node1", "stonith_admin --confirm node1");
     }
 
-    private static TreeMap<org.systole.api.model.NodeId, Walk.Fence> due() {
-        TreeMap<org.systole.api.model.NodeId, Walk.Fence> due = new TreeMap<>();
+    private static TreeMap<NodeId, Walk.Fence> due() {
+        TreeMap<NodeId, Walk.Fence> due = new TreeMap<>();
         due.put(Members.NODE1, new Walk.Fence("reboot", "a test"));
         return due;
     }

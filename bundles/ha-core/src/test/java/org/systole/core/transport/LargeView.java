@@ -1,5 +1,6 @@
 package org.systole.core.transport;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -80,8 +81,9 @@ final class LargeView implements AutoCloseable {
 
     /** Waits until these members have a view of themselves. */
     void sees(List<Integer> members) {
-        await().atMost(SOON).until(() -> members.stream()
-                .allMatch(member -> numbers(channels.get(member).getView()).equals(members)));
+        await().atMost(SOON).untilAsserted(() -> assertThat(members)
+                .map(member -> numbers(channels.get(member).getView()))
+                .containsOnly(members));
     }
 
     /** Every view that a member has had since all were there. */
@@ -100,6 +102,11 @@ final class LargeView implements AutoCloseable {
         cuts.addAll(between);
     }
 
+    /** This member does not hear those, and they hear it. */
+    void deafen(int member, List<Integer> unheard) {
+        unheard.forEach(other -> cuts.add(List.of(other, member)));
+    }
+
     void heal() {
         cuts.clear();
     }
@@ -112,18 +119,19 @@ final class LargeView implements AutoCloseable {
 
     /** Who sent to whom the messages of a kind that arrive while the first member sends so many to the last. */
     List<List<Integer>> during(int messages, String kind) {
+        return during(List.of(0, SIZE - 1), messages, kind);
+    }
+
+    /** The same while so many go this way. */
+    List<List<Integer>> during(List<Integer> pair, int messages, String kind) {
         arrivals.clear();
-        await().atMost(SOON)
-                .until(() ->
-                        of(kind).stream().filter(List.of(0, SIZE - 1)::equals).count() >= messages);
+        await().atMost(SOON).until(() -> of(kind).stream().filter(pair::equals).count() >= messages);
         return of(kind);
     }
 
     /** The same until one goes this way. */
     List<List<Integer>> until(List<Integer> pair, String kind) {
-        arrivals.clear();
-        await().atMost(SOON).until(() -> of(kind).contains(pair));
-        return of(kind);
+        return during(pair, 1, kind);
     }
 
     private List<List<Integer>> of(String kind) {

@@ -7,7 +7,10 @@ import static org.systole.core.transport.LargeView.range;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jgroups.Address;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.SHARED_LOOPBACK;
@@ -19,6 +22,7 @@ import org.jgroups.protocols.pbcast.STABLE;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SilenceWatchTest {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -72,6 +76,24 @@ class SilenceWatchTest {
         }
     }
 
+    @Test
+    void aMemberThatDoesNotActOnASilenceTellsOfItToo() throws Exception {
+        SilenceWatch watch = new SilenceWatch(PATIENT);
+        SilenceWatch speaking = new SilenceWatch(PATIENT);
+        Set<Address> silent = ConcurrentHashMap.newKeySet();
+        watch.onDoubt(silent::addAll);
+        try (JChannel first = channel(speaking);
+                JChannel second = channel(watch);
+                JChannel third = channel(new SilenceWatch(PATIENT))) {
+            await().atMost(SOON).until(() -> second.getView().size() == 3);
+            speaking.use(new Timings(20, 6_000_000, 100, 500, 500));
+            watch.use(BRISK);
+
+            await().atMost(SOON).until(() -> silent.contains(third.getAddress()));
+            assertThat(first.getView().size()).isEqualTo(3);
+        }
+    }
+
     static Stream<List<Integer>> parts() {
         return Stream.of(List.of(7), List.of(0), List.of(0, 1, 2), List.of(2, 5, 6), range(8, SIZE));
     }
@@ -88,6 +110,21 @@ class SilenceWatchTest {
             cluster.sees(part);
             cluster.sees(rest);
             assertThat(cluster.views()).allMatch(view -> view.containsAll(part) || view.containsAll(rest));
+        }
+    }
+
+    /** Members fall silent for it one after the other, as their last keepalives came. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aLookoutThatHearsNobodyAnyMoreHasNobodyElseGivenUp(int deaf) throws Exception {
+        List<Integer> rest = range(0, SIZE).stream().filter(m -> m != deaf).toList();
+        try (LargeView cluster = new LargeView(member -> new SilenceWatch(CROWDED))) {
+            cluster.deafen(deaf, rest.subList(0, 1));
+            cluster.during(List.of(2, SIZE - 1), 3, KEEPALIVES);
+            cluster.deafen(deaf, rest);
+
+            cluster.sees(List.of(deaf));
+            assertThat(cluster.views()).allMatch(view -> view.equals(List.of(deaf)) || view.containsAll(rest));
         }
     }
 
