@@ -72,6 +72,7 @@ public final class NodeController {
             coordinator.advanced(before);
         } else if (event instanceof Event.ViewChanged e) {
             known.view = e.view();
+            selfFencing.viewChanged();
             known.effect(Effect.Say.debug(
                     "view " + e.view().number() + ": " + e.view().members().keySet()));
         } else if (event instanceof Event.OutOfTouch e) {

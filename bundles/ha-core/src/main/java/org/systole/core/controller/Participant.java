@@ -37,6 +37,7 @@ final class Participant {
     private final Knowledge known;
     private final Proofs proofs;
     private final Watching watching;
+    private final WatchdogPromise promise;
     private final SortedMap<IntentId, ResourceId> begun = new TreeMap<>();
     private final SortedSet<IntentId> executing = new TreeSet<>();
     private final SortedMap<IntentId, Entry.Result> unsettled = new TreeMap<>();
@@ -64,6 +65,7 @@ final class Participant {
         this.known = known;
         this.proofs = new Proofs(known);
         this.watching = new Watching(known);
+        this.promise = new WatchdogPromise(known);
         this.settledIn = NodeRecord.unseen(known.self());
         this.begunIn = settledIn;
     }
@@ -85,6 +87,11 @@ final class Participant {
     /** Whether the log took an entry of this node as a clean member since it last slept, or had no majority. */
     boolean isProved() {
         return !proofNeeded && !membershipDoubted;
+    }
+
+    /** Whether others may count on it that this node's watchdog is not fed without a majority. */
+    boolean hasPromised() {
+        return promise.binds();
     }
 
     /** It may have been given up meanwhile, and its own state may not say so yet. */
@@ -196,6 +203,9 @@ final class Participant {
     }
 
     void decide() {
+        if (promise.word(offered)) {
+            agreedOn = null;
+        }
         prove();
         if (known.me().isLiving(known.incarnation)) {
             speak();
@@ -223,8 +233,7 @@ final class Participant {
         boolean wanted = proofNeeded || membershipDoubted || questioned;
         if (wanted && !proofUnderWay && known.quorate() && known.nowMillis >= quietUntil) {
             proofUnderWay = true;
-            Entry proof = new Entry.Agents(known.self(), known.incarnation, offered, known.at());
-            known.submit(proof, s -> {
+            offer(s -> {
                 proofUnderWay = false;
                 proofNeeded = s.how() != Event.Submission.How.ACCEPTED;
                 membershipDoubted = proofNeeded || !s.text().isEmpty();
@@ -234,6 +243,12 @@ final class Participant {
                 quietUntil = known.nowMillis + RESEND_MILLIS;
             });
         }
+    }
+
+    private void offer(Knowledge.TicketHolder then) {
+        known.submit(
+                new Entry.Agents(known.self(), known.incarnation, offered, known.at()),
+                promise.offering(offered, then));
     }
 
     /** A node that leaves its services alone during a maintenance stops its watchdog: nobody may count on it. */
@@ -246,9 +261,9 @@ final class Participant {
     private void speak() {
         withdrawWatchdog();
         boolean calm = known.nowMillis >= quietUntil && known.quorate();
-        if (calm && !agentsUnderWay && !offered.isEmpty() && !agreed()) {
+        if (calm && !agentsUnderWay && !offered.isEmpty() && (!agreed() || promise.isTakenBackBy(offered))) {
             agentsUnderWay = true;
-            known.submit(new Entry.Agents(known.self(), known.incarnation, offered, known.at()), s -> {
+            offer(s -> {
                 agentsUnderWay = false;
                 pauseUnlessAccepted(s);
             });

@@ -9,13 +9,13 @@ import org.systole.core.state.ClusterState;
 
 /**
  * Feeds the machine's watchdog as long as this node is healthy: its controller handles events, and, where others count
- * on the watchdog ({@code stonith-watchdog-timeout}), it is in a majority. After a pause, or a time without one, the
+ * on the watchdog ({@link WatchdogPromise}), it is in a majority. After a pause, or a time without one, the
  * log has to take an entry of it as a clean member first: else it could feed on while the others wait for its end.
  * A node that never was in a majority does not touch the watchdog: what an earlier process of this boot left running
  * must not be kept alive by one that knows nothing.
  *
  * <p>The view alone is not relied on, as it may be late, or stand still on a node that nobody hears. At each sign that
- * its majority is not there, the log has to take such an entry soon.
+ * its majority is not there, or was not, the log has to take such an entry soon.
  */
 final class SelfFencing {
     private static final String OPTION = "stonith-watchdog-timeout";
@@ -55,7 +55,14 @@ final class SelfFencing {
 
     /** These members of the view may not be with this node any more. */
     void outOfTouch(Set<NodeId> members) {
-        if (fed && isCountedOn(known.state) && !known.inMajorityWithout(members)) {
+        if (fed && participant.hasPromised() && !known.inMajorityWithout(members)) {
+            participant.questionMembership();
+        }
+    }
+
+    /** The view may be one that takes this node back, who never noticed that it was given up. */
+    void viewChanged() {
+        if (fed && participant.hasPromised()) {
             participant.questionMembership();
         }
     }
@@ -67,7 +74,7 @@ final class SelfFencing {
                 && participant.isProved()
                 && participant.questionedMillis() < ANSWER_MILLIS;
         boolean drained = known.me().drained(known.incarnation); // nobody counts on its end, others on its vote
-        if (member || fed && (drained || !isCountedOn(known.state))) {
+        if (member || fed && (drained || !participant.hasPromised())) {
             fed = true;
             starvedAt = OptionalLong.empty();
             told = false;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
 
 /**
@@ -43,6 +44,12 @@ final class Watchdogs {
         }
         if (needed.isEmpty()) {
             return ". No watchdog ran on " + target + " when it was last heard of, so waiting proves nothing";
+        }
+        if (known.state.node(target).agents().contains(NodeRecord.FEEDS_ALONE)) {
+            return ". Its watchdog is not counted on: " + target
+                    + " was lost before it knew of stonith-watchdog-timeout,"
+                    + " and may go on feeding it. Bring the node back, or make sure that it is off and run:"
+                    + " stonith_admin --confirm " + target;
         }
         Optional<ResourceId> brought = known.state.node(target).resources().entrySet().stream()
                 .filter(r -> r.getValue().known().brought())

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -31,14 +32,27 @@ public final class JGroupsMembership implements Membership {
     /** Follows this channel from now on; until its first view the local node is alone. */
     public void attach(ClusterChannel channel, Incarnation incarnation) {
         install(new TreeMap<>(java.util.Map.of(self, incarnation)));
-        channel.onDoubt(members -> doubters.forEach(listener -> listener.accept(members)));
+        channel.onDoubt(this::doubt);
         channel.onView(next -> {
             SortedMap<NodeId, Incarnation> members = new TreeMap<>();
             next.getMembers().forEach(address -> MemberAddress.of(address)
                     .ifPresent(member -> members.putIfAbsent(member.node(), member.incarnation())));
             members.put(self, incarnation);
-            install(members);
+            take(members);
         });
+    }
+
+    /** Another view of the same members comes of a merge: they have been without this node, and it did not notice. */
+    void take(SortedMap<NodeId, Incarnation> members) {
+        if (!install(members) && members.size() > 1) {
+            SortedSet<NodeId> others = new TreeSet<>(members.keySet());
+            others.remove(self);
+            doubt(others);
+        }
+    }
+
+    private void doubt(SortedSet<NodeId> members) {
+        doubters.forEach(listener -> listener.accept(members));
     }
 
     /** Says that this node left: it is alone from its own point of view. */
@@ -62,12 +76,14 @@ public final class JGroupsMembership implements Membership {
         doubters.add(listener);
     }
 
-    private synchronized void install(SortedMap<NodeId, Incarnation> members) {
+    /** @return whether that is news */
+    private synchronized boolean install(SortedMap<NodeId, Incarnation> members) {
         if (view.number() > 0 && view.members().equals(members)) {
-            return;
+            return false;
         }
         view = new View(view.number() + 1, members);
         log.info("SY-1013 {} sees {}", self, members.keySet());
         listeners.forEach(listener -> listener.accept(view));
+        return true;
     }
 }

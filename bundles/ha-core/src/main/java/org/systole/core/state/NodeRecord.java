@@ -60,6 +60,9 @@ public record NodeRecord(
     /** Stands before the boot in which that watchdog runs. */
     public static final String WATCHDOG_BOOT = "systole:watchdog-boot:";
 
+    /** Offered by a node that feeds its watchdog also without a majority. */
+    public static final String FEEDS_ALONE = "systole:watchdog-fed-alone";
+
     /** Stands before boot and disk, with a colon between, where sbd watches a node with an open watchdog. */
     public static final String SBD = "systole:sbd:";
 

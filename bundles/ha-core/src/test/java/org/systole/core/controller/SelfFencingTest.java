@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,23 @@ import org.systole.core.transition.Walk;
 class SelfFencingTest {
     private static final String MARK = NodeRecord.WATCHDOG + "21000";
 
+    private static final Set<NodeId> OTHERS = Set.of(Members.NODE1, Members.NODE2);
+
+    private Members cluster;
+    private Participant participant;
+    private SelfFencing dog;
+
+    /** A node that has told the others of its watchdog, and feeds it. */
+    private void feeding(String timeout) {
+        cluster = cluster(timeout);
+        participant = new Participant(cluster.known);
+        participant.offered(new TreeSet<>(List.of(MARK)));
+        dog = new SelfFencing(cluster.known, participant);
+        participant.decide();
+        cluster.effects();
+        assertThat(feeds()).isTrue();
+    }
+
     private static Members cluster(String timeout) {
         return new Members(
                 "<crm_config><cluster_property_set id='o'><nvpair id='t' name='stonith-watchdog-timeout' value='"
@@ -26,69 +44,52 @@ class SelfFencingTest {
                 MARK);
     }
 
-    private static boolean feeds(Members cluster, SelfFencing dog) {
+    private boolean feeds() {
         dog.tick();
         return cluster.effects().stream().anyMatch(e -> e instanceof Effect.FeedWatchdog);
     }
 
     @Test
     void isFedInAMajorityOnlyAndAgainWhenTheLogHasTakenThisNodesWord() {
-        Members cluster = cluster("30");
-        Participant participant = new Participant(cluster.known);
-        participant.offered(new TreeSet<>(List.of(MARK)));
-        SelfFencing dog = new SelfFencing(cluster.known, participant);
-        assertThat(feeds(cluster, dog)).isTrue();
+        feeding("30");
 
         cluster.see(List.of(Members.SELF));
-        assertThat(feeds(cluster, dog)).isFalse();
+        assertThat(feeds()).isFalse();
         cluster.see(Members.NODES);
-        assertThat(feeds(cluster, dog))
-                .as("it may have been given up meanwhile")
-                .isFalse();
+        assertThat(feeds()).as("it may have been given up meanwhile").isFalse();
 
         participant.decide();
         cluster.effects();
-        assertThat(feeds(cluster, dog)).as("its word was taken").isTrue();
+        assertThat(feeds()).as("its word was taken").isTrue();
     }
 
     @Test
     void aViewWhoseMajorityIsOutOfTouchFeedsOnlyAsLongAsTheLogAnswers() {
-        Members cluster = cluster("30");
-        Participant participant = new Participant(cluster.known);
-        participant.offered(new TreeSet<>(List.of(MARK)));
-        SelfFencing dog = new SelfFencing(cluster.known, participant);
-        participant.decide();
-        feeds(cluster, dog);
+        feeding("30");
         for (int second = 0; second < 10; second++) {
-            dog.outOfTouch(Set.of(Members.NODE1, Members.NODE2));
+            dog.outOfTouch(OTHERS);
             cluster.known.nowMillis += 1000;
             participant.decide();
-            assertThat(feeds(cluster, dog)).as("the log answers").isTrue();
+            assertThat(feeds()).as("the log answers").isTrue();
         }
 
-        dog.outOfTouch(Set.of(Members.NODE1, Members.NODE2));
+        dog.outOfTouch(OTHERS);
         cluster.known.nowMillis += SelfFencing.ANSWER_MILLIS - 1;
-        dog.outOfTouch(Set.of(Members.NODE1, Members.NODE2));
-        assertThat(feeds(cluster, dog)).as("the answer may yet come").isTrue();
+        dog.outOfTouch(OTHERS);
+        assertThat(feeds()).as("the answer may yet come").isTrue();
         cluster.known.nowMillis += 1;
-        assertThat(feeds(cluster, dog)).isFalse();
+        assertThat(feeds()).isFalse();
 
         participant.decide();
         cluster.effects();
-        assertThat(feeds(cluster, dog)).as("it came late").isTrue();
+        assertThat(feeds()).as("it came late").isTrue();
     }
 
     @Test
     void theLogIsNotAskedForAMinorityThatIsOutOfTouchNorWhereNobodyCountsOnWatchdogs() {
-        for (Map.Entry<String, Set<NodeId>> silent : Map.of(
-                        "30", Set.of(Members.NODE1), "0", Set.of(Members.NODE1, Members.NODE2))
-                .entrySet()) {
-            Members cluster = cluster(silent.getKey());
-            Participant participant = new Participant(cluster.known);
-            participant.offered(new TreeSet<>(List.of(MARK)));
-            SelfFencing dog = new SelfFencing(cluster.known, participant);
-            participant.decide();
-            feeds(cluster, dog);
+        for (Map.Entry<String, Set<NodeId>> silent :
+                Map.of("30", Set.of(Members.NODE1), "0", OTHERS).entrySet()) {
+            feeding(silent.getKey());
             cluster.known.nowMillis += 1000;
 
             dog.outOfTouch(silent.getValue());
@@ -99,10 +100,36 @@ class SelfFencingTest {
     }
 
     @Test
+    void afterAnotherViewItIsFedOnlyAsLongAsTheLogAnswers() {
+        feeding("30");
+
+        dog.viewChanged();
+        cluster.known.nowMillis += SelfFencing.ANSWER_MILLIS;
+
+        assertThat(feeds()).isFalse();
+        participant.decide();
+        cluster.effects();
+        assertThat(feeds()).isTrue();
+    }
+
+    @Test
+    void aNodeThatWasLostBeforeItKnewOfTheOptionIsNotWaitedFor() {
+        feeding("0");
+        SortedSet<String> said = cluster.known.me().agents();
+        cluster = cluster("30");
+        cluster.apply(new Entry.Agents(Members.NODE1, Members.life(Members.NODE1), said, 100));
+        cluster.see(List.of(Members.NODE2, Members.SELF));
+        cluster.lost(Members.NODE1);
+        Watchdogs watchdogs = new Watchdogs(cluster.known);
+
+        assertThat(watchdogs.wait(Members.NODE1)).isEmpty();
+        assertThat(watchdogs.trouble(Members.NODE1))
+                .contains("node1 was lost before it knew of stonith-watchdog-timeout", "stonith_admin --confirm node1");
+    }
+
+    @Test
     void thatItIsNotFedIsSaidOnceAndNotForTheMomentOfAnElection() {
-        Members cluster = cluster("30");
-        SelfFencing dog = new SelfFencing(cluster.known, new Participant(cluster.known));
-        feeds(cluster, dog);
+        feeding("30");
         cluster.see(List.of(Members.SELF));
 
         dog.tick();
@@ -117,13 +144,9 @@ class SelfFencingTest {
 
     @Test
     void isNotFedByANodeThatWasGivenUp() {
-        Members cluster = cluster("30");
-        Participant participant = new Participant(cluster.known);
-        participant.offered(new TreeSet<>(List.of(MARK)));
-        SelfFencing dog = new SelfFencing(cluster.known, participant);
-        feeds(cluster, dog);
+        feeding("30");
         cluster.see(List.of(Members.SELF));
-        feeds(cluster, dog);
+        feeds();
         cluster.see(Members.NODES);
         cluster.lost(Members.SELF);
 
@@ -131,31 +154,29 @@ class SelfFencingTest {
         cluster.effects();
 
         assertThat(participant.isProved()).isFalse();
-        assertThat(feeds(cluster, dog)).isFalse();
+        assertThat(feeds()).isFalse();
     }
 
     @Test
     void isFedWithoutAMajorityWhereNobodyCountsOnIt() {
-        Members cluster = cluster("0");
-        SelfFencing dog = new SelfFencing(cluster.known, new Participant(cluster.known));
-        feeds(cluster, dog);
+        feeding("0");
         cluster.see(List.of(Members.SELF));
 
-        assertThat(feeds(cluster, dog)).isTrue();
+        assertThat(feeds()).isTrue();
     }
 
     @Test
     void isNotTouchedByAProcessThatNeverWasInAMajority() {
-        Members cluster = cluster("0");
+        cluster = cluster("0");
         cluster.see(List.of(Members.SELF));
+        dog = new SelfFencing(cluster.known, new Participant(cluster.known));
 
-        assertThat(feeds(cluster, new SelfFencing(cluster.known, new Participant(cluster.known))))
-                .isFalse();
+        assertThat(feeds()).isFalse();
     }
 
     @Test
     void othersWaitTheFullTimeAndThenTheNodeIsDown() {
-        Members cluster = cluster("30");
+        cluster = cluster("30");
         FencingDecisions decisions = new FencingDecisions(cluster.known);
         cluster.see(List.of(Members.NODE2, Members.SELF));
         cluster.lost(Members.NODE1);
@@ -170,7 +191,7 @@ class SelfFencingTest {
 
     @Test
     void aNodeThatCanBeTalkedToFeedsOnAndIsNotWaitedFor() {
-        Members cluster = cluster("30");
+        cluster = cluster("30");
         cluster.lost(Members.NODE1);
 
         assertThat(new Watchdogs(cluster.known).wait(Members.NODE1)).isEmpty();
@@ -178,7 +199,7 @@ class SelfFencingTest {
 
     @Test
     void aNegativeTimeMeansWhatTheNodeNeeds() {
-        Members cluster = cluster("-1");
+        cluster = cluster("-1");
         cluster.see(List.of(Members.NODE2, Members.SELF));
         cluster.lost(Members.NODE1);
 
@@ -187,7 +208,7 @@ class SelfFencingTest {
 
     @Test
     void tooShortATimeIsRefusedWithTheInequality() {
-        Members cluster = cluster("10s");
+        cluster = cluster("10s");
         FencingDecisions decisions = new FencingDecisions(cluster.known);
         cluster.see(List.of(Members.NODE2, Members.SELF));
         cluster.lost(Members.NODE1);
@@ -203,7 +224,7 @@ class SelfFencingTest {
 
     @Test
     void aNodeWhoseWatchdogDidNotRunIsNotWaitedFor() {
-        Members cluster = new Members(
+        cluster = new Members(
                 "<crm_config><cluster_property_set id='o'><nvpair id='t' name='stonith-watchdog-timeout' value='30'/>"
                         + "</cluster_property_set></crm_config><resources/>");
         FencingDecisions decisions = new FencingDecisions(cluster.known);
@@ -220,7 +241,7 @@ class SelfFencingTest {
 
     @Test
     void provesNothingWhereAMigrationMayHaveArrivedAfterTheReset() {
-        Members cluster = new Members(
+        cluster = new Members(
                 "<crm_config><cluster_property_set id='o'><nvpair id='t' name='stonith-watchdog-timeout' value='30'/>"
                         + "</cluster_property_set></crm_config><resources>"
                         + "<primitive id='web' class='ocf' provider='x' type='Y'/></resources>",
@@ -250,7 +271,7 @@ class SelfFencingTest {
 
     @Test
     void aProofIsAnEntryOfTheLog() {
-        Members cluster = cluster("30");
+        cluster = cluster("30");
         cluster.lost(Members.NODE1);
 
         assertThat(cluster.apply(new Entry.Agents(Members.NODE1, Members.life(Members.NODE1), new TreeSet<>(), 100))
