@@ -34,6 +34,10 @@ final class Chaos {
             return;
         }
         NodeId victim = simulation.names().get(agenda.pick(simulation.names().size()));
+        if (simulation.watchdogs.isPresent() && agenda.chance(0.4)) {
+            tryWatchdogs(simulation.watchdogs.get(), victim);
+            return;
+        }
         note(victim);
         if (agenda.chance(0.15)) {
             simulation.releaseBrake();
@@ -65,6 +69,17 @@ final class Chaos {
                                     new org.systole.api.model.ResourceId("g0a"), Optional.empty(), "simulator"));
         }
         agenda.within(100, 1200, this::strike);
+    }
+
+    /** What only matters to watchdogs; often nothing more happens for as long as the others wait for one. */
+    private void tryWatchdogs(Watchdogs watchdogs, NodeId victim) {
+        switch (agenda.pick(6)) {
+            case 0 -> watchdogs.mute(victim);
+            case 1 -> watchdogs.countOn(agenda.chance(0.6));
+            case 2 -> watchdogs.lendAHand();
+            default -> mend();
+        }
+        agenda.within(100, agenda.chance(0.5) ? 1200 : 40_000, this::strike);
     }
 
     /** What may befall a migration: its target is lost or fenced, its source, or who decides about both. */

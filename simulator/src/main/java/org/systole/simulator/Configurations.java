@@ -35,6 +35,9 @@ final class Configurations {
                 + "validate-with='pacemaker-3.9'><configuration><crm_config><cluster_property_set id='options'>");
         option(text, "stonith-enabled", "true");
         option(text, "no-quorum-policy", options.noQuorumPolicy());
+        if (options.supply() == Options.Supply.WATCHDOG) {
+            text.append(watchdogTimeout(true));
+        }
         text.append("</cluster_property_set></crm_config><nodes/><resources>");
         for (int i = 0; i < options.services(); i++) {
             text.append("<group id='g").append(i).append("'>");
@@ -144,14 +147,23 @@ final class Configurations {
         return "<nvpair id='%s-colour' name='colour' value='%s'/>".formatted(service, value);
     }
 
+    /** The option that says whether watchdogs are counted on. */
+    static String watchdogTimeout(boolean countedOn) {
+        return "<nvpair id='o-watchdog' name='stonith-watchdog-timeout' value='%d'/>".formatted(countedOn ? -1 : 0);
+    }
+
     private static List<String> devices(Options options) {
-        return options.supply() == Options.Supply.ONE ? List.of("power") : List.of("power-a", "power-b");
+        return switch (options.supply()) {
+            case ONE -> List.of("power");
+            case LEVELS, TWO_FEEDS -> List.of("power-a", "power-b");
+            case WATCHDOG -> List.of();
+        };
     }
 
     private static String topology(Options options) {
         String level = "<fencing-level id='f%d' target-pattern='node.*' index='%d' devices='%s'/>";
         return switch (options.supply()) {
-            case ONE -> "";
+            case ONE, WATCHDOG -> "";
             case LEVELS -> "<fencing-topology>" + level.formatted(2, 2, "power-b") + level.formatted(1, 1, "power-a")
                     + "</fencing-topology>";
             case TWO_FEEDS -> "<fencing-topology>" + level.formatted(1, 1, "power-a,power-b") + "</fencing-topology>";

@@ -79,6 +79,7 @@ final class Healing {
             return;
         }
         simulation.releaseBrake();
+        simulation.watchdogs.ifPresent(Watchdogs::lendAHand);
         Changes.services(simulation.log.committed().configuration())
                 .forEach(s -> simulation.operators.ask(
                         new Verb.CleanUp(new ResourceId(s.id()), Optional.empty(), "simulator")));

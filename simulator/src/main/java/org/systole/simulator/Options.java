@@ -15,6 +15,7 @@ import java.util.TreeSet;
  * @param quietMillis virtual time after healing in which the cluster must come back; 0 to leave that out
  * @param bugs mistakes planted in the code under test, to see that they are found
  * @param noQuorumPolicy as in the configuration
+ * @param supply what there is to fence with
  * @param habits what its operators do beside what every operator does
  * @param checks what is looked at beside what is always looked at
  */
@@ -26,6 +27,7 @@ public record Options(
         long quietMillis,
         Set<Bug> bugs,
         String noQuorumPolicy,
+        Supply supply,
         Set<Habit> habits,
         Set<Check> checks) {
     private static final Set<Habit> HABITS = EnumSet.complementOf(EnumSet.of(Habit.NODES));
@@ -91,6 +93,10 @@ public record Options(
         FORGET_PENDING,
         /** What was being sent to a node is forgotten once its sender is done, unless the node waits for it. */
         FORGET_STRAY,
+        /** A node feeds its watchdog as long as its view has a majority. */
+        TRUST_THE_VIEW,
+        /** The others wait for a watchdog's own timeout, and not for the node to notice that it is alone. */
+        WAIT_FOR_TIMEOUT_ONLY,
         /** What runs is stopped with the values that are configured now. */
         STOP_AS_CONFIGURED(Habit.PARAMETERS),
         /** What runs is stopped with the values that are configured now, and one of these is mistyped. */
@@ -114,6 +120,11 @@ public record Options(
         public boolean isMetByOperators() {
             return compareTo(STOP_AS_CONFIGURED) >= 0;
         }
+
+        /** Whether it shows only where watchdogs are counted on. */
+        public boolean needsWatchdogs() {
+            return this == TRUST_THE_VIEW || this == WAIT_FOR_TIMEOUT_ONLY;
+        }
     }
 
     /** How machines get their power, and how the devices that cut it are configured. */
@@ -123,7 +134,9 @@ public record Options(
         /** A level whose device mostly does not work, and one whose device does. */
         LEVELS,
         /** Two feeds to each machine, and one level with the devices of both. */
-        TWO_FEEDS
+        TWO_FEEDS,
+        /** No device: a machine is reset by its own watchdog. */
+        WATCHDOG
     }
 
     public Options {
@@ -138,12 +151,16 @@ public record Options(
         int services = 2 + (int) Math.floorMod(seed, 2L);
         String policy = policies[(int) Math.floorMod(seed, 4L)];
         Set<Habit> habits = Math.floorMod(seed, 10L) == 0 ? EnumSet.allOf(Habit.class) : HABITS;
-        return new Options(seed, nodes, services, 800, 90_000, Set.of(), policy, habits, CHECKS);
+        Supply supply = Supply.values()[(int) Math.floorMod(seed / 4, 3L)];
+        return new Options(seed, nodes, services, 800, 90_000, Set.of(), policy, supply, habits, CHECKS);
     }
 
-    /** Follows from the seed. */
-    public Supply supply() {
-        return Supply.values()[(int) Math.floorMod(seed / 4, 3L)];
+    /** The same without a device, and for as long as it takes to wait for watchdogs several times. */
+    public Options byWatchdogs() {
+        Set<Check> looks = EnumSet.of(Check.EXACTLY, Check.CALM, Check.ONE_RECOVERY);
+        looks.retainAll(checks);
+        return new Options(
+                seed, nodes, services, 3000, 2 * quietMillis, bugs, noQuorumPolicy, Supply.WATCHDOG, habits, looks);
     }
 
     /** Whether there is a clone whose copies are told of each other. Follows from the seed. */
@@ -177,22 +194,23 @@ public record Options(
     /** The same with a mistake, and with what operators do to meet it. */
     public Options with(Bug bug) {
         Set<Check> looks = bug.isMetByOperators() ? EnumSet.allOf(Check.class) : checks;
-        return new Options(seed, nodes, services, events, quietMillis, Set.of(bug), noQuorumPolicy, bug.habits, looks);
+        return new Options(
+                seed, nodes, services, events, quietMillis, Set.of(bug), noQuorumPolicy, supply, bug.habits, looks);
     }
 
     /** The same without operators who change anything, and without a look whether the cluster comes back. */
     public Options safetyOnly() {
-        return new Options(seed, nodes, services, events, 0, bugs, noQuorumPolicy, Set.of(), Set.of());
+        return new Options(seed, nodes, services, events, 0, bugs, noQuorumPolicy, supply, Set.of(), Set.of());
     }
 
     /** The same with more or fewer events. */
     public Options lasting(int longer) {
-        return new Options(seed, nodes, services, longer, quietMillis, bugs, noQuorumPolicy, habits, checks);
+        return new Options(seed, nodes, services, longer, quietMillis, bugs, noQuorumPolicy, supply, habits, checks);
     }
 
     /** The same with these habits and checks instead. */
     public Options with(Set<Habit> now, Set<Check> looks) {
-        return new Options(seed, nodes, services, events, quietMillis, bugs, noQuorumPolicy, now, looks);
+        return new Options(seed, nodes, services, events, quietMillis, bugs, noQuorumPolicy, supply, now, looks);
     }
 
     boolean has(Bug bug) {

@@ -211,7 +211,9 @@ final class SimulatedLog {
             long delay = inTouch ? 10 : 1500;
             agenda.within(1, delay, () -> {
                 boolean stillOut = leader.isEmpty() || !world.connected(leader.get(), replica.node);
-                if (inTouch ? now.term() == term : stillOut) {
+                if (inTouch
+                        ? now.term() == term
+                        : stillOut && !world.machine(replica.node).isMute()) {
                     replica.learn(now);
                 }
             });

@@ -128,7 +128,8 @@ final class SimulatedNode implements Effect.Visitor<Void> {
 
     void resume() {
         paused = false;
-        if (alive && agenda.now() - pausedSince > 500) {
+        long unnoticed = simulation.watchdogs.isPresent() ? Watchdogs.DEADTIME : 500;
+        if (alive && agenda.now() - pausedSince > unnoticed) {
             tell(new Event.Paused(agenda.now() - pausedSince));
         }
         List<Event> waiting = List.copyOf(held);
@@ -268,7 +269,8 @@ final class SimulatedNode implements Effect.Visitor<Void> {
 
     @Override
     public Void fence(Effect.Fence effect) {
-        simulation.switchPower(this, effect.attempt());
+        simulation.watchdogs.ifPresentOrElse(
+                dogs -> dogs.await(this, effect.attempt()), () -> simulation.switchPower(this, effect.attempt()));
         return null;
     }
 
@@ -284,6 +286,7 @@ final class SimulatedNode implements Effect.Visitor<Void> {
 
     @Override
     public Void feedWatchdog(Effect.FeedWatchdog effect) {
+        simulation.watchdogs.ifPresent(dogs -> dogs.feed(this));
         return null;
     }
 

@@ -51,6 +51,7 @@ public final class Simulation {
     private final List<NodeId> founders;
     private final ControllerSettings template;
     final Operators operators;
+    final Optional<Watchdogs> watchdogs;
     private final Optional<Hearing> hearing;
     private Chaos chaos;
     private int handled;
@@ -74,6 +75,8 @@ public final class Simulation {
         this.invariants = new Invariants(this);
         this.predictions = new Predictions(this);
         this.operators = new Operators(this);
+        this.watchdogs =
+                options.supply() == Options.Supply.WATCHDOG ? Optional.of(new Watchdogs(this)) : Optional.empty();
         this.hearing = options.hears() ? Optional.of(new Hearing(this)) : Optional.empty();
         this.template = ControllerSettings.of(founders.get(0), founders, java.time.Duration.ofSeconds(20));
     }
@@ -149,7 +152,7 @@ public final class Simulation {
 
     Incarnation nextLife(NodeId node) {
         long counter = lives.merge(node, 1L, Long::sum);
-        return new Incarnation("uuid-" + node, "boot" + world.machine(node).boot, counter);
+        return new Incarnation("uuid-" + node, world.machine(node).bootId(), counter);
     }
 
     void killProcess(NodeId node) {
@@ -164,6 +167,7 @@ public final class Simulation {
 
     void powerCut(NodeId node) {
         world.powerOff(node);
+        watchdogs.ifPresent(dogs -> dogs.powerLost(node));
         tale(node + " loses power");
         Optional.ofNullable(processes.get(node)).ifPresent(process -> hearing.ifPresent(h -> h.powerLost(process)));
         killProcess(node);
@@ -177,6 +181,7 @@ public final class Simulation {
     void left(SimulatedNode process) {
         boolean clean = log.committed().node(process.node).life() == Life.DOWN;
         tale(process.node + " leaves" + (clean ? " cleanly" : " without a majority"));
+        watchdogs.ifPresent(dogs -> dogs.left(process));
         if (clean) {
             leftCleanly.add(process.node);
         }
@@ -195,7 +200,10 @@ public final class Simulation {
         for (NodeId node : machines) {
             agenda.within(30, 900, () -> {
                 SimulatedNode process = processes.get(node);
-                if (process != null && process.alive && !process.paused) {
+                if (process != null
+                        && process.alive
+                        && !process.paused
+                        && !world.machine(node).isMute()) {
                     process.viewChanged(membersFor(node));
                 }
             });
@@ -231,6 +239,9 @@ public final class Simulation {
             agents.addAll(Configurations.AGENTS);
         }
         log.committed().roll().pace().map(NodeRecord::pace).ifPresent(agents::add);
+        watchdogs
+                .filter(dogs -> processes.containsKey(node))
+                .ifPresent(dogs -> agents.addAll(dogs.words(processes.get(node))));
         return agents;
     }
 
@@ -321,6 +332,7 @@ public final class Simulation {
             agenda.after(1, () -> killProcess(node.node)); // whoever removed it switches it off
         }
         causes.check(node, log.committed());
+        watchdogs.ifPresent(Watchdogs::check);
         invariants.check(node, node.controller().position());
         if (node.controller().quorate()) {
             ranWithQuorum.put(

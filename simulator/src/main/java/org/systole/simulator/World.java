@@ -39,6 +39,15 @@ final class World {
         Machine(NodeId node) {
             this.node = node;
         }
+
+        String bootId() {
+            return "boot" + boot;
+        }
+
+        /** Whether it is in a group of its own without knowing: it hears the others. */
+        boolean isMute() {
+            return group < 0;
+        }
     }
 
     /**

@@ -24,6 +24,7 @@ class HearingTest {
                 few.quietMillis(),
                 few.bugs(),
                 few.noQuorumPolicy(),
+                few.supply(),
                 few.habits(),
                 few.checks());
         Simulation.Outcome outcome = new Simulation(nine, PolicyBrain::new).run();

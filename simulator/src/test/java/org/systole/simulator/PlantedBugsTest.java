@@ -36,6 +36,9 @@ class PlantedBugsTest {
             return Options.of(seed).with(bug);
         }
         Options options = Options.of(seed).safetyOnly().with(bug);
+        if (bug.needsWatchdogs()) {
+            return options.byWatchdogs();
+        }
         return options.hindersMigrations() ? options.lasting(4000) : options;
     }
 }
