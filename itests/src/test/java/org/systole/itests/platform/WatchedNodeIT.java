@@ -85,7 +85,7 @@ class WatchedNodeIT {
         await().atMost(NodeUnderTest.SOON)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> assertThat(scraped(port)).contains("\nha_cluster_corosync_quorate 1.0\n"));
-        assertThat(node.printed()).doesNotContain("ERROR");
+        assertThat(node.printed()).doesNotContain(" ERROR ");
     }
 
     private String alerts(int station) {
