@@ -82,7 +82,7 @@ final class CrmAttribute implements Command {
             return NodeAttributes.promotion(session, words.value("promotion").filter(r -> !r.isEmpty()));
         }
         Optional<String> node = words.value("node").or(() -> words.value("uname"));
-        boolean ofNode = node.isPresent() || words.has("utilization");
+        boolean ofNode = node.isPresent() || words.has("utilization") || words.has("lifetime") && !words.has("type");
         String section = words.value("type").orElse(ofNode ? "nodes" : "crm_config");
         if (!SECTIONS.contains(section)) {
             throw new UsageError("there is no section '" + section + "'." + DidYouMean.hint(section, SECTIONS));
