@@ -106,8 +106,7 @@ class CutOffIT {
         bed.startNode("node5");
         awaitOnline("node2", "node1", "node2", "node4", "node5");
         // So much is said meanwhile that nobody keeps what it has missed.
-        cluster.ask(
-                "node1", "for n in $(seq 100); do crm_attribute -q -l reboot -n much -v $(printf %060000d $n); done");
+        cluster.ask("node1", "for n in $(seq 100); do crm_attribute -q -n much -v $(printf %060000d $n); done");
         bed.plug("node3");
         bed.resume("node3");
 
@@ -133,7 +132,7 @@ class CutOffIT {
         assertThat(cluster.status("node1")).as("node3 feeds on, and is not off").contains("node3: UNCLEAN");
         assertThat(said()).contains("node3 was lost before it knew of stonith-watchdog-timeout");
         bed.plug("node3");
-        fed.starves("node3");
+        fed.allFeed();
     }
 
     /** What the two that are left have to say; only the coordinator knows why it waits. */

@@ -60,14 +60,10 @@ record FedCluster(PlainCluster cluster, Bed bed) implements AutoCloseable {
         cluster.ask("node1", "crm_attribute -n stonith-watchdog-timeout -v -1");
     }
 
-    void starves(String node) {
+    void starvesInTime(String node, Instant cut) throws IOException {
         await(node + " is not fed")
                 .atMost(SOON)
                 .until(() -> fedAt(node).plus(DEADTIME).isBefore(Instant.now()));
-    }
-
-    void starvesInTime(String node, Instant cut) throws IOException {
-        starves(node);
         assertThat(Duration.between(cut, fedAt(node))).as("%s fed on", node).isLessThan(COUNTED_ON);
     }
 
