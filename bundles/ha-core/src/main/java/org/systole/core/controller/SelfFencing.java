@@ -62,7 +62,7 @@ final class SelfFencing {
 
     /** The view may be one that takes this node back, who never noticed that it was given up. */
     void viewChanged() {
-        if (fed && participant.hasPromised()) {
+        if (fed && participant.hasPromised() && known.me().isLiving(known.incarnation)) {
             participant.questionMembership();
         }
     }

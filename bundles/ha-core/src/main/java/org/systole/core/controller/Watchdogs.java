@@ -47,9 +47,8 @@ final class Watchdogs {
         }
         if (known.state.node(target).agents().contains(NodeRecord.FEEDS_ALONE)) {
             return ". Its watchdog is not counted on: " + target
-                    + " was lost before it knew of stonith-watchdog-timeout,"
-                    + " and may go on feeding it. Bring the node back, or make sure that it is off and run:"
-                    + " stonith_admin --confirm " + target;
+                    + " was lost before it knew of stonith-watchdog-timeout, and may go on feeding it. Bring the"
+                    + " node back, or make sure that it is off and run: stonith_admin --confirm " + target;
         }
         Optional<ResourceId> brought = known.state.node(target).resources().entrySet().stream()
                 .filter(r -> r.getValue().known().brought())

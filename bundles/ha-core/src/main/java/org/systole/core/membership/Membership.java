@@ -21,7 +21,8 @@ public interface Membership {
 
     /**
      * Tells the listener, again and again while it lasts, of members that the view should have lost: they are silent,
-     * or have gone on without this node; and once if that shows only when it is over. On the transport's thread; must only queue.
+     * or have gone on without this node; and once if that shows only when it is over. On the transport's thread;
+     * must only queue.
      */
     default void onDoubt(Consumer<SortedSet<NodeId>> listener) {}
 
