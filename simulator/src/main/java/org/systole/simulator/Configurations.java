@@ -33,11 +33,7 @@ final class Configurations {
     static Element cib(Options options) {
         StringBuilder text = new StringBuilder("<cib admin_epoch='0' epoch='1' num_updates='0' "
                 + "validate-with='pacemaker-3.9'><configuration><crm_config><cluster_property_set id='options'>");
-        option(text, "stonith-enabled", "true");
-        option(text, "no-quorum-policy", options.noQuorumPolicy());
-        if (options.supply() == Options.Supply.WATCHDOG) {
-            text.append(watchdogTimeout(true));
-        }
+        options(text, options);
         text.append("</cluster_property_set></crm_config><nodes/><resources>");
         for (int i = 0; i < options.services(); i++) {
             text.append("<group id='g").append(i).append("'>");
@@ -168,6 +164,14 @@ final class Configurations {
                     + "</fencing-topology>";
             case TWO_FEEDS -> "<fencing-topology>" + level.formatted(1, 1, "power-a,power-b") + "</fencing-topology>";
         };
+    }
+
+    private static void options(StringBuilder text, Options options) {
+        option(text, "stonith-enabled", "true");
+        option(text, "no-quorum-policy", options.noQuorumPolicy());
+        if (options.supply() == Options.Supply.WATCHDOG) {
+            text.append(watchdogTimeout(true));
+        }
     }
 
     private static void option(StringBuilder text, String name, String value) {

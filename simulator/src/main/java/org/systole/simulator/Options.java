@@ -157,7 +157,7 @@ public record Options(
 
     /** The same without a device, and for as long as it takes to wait for watchdogs several times. */
     public Options byWatchdogs() {
-        Set<Check> looks = EnumSet.of(Check.EXACTLY, Check.CALM, Check.ONE_RECOVERY);
+        Set<Check> looks = EnumSet.complementOf(EnumSet.of(Check.FENCED_FOR_CAUSE));
         looks.retainAll(checks);
         return new Options(
                 seed, nodes, services, 3000, 2 * quietMillis, bugs, noQuorumPolicy, Supply.WATCHDOG, habits, looks);
