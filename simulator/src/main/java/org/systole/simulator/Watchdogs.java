@@ -16,7 +16,7 @@ import org.systole.simulator.Options.Bug;
 
 /**
  * Machines that nobody can switch off: each resets itself when its watchdog is not fed, and the others wait for that.
- * S16: nothing runs on a machine in a boot that is taken for ended.
+ * S17: nothing runs on a machine in a boot that is taken for ended.
  */
 final class Watchdogs {
     static final long DEADTIME = 3000;
@@ -87,6 +87,7 @@ final class Watchdogs {
 
     /** The executor waits as long as it is told, and has to have a majority all the while. */
     void await(SimulatedNode executor, Fencing attempt) {
+        simulation.coverage.fencings++;
         look(executor, attempt, agenda.now() + attempt.order().timeoutMillis());
     }
 
@@ -107,13 +108,13 @@ final class Watchdogs {
         }
     }
 
-    /** S16, after every event. */
+    /** S17, after every event. */
     void check() {
         for (NodeId node : simulation.names()) {
             World.Machine machine = world.machine(node);
             String ended = simulation.log.committed().node(node).barredBoot();
             if (ended.equals(machine.bootId()) && !machine.running.isEmpty()) {
-                world.violation("S16 " + node + " is taken for off, and runs " + machine.running.keySet());
+                world.violation("S17 " + node + " is taken for off, and runs " + machine.running.keySet());
             }
         }
     }
@@ -122,7 +123,6 @@ final class Watchdogs {
     void mute(NodeId node) {
         simulation.tale("nobody hears " + node);
         simulation.coverage.muted++;
-        simulation.causes.add(node, "it was cut off");
         world.machine(node).group = -1 - simulation.machines().indexOf(node);
         simulation.networkChanged();
         agenda.within(500, DEADTIME + 1000, () -> doubt(node));
@@ -143,7 +143,7 @@ final class Watchdogs {
         simulation.operators.change(CibRequest.Operation.MODIFY, Changes.xml(Configurations.watchdogTimeout(wanted)));
     }
 
-    /** An operator resets machines that are to be fenced and have no watchdog running. */
+    /** An operator has watchdogs counted on, and resets machines that are to be fenced and have none running. */
     void lendAHand() {
         countOn(true);
         simulation.names().stream()

@@ -83,7 +83,7 @@ record FedCluster(PlainCluster cluster, Bed bed) implements AutoCloseable {
         await(node + " is fed").atMost(SOON).until(() -> fedAt(node).isAfter(asked));
     }
 
-    Instant fedAt(String node) throws IOException {
+    private Instant fedAt(String node) throws IOException {
         return Files.getLastModifiedTime(bed.inside(node, WATCHDOG)).toInstant();
     }
 
