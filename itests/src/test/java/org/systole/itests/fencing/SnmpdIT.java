@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.snmp4j.SNMP4JSettings;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.stonith.apc.ApcDriver;
 import org.systole.testkit.FencingCalls;
@@ -29,6 +30,8 @@ class SnmpdIT {
 
     @BeforeEach
     void start() throws Exception {
+        // As in a node: the simulated power strip of an earlier test may have changed this global setting.
+        SNMP4JSettings.setReportSecurityLevelStrategy(SNMP4JSettings.ReportSecurityLevelStrategy.standard);
         pdu = Files.createDirectory(directory.resolve("pdu"));
         Background.outletsOn(pdu);
         Path settings = Files.writeString(

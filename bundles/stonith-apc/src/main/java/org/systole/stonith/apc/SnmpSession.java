@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import org.snmp4j.CommunityTarget;
 import org.snmp4j.MessageDispatcherImpl;
 import org.snmp4j.PDU;
+import org.snmp4j.SNMP4JSettings;
 import org.snmp4j.ScopedPDU;
 import org.snmp4j.Snmp;
 import org.snmp4j.Target;
@@ -128,6 +129,9 @@ final class SnmpSession implements AutoCloseable {
     }
 
     private static MPv3 v3(SnmpCredentials who) {
+        // An agent cannot authenticate its report of a wrong password, and by default SNMP4J drops such a report.
+        // A report only ever ends a request with an error. SNMP4J has this setting for the whole library only.
+        SNMP4JSettings.setReportSecurityLevelStrategy(SNMP4JSettings.ReportSecurityLevelStrategy.noAuthNoPrivIfNeeded);
         SecurityProtocols protocols = new SecurityProtocols(SecurityProtocols.SecurityProtocolSet.none);
         List.of(
                         new AuthMD5(),
