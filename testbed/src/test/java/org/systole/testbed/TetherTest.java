@@ -22,8 +22,9 @@ class TetherTest {
             Files.copy(in, script);
         }
         // setsid gives it a process group of its own, to which the signal goes as from a terminal.
-        Process tether =
-                new ProcessBuilder("setsid", "bash", script.toString(), "sh", "-c", "echo $$; exec sleep 600").start();
+        // env undoes an inherited "ignore SIGINT", with which this test could not fail.
+        String command = "exec env --default-signal=INT setsid bash \"$0\" sh -c 'echo $$; exec sleep 600'";
+        Process tether = new ProcessBuilder("sh", "-c", command, script.toString()).start();
         long pid = Long.parseLong(tether.inputReader().readLine());
         ProcessHandle program = ProcessHandle.of(pid).orElseThrow();
         try {

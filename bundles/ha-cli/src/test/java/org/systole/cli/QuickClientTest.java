@@ -298,7 +298,10 @@ class QuickClientTest {
 
     @Test
     void aLiveDisplayIsAskedForAgainAndEndsWithItsCaller() throws Exception {
-        Process process = command("crm_mon", "-i", "1").start();
+        ProcessBuilder display = command("crm_mon", "-i", "1");
+        // A shell starts background jobs with SIGINT ignored, and all their descendants inherit that.
+        display.command().addAll(0, List.of("env", "--default-signal=INT"));
+        Process process = display.start();
         byte[] first = process.getInputStream().readNBytes(1);
         String shown = "";
         try (var lines = process.inputReader(StandardCharsets.UTF_8)) {
