@@ -16,6 +16,7 @@ import org.systole.testbed.Bed;
 
 /** What plans say is what a cluster does, judged by the files and calls of agents and by the power strip. */
 @Tag("cluster")
+@Tag("gate")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class CarriedOutIT {
     private static final String LAMPS =
@@ -132,12 +133,11 @@ class CarriedOutIT {
                 .untilAsserted(() -> assertThat(errands.calls("node4", "lamp")).contains("notify post promote node5"));
         int before = errands.order("lamp").size();
         errands.breakOn("lamp", "node5");
-        await().atMost(SOON).untilAsserted(() -> assertThat(errands.order("lamp")
-                        .subList(before, errands.order("lamp").size()))
-                .containsSubsequence(
-                        "node4 notify pre demote node5", "node5 demote", "node4 notify post demote node5"));
-        assertThat(errands.order("lamp").subList(before, errands.order("lamp").size()))
-                .doesNotContain("node5 stop");
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(errands.order("lamp").stream().skip(before))
+                        .containsSubsequence(
+                                "node4 notify pre demote node5", "node5 demote", "node4 notify post demote node5"));
+        assertThat(errands.order("lamp").stream().skip(before)).doesNotContain("node5 stop");
     }
 
     private static void aNodeIsSwitchedOnByADeviceThatIsAddedAndByOneThatChanges(Errands errands) {

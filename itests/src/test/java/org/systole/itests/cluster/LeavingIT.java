@@ -64,7 +64,7 @@ class LeavingIT {
             // as somebody does who goes from one to the next: each has time to move its services
             site.bed().nodes().forEach(node -> site.bed().exec(node, "sh", "-c", "kill $(pidof java); sleep 0.4"));
             awaitEnd(site);
-            assertThat(book(site).subList(before, book(site).size()))
+            assertThat(book(site).stream().skip(before))
                     .as("web needs db")
                     .containsExactlyInAnyOrder("stop web", "stop db", "stop mail")
                     .containsSubsequence("stop web", "stop db");
@@ -81,7 +81,7 @@ class LeavingIT {
             site.create("lamp", "red");
             await().atMost(SOON).until(() -> site.ask("crm_mon", "-1").contains("lamp\t(ocf:test:Lamp):\t Started"));
             assertThat(site.ask("crm_mon", "-1", "-r")).contains("db\t(ocf:test:Clerk):\t Stopped node1 (LOCKED)");
-            assertThat(book(site).subList(before, book(site).size())).containsExactly("stop web", "stop db");
+            assertThat(book(site).stream().skip(before)).containsExactly("stop web", "stop db");
             site.start("node1");
             awaitRunning(site, "node1:db", "node2:web", "node3:mail");
 
@@ -95,7 +95,7 @@ class LeavingIT {
             int last = book(site).size();
             site.ask("systole", "drain", "--all");
             awaitEnd(site);
-            assertThat(book(site).subList(last, book(site).size()))
+            assertThat(book(site).stream().skip(last))
                     .containsExactlyInAnyOrder("stop web", "stop db", "stop mail")
                     .containsSubsequence("stop web", "stop db");
             assertThat(strip.journal())

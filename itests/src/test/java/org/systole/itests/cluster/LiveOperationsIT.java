@@ -193,10 +193,8 @@ class LiveOperationsIT {
                 .hasSize(2));
         String third = awaitRunning("guest");
         assertThat(third).isNotEqualTo(second);
-        List<String> since = order("guest")
-                .subList(
-                        order("guest").indexOf(first + " stop guest colour=") + 1,
-                        order("guest").size());
+        List<String> calls = order("guest");
+        List<String> since = calls.subList(calls.indexOf(first + " stop guest colour=") + 1, calls.size());
         assertThat(since)
                 .anyMatch(c -> c.startsWith(second + " migrate_to"))
                 .anyMatch(c -> c.contains(" migrate_from "));

@@ -43,7 +43,8 @@ final class NightReport {
     }
 
     void assertToldInAFewLines(String victim) {
-        List<String> told = console().subList(before, console().size()).stream()
+        List<String> told = console().stream()
+                .skip(before)
                 .filter(line -> !BESIDE.matcher(line).matches())
                 .toList();
         assertThat(told)
