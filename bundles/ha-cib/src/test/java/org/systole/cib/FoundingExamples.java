@@ -4,38 +4,38 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.List;
 
 /**
- * The founding document's example files. They are not ours to ship: tests use them where the system property
- * {@code systole.examples} names their folder, or a folder {@code shared/examples} lies beside one of the folders
- * above.
+ * The two configurations of the PVFS2 high-availability guide. The guide's own files are not ours to ship, so tests
+ * read {@link HeartbeatConfigurations}, unless the system property {@code systole.examples} names a directory with the
+ * originals. The same assertions hold for both.
  */
 public final class FoundingExamples {
     private FoundingExamples() {}
 
-    /** The text of an example, or empty where the folder is not there. */
-    public static Optional<String> text(String name) {
-        return folder().map(f -> f.resolve(name)).filter(Files::isRegularFile).map(FoundingExamples::read);
+    /** Four servers with a notification resource each, and a cloned fence device. */
+    public static String of2006() {
+        return originalOr("cib-pvfs2-2006.xml", HeartbeatConfigurations.withClonedFenceDevice());
     }
 
-    private static Optional<Path> folder() {
-        String given = System.getProperty("systole.examples", "");
-        if (!given.isEmpty()) {
-            return Optional.of(Path.of(given));
-        }
-        return Stream.iterate(Path.of("").toAbsolutePath(), p -> p != null, Path::getParent)
-                .map(p -> p.resolve("shared/examples"))
-                .filter(Files::isDirectory)
-                .findFirst();
+    /** Four servers and four IPMI devices; a stray end tag follows the start tags of server2 and server3. */
+    public static String of2008() {
+        return originalOr("cib-pvfs2-2008.xml", HeartbeatConfigurations.withIpmiDevicesAndStrayTags());
     }
 
-    private static String read(Path file) {
+    /** The number, from 1, of the line with a group's start tag. */
+    public static int lineOfGroup(String text, String id) {
+        List<String> lines = text.lines().map(String::strip).toList();
+        return lines.indexOf("<group id=\"" + id + "\">") + 1;
+    }
+
+    private static String originalOr(String name, String substitute) {
+        String directory = System.getProperty("systole.examples", "");
         try {
-            return Files.readString(file);
+            return directory.isEmpty() ? substitute : Files.readString(Path.of(directory, name));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException("systole.examples must name a directory with " + name, e);
         }
     }
 }

@@ -7,7 +7,6 @@ import static org.systole.cib.legacy.Imports.the;
 import static org.systole.cib.legacy.Imports.value;
 
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,9 +22,8 @@ class FoundingExamplesImportTest {
 
     @Test
     void importsTheOneOf2006AndPlacesItsServersOnTheFirstFourNodes() throws Xml.Malformed {
-        Optional<String> text = FoundingExamples.text("cib-pvfs2-2006.xml");
-        assumeTrue(text.isPresent(), "the founding examples are not here");
-        LegacyImport.Imported imported = LegacyImport.modernise(Xml.parse("2006.xml", text.get()));
+        String text = FoundingExamples.of2006();
+        LegacyImport.Imported imported = LegacyImport.modernise(Xml.parse("2006.xml", text));
         Element cib = imported.cib();
         acceptedByPacemaker(directory, cib);
         assertThat(the(cib, "//resources").children("group").map(Element::id))
@@ -63,9 +61,8 @@ class FoundingExamplesImportTest {
 
     @Test
     void importsTheOneOf2008OnceItIsRepaired() throws Xml.Malformed {
-        Optional<String> text = FoundingExamples.text("cib-pvfs2-2008.xml");
-        assumeTrue(text.isPresent(), "the founding examples are not here");
-        var repaired = (Repair.Outcome.Repaired) Repair.repair("2008.xml", text.get());
+        String text = FoundingExamples.of2008();
+        var repaired = (Repair.Outcome.Repaired) Repair.repair("2008.xml", text);
         Element cib =
                 LegacyImport.modernise(Xml.parse("2008.xml", repaired.text())).cib();
         acceptedByPacemaker(directory, cib);

@@ -1,6 +1,7 @@
 package org.systole.cib.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,17 +44,14 @@ final class Imports {
 
     static void acceptedByPacemaker(Path directory, Element cib) {
         assertThat(Verifier.verify(cib)).noneMatch(f -> f.isError());
-        if (PacemakerTools.schemaInstalled()) {
-            PacemakerTools.Answer schema = PacemakerTools.schema(directory, cib);
-            assertThat(schema.exit()).as(schema.output()).isZero();
-        }
-        if (PacemakerTools.installed("crm_verify")) {
-            String file = PacemakerTools.write(directory, "imported.xml", cib);
-            PacemakerTools.Answer verify = PacemakerTools.run(directory, "crm_verify", "-V", "-x", file);
-            assertThat(verify.exit()).as(verify.output()).isZero();
-            assertThat(PacemakerTools.run(directory, "crm_simulate", "-x", file).exit())
-                    .isZero();
-        }
+        assumeTrue(PacemakerTools.schemaInstalled(), "needs pacemaker-cli-utils and libxml2-utils");
+        PacemakerTools.Answer schema = PacemakerTools.schema(directory, cib);
+        assertThat(schema.exit()).as(schema.output()).isZero();
+        String file = PacemakerTools.write(directory, "imported.xml", cib);
+        PacemakerTools.Answer verify = PacemakerTools.run(directory, "crm_verify", "-V", "-x", file);
+        assertThat(verify.exit()).as(verify.output()).isZero();
+        assertThat(PacemakerTools.run(directory, "crm_simulate", "-x", file).exit())
+                .isZero();
     }
 
     private Imports() {}

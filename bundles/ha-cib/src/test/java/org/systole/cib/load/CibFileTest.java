@@ -1,10 +1,8 @@
 package org.systole.cib.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
 import org.systole.cib.FoundingExamples;
@@ -117,13 +115,15 @@ class CibFileTest {
 
     @Test
     void refusesTheFoundingExampleOf2008AndLoadsTheOneOf2006() {
-        Optional<String> bad = FoundingExamples.text("cib-pvfs2-2008.xml");
-        Optional<String> good = FoundingExamples.text("cib-pvfs2-2006.xml");
-        assumeTrue(bad.isPresent() && good.isPresent(), "the founding examples are not here");
-        assertThat(verdict(bad.get(), false).lines())
+        String bad = FoundingExamples.of2008();
+        int first = FoundingExamples.lineOfGroup(bad, "server2") + 1;
+        int second = FoundingExamples.lineOfGroup(bad, "server3") + 1;
+        assertThat(verdict(bad, false).lines())
                 .hasSize(3)
-                .anyMatch(l -> l.startsWith("cib.xml:90:10: error [not-well-formed] stray end tag </primitive>"))
-                .anyMatch(l -> l.startsWith("cib.xml:124:10: error [not-well-formed] stray end tag </primitive>"));
-        assertThat(loaded(good.get()).usable()).isTrue();
+                .anyMatch(l ->
+                        l.startsWith("cib.xml:" + first + ":10: error [not-well-formed] stray end tag </primitive>"))
+                .anyMatch(l ->
+                        l.startsWith("cib.xml:" + second + ":10: error [not-well-formed] stray end tag </primitive>"));
+        assertThat(loaded(FoundingExamples.of2006()).usable()).isTrue();
     }
 }

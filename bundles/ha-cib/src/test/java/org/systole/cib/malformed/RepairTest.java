@@ -1,11 +1,9 @@
 package org.systole.cib.malformed;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -62,19 +60,19 @@ class RepairTest {
 
     @Test
     void namesBothStrayTagsOfTheFoundingExampleAndRemovesThem() {
-        Optional<String> text = FoundingExamples.text("cib-pvfs2-2008.xml");
-        assumeTrue(text.isPresent(), "the founding examples are not here");
-        assertThat(problems(text.get()))
+        String text = FoundingExamples.of2008();
+        int first = FoundingExamples.lineOfGroup(text, "server2") + 1;
+        int second = FoundingExamples.lineOfGroup(text, "server3") + 1;
+        String stray = "cib.xml:%d:10: stray end tag </primitive>: the open element is <group id=\"%s\"> of line %d";
+        assertThat(problems(text))
                 .containsExactly(
-                        "cib.xml:90:10: stray end tag </primitive>: the open element is <group id=\"server2\"> of line 89",
-                        "cib.xml:124:10: stray end tag </primitive>: the open element is <group id=\"server3\"> of line"
-                                + " 123");
-        Outcome.Repaired repaired = repaired(text.get());
-        List<String> expected = new ArrayList<>(text.get().lines().toList());
-        expected.remove(123);
-        expected.remove(89);
+                        stray.formatted(first, "server2", first - 1), stray.formatted(second, "server3", second - 1));
+        Outcome.Repaired repaired = repaired(text);
+        List<String> expected = new ArrayList<>(text.lines().toList());
+        expected.remove(second - 1);
+        expected.remove(first - 1);
         assertThat(repaired.text().lines().toList()).isEqualTo(expected);
-        assertThat(repaired.changes()).extracting(c -> c.location().line()).containsExactly(90, 124);
+        assertThat(repaired.changes()).extracting(c -> c.location().line()).containsExactly(first, second);
     }
 
     @Test

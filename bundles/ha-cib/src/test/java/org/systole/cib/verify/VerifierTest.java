@@ -1,7 +1,6 @@
 package org.systole.cib.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
 import java.util.Optional;
@@ -57,9 +56,8 @@ class VerifierTest {
 
     @Test
     void saysOfTheFoundingExamplesExactlyWhatIsWorthSaying() {
-        Optional<String> text = FoundingExamples.text("cib-pvfs2-2008.xml");
-        assumeTrue(text.isPresent(), "the founding examples are not here");
-        var repaired = (Repair.Outcome.Repaired) Repair.repair("2008.xml", text.get());
+        String text = FoundingExamples.of2008();
+        var repaired = (Repair.Outcome.Repaired) Repair.repair("2008.xml", text);
         Known known = new Known(Optional.empty(), new TreeSet<>(Set.of("node1", "node2", "node3", "node4", "node5")));
         var loaded = (Loading.Loaded) CibFile.load("2008.xml", repaired.text(), known);
         List<String> warnings = loaded.findings().stream()
