@@ -19,6 +19,7 @@ import org.systole.testbed.story.Workspace;
 
 /** A cluster that is being updated: one of three nodes is of an earlier version, gets the new one, and goes back. */
 @Tag("cluster")
+@Tag("gate")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class MixedVersionsIT {
     private static final String OLD = "node1";
@@ -27,12 +28,11 @@ class MixedVersionsIT {
     /** What stands in the log only where all nodes know it. */
     private static final String OF_LEVEL_2 = "<definition ";
 
-    private Released released;
+    private final Released released = Released.LOG_FORMAT_1;
     private Lamps lamps;
 
     @BeforeEach
     void prepare() throws IOException {
-        released = Released.find();
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         lamps = Lamps.create(Workspace.find(), "mixed-versions");
         released.install(lamps.bed(), OLD);

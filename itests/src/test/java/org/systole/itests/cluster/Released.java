@@ -1,6 +1,6 @@
 package org.systole.itests.cluster;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,37 +12,22 @@ import org.systole.testbed.BedException;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.Workspace;
 
-/** What commit 9beef32 released: its distribution, and a directory that a node of it left. */
-final class Released {
-    private static final String DISTRIBUTION = "/var/lib/released";
+/** The released versions, oldest first. {@code .ci/build-releases} builds them from the repository's history. */
+enum Released {
+    LOG_FORMAT_1("9beef32"),
+    LOG_FORMAT_3("c0933ce");
 
-    private final Path directory;
+    private static final String DISTRIBUTION = "/var/lib/released-";
 
-    private Released(Path directory) {
-        this.directory = directory;
-    }
+    private final String commit;
 
-    /** Finds it beside the checkout, or skips the test. */
-    static Released find() {
-        Path directory = Workspace.find().root().resolveSibling("shared").resolve("released/9beef32");
-        assumeTrue(Files.isDirectory(directory), () -> "skipped: what commit 9beef32 released is not in " + directory);
-        return new Released(directory);
-    }
-
-    /** The configuration of the cluster whose node left its directory. */
-    String configuration() throws IOException {
-        return Files.readString(directory.resolve("configuration.xml"));
-    }
-
-    /** Gives a node the directory that was left. */
-    void leaveDirectory(Bed bed, String node) {
-        unpack("node1.tar.gz", bed.inside(node, "/var/lib/systole"));
+    Released(String commit) {
+        this.commit = commit;
     }
 
     /** Puts plug-ins of the released distribution where a node prefers them to those it comes with. */
     void plugIns(Bed bed, String node, List<String> names) throws IOException {
-        Path to = bed.inside(node, DISTRIBUTION);
-        unpack("systole-0.1.0.tar.gz", to);
+        Path to = distribution(bed.inside(node, DISTRIBUTION + commit));
         for (String name : names) {
             Files.copy(to.resolve("plugins/" + name), bed.inside(node, "/var/lib/systole/deploy/" + name));
         }
@@ -50,11 +35,11 @@ final class Released {
 
     /** Has a node use the released distribution, until it is replaced or the node's power is cut. */
     void install(Bed bed, String node) {
-        Path to = bed.inside(node, DISTRIBUTION);
+        Path to = bed.inside(node, DISTRIBUTION + commit);
         if (!Files.exists(to)) {
-            unpack("systole-0.1.0.tar.gz", to);
+            distribution(to);
         }
-        require(bed, node, "mount", "--bind", DISTRIBUTION, "/opt/systole");
+        require(bed, node, "mount", "--bind", DISTRIBUTION + commit, "/opt/systole");
     }
 
     /** Has a node use the distribution that was built. */
@@ -64,18 +49,20 @@ final class Released {
 
     /** Unpacks the released distribution. */
     Path distribution(Path to) {
-        unpack("systole-0.1.0.tar.gz", to);
-        return to;
-    }
-
-    private void unpack(String archive, Path to) {
         try {
             Files.createDirectories(to);
         } catch (IOException e) {
             throw new BedException("cannot make " + to, e);
         }
-        Programs.require(List.of(
-                "tar", "-xzf", directory.resolve(archive).toString(), "-C", to.toString(), "--strip-components=1"));
+        Programs.require(List.of("tar", "-xzf", archive().toString(), "-C", to.toString(), "--strip-components=1"));
+        return to;
+    }
+
+    private Path archive() {
+        Path script = Workspace.find().root().resolve(".ci/build-releases");
+        Programs.Ended built = Programs.run(Duration.ofMinutes(20), List.of(script.toString()), "");
+        assertThat(built.exit()).as(built.text()).isZero();
+        return Path.of(built.output().strip(), commit + ".tar.gz");
     }
 
     private static void require(Bed bed, String node, String... words) {
@@ -83,5 +70,10 @@ final class Released {
         if (ended.exit() != 0) {
             throw new BedException(String.join(" ", words) + " on " + node + ": " + ended.text());
         }
+    }
+
+    @Override
+    public String toString() {
+        return commit;
     }
 }

@@ -14,23 +14,26 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.systole.testbed.Bed;
-import org.systole.testbed.BedException;
-import org.systole.testbed.BedOptions;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.PowerUnit;
 import org.systole.testbed.story.Workspace;
 
 /** A node goes on with the directory that a node of an earlier version left; the kernel and the agent's marks judge. */
 @Tag("cluster")
+@Tag("gate")
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
 class ReleasedDirectoryIT {
-    private static final String NODE = "node1";
-    private static final String OWN = "10.99.0.1";
+    private static final String NODE = StoredDirectories.NODE;
+    private static final String OWN = StoredDirectories.ADDRESS;
 
     /** Takes every message and prints it. */
     private static final String MAIL_SERVER =
@@ -73,23 +76,20 @@ class ReleasedDirectoryIT {
             <nvpair id="strip-c" name="community_file" value="/var/tmp/community"/></instance_attributes></primitive>
             """;
 
-    private Released released;
+    private static StoredDirectories stored;
+
     private Bed bed;
 
-    @BeforeEach
-    void unpack() {
-        released = Released.find();
+    @BeforeAll
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    static void haveTheReleasesWriteTheirDirectories(@TempDir Path store) throws IOException {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        Workspace workspace = Workspace.find();
-        bed = Bed.create(new BedOptions(
-                1,
-                1,
-                workspace.distribution().orElseThrow(() -> new BedException("the distribution is not built")),
-                workspace.tools(),
-                workspace.logs("released-directory")));
-        ask("ip", "address", "flush", "dev", "eth0");
-        ask("ip", "address", "add", OWN + "/24", "dev", "eth0");
-        released.leaveDirectory(bed, NODE);
+        stored = StoredDirectories.write(store);
+    }
+
+    @BeforeEach
+    void createBed() {
+        bed = StoredDirectories.createBed("released-directory");
     }
 
     @AfterEach
@@ -99,17 +99,23 @@ class ReleasedDirectoryIT {
         }
     }
 
-    @Test
-    void aDirectoryThatWasLeftIsOpenedWhole() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void aDirectoryThatWasLeftIsOpenedWhole(Released release) throws Exception {
+        stored.restore(release, bed);
         bed.startNode(NODE);
 
         awaitMarks("a", "b", "cp");
-        assertThat(ask("cibadmin", "-Q", "-o", "configuration")).isEqualToIgnoringWhitespace(released.configuration());
+        assertThat(ask("cibadmin", "-Q", "-o", "configuration"))
+                .isEqualToIgnoringWhitespace(stored.configuration(release));
         assertThat(ask("crm_mon", "-1", "-r"))
                 .containsPattern("\\ba\\b.*Started node1")
                 .containsPattern("\\bb\\b.*Started node1")
                 .containsPattern("\\boff\\b.*Stopped \\(disabled\\)")
                 .doesNotContain("FAILED", "ORPHANED", "Failed ");
+        if (release.compareTo(Released.LOG_FORMAT_3) >= 0) {
+            assertAdditionsOfLogFormat3();
+        }
 
         ask("crm_resource", "-r", "a", "-p", "title", "-v", "another");
         awaitLogged("<parameter name=\"title\" value=\"another\"/>");
@@ -119,10 +125,31 @@ class ReleasedDirectoryIT {
         awaitMarks("a", "cp", "off");
     }
 
+    private void assertAdditionsOfLogFormat3() {
+        assertThat(ask("systole", "user", "list")).containsPattern(StoredDirectories.USER + " +viewer");
+        await().atMost(SOON).untilAsserted(() -> assertThat(loginStatus(StoredDirectories.PASSWORD))
+                .isEqualTo("200"));
+        assertThat(loginStatus("another password")).isEqualTo("401");
+        assertThat(ask("cibsecret", "get", "b", "title").strip()).isEqualTo(StoredDirectories.SECRET);
+        assertThat(ask("crm_ticket", "-t", StoredDirectories.TICKET, "-G", "granted"))
+                .contains("true");
+        assertThat(ask("systole", "timings")).containsPattern("deadtime\\W+4\\D");
+        assertThat(ask("systole", "config", "history", "--all")).contains(StoredDirectories.REASON);
+        assertThat(ask("systole", "history", "audit", "--all")).contains("user add " + StoredDirectories.USER);
+    }
+
+    private String loginStatus(String password) {
+        String login = StoredDirectories.USER + ":" + password;
+        String url = "http://127.0.0.1:8778/jolokia/version";
+        return bed.exec(NODE, "curl", "-s", "-o", "/dev/null", "-w", "%{http_code}", "-u", login, url)
+                .output();
+    }
+
     /** What runs was started by the earlier version, which did not write down with what. */
     @Test
     void whatTheEarlierVersionStartedIsStoppedAsItWasStarted() {
-        released.install(bed, NODE);
+        stored.restore(Released.LOG_FORMAT_1, bed);
+        Released.LOG_FORMAT_1.install(bed, NODE);
         bed.startNode(NODE);
         awaitMarks("a", "b", "cp");
         ask("cibadmin", "-C", "-o", "resources", "-X", address("first", "10.99.0.51"));
@@ -146,10 +173,12 @@ class ReleasedDirectoryIT {
     }
 
     /** They were built against the API of that version. */
-    @Test
-    void plugInsOfTheEarlierVersionWork() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void plugInsOfTheEarlierVersionWork(Released release) throws IOException {
+        stored.restore(release, bed);
         bed.adopt(PowerUnit.start(bed, Workspace.find()));
-        released.plugIns(
+        release.plugIns(
                 bed, NODE, List.of("agent-ipaddr.jar", "agent-filesystem.jar", "stonith-apc.jar", "notify-email.jar"));
         Path mails = bed.inside(NODE, "/var/tmp/mails");
         Files.writeString(bed.inside(NODE, "/var/tmp/smtp.py"), MAIL_SERVER);

@@ -22,13 +22,18 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.Workspace;
 
-/** What was written against the released version finds all that it calls in the built one. */
+/** What was written against a released version finds all that it calls in the built one. */
+@ParameterizedClass
+@EnumSource(Released.class)
 class ReleasedInterfacesIT {
     private static final Pattern OPTION = Pattern.compile("(?m)^ {2}(?:-(\\S), | {4})--([a-z0-9-]+)");
 
@@ -38,9 +43,12 @@ class ReleasedInterfacesIT {
     private static Path released;
     private static Path built;
 
-    @BeforeAll
-    static void unpack() {
-        released = Released.find().distribution(work.resolve("released"));
+    @Parameter
+    Released release;
+
+    @BeforeParameterizedClassInvocation
+    static void unpack(Released release) {
+        released = release.distribution(work.resolve(release.toString()));
         built = Workspace.find().distribution().orElseThrow();
     }
 
