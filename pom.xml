@@ -66,8 +66,18 @@
     <prometheus.version>1.10.0</prometheus.version>
     <jolokia.version>2.6.0</jolokia.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- Tests with these tags are left out; ./test leaves out only the soaks. -->
+    <!-- Tests with these tags are left out; each form of ./test sets its own value. -->
     <excluded.groups>soak,cluster</excluded.groups>
+    <!-- The coverage profile puts JaCoCo's agent here. -->
+    <argLine></argLine>
+    <!-- Most test JVMs end before the optimizing compiler has saved the processor time that it takes. -->
+    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.options>
+    <!-- The default is the order of the file system, which differs between clones. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
+    <!-- The last Error Prone that runs on Java 17, and the dataflow library that it is built with. -->
+    <error-prone.version>2.42.0</error-prone.version>
+    <error-prone-dataflow.version>3.41.0-eisop1</error-prone-dataflow.version>
+    <jacoco.version>0.8.13</jacoco.version>
     <pax-exam.version>4.14.0</pax-exam.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
@@ -156,6 +166,8 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <!-- Writes the reports that ./test reads. -->
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-reporting</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -216,6 +228,7 @@ Bundle-License: Apache-2.0
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.2</version>
         <configuration>
+          <argLine>@{argLine} ${test.jvm.options}</argLine>
           <excludedGroups>${excluded.groups}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
@@ -257,4 +270,79 @@ Bundle-License: Apache-2.0
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- What ./test needs to run Error Prone on the new files of a module: its jars and the module's class path. -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-classpath</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>build-classpath</goal></goals>
+                <configuration><outputFile>${project.build.directory}/test-classpath</outputFile></configuration>
+              </execution>
+              <execution>
+                <id>error-prone</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version><classifier>with-dependencies</classifier></artifactItem>
+                    <artifactItem><groupId>io.github.eisop</groupId><artifactId>dataflow-errorprone</artifactId><version>${error-prone-dataflow.version}</version></artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}/error-prone</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                  <overWriteReleases>true</overWriteReleases>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Records coverage in each module; ./test merges the records into one report. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration><includes><include>org.systole.*</include></includes></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>jacoco-cli</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem><groupId>org.jacoco</groupId><artifactId>org.jacoco.cli</artifactId><version>${jacoco.version}</version><classifier>nodeps</classifier></artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}/jacoco</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                  <overWriteReleases>true</overWriteReleases>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

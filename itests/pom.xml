@@ -21,15 +21,6 @@
       <scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- Only so that a parallel build has the processors for these tests alone: they come last. -->
-    <dependency>
-      <groupId>org.systole</groupId>
-      <artifactId>simulator</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <!-- Before all that brings an older org.osgi.framework along. -->
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.framework</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>launcher</artifactId><scope>test</scope></dependency>
@@ -86,10 +77,41 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <argLine>@{argLine} ${test.jvm.options}</argLine>
           <excludedGroups>${excluded.groups}</excludedGroups>
+          <!-- The package cluster comes last, when the simulator has had time to finish. -->
+          <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The web application that WatchersIT runs. -->
+    <profile>
+      <id>hawtio</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>hawtio</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem><groupId>io.hawt</groupId><artifactId>hawtio-war</artifactId><version>4.2.0</version><type>war</type></artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -11,10 +11,31 @@
   <artifactId>simulator</artifactId>
   <name>Systole: the cluster simulator</name>
 
+  <properties>
+    <!-- These tests run long enough to gain from the optimizing compiler; less inlining shortens its work. -->
+    <test.jvm.options>-XX:+UseSerialGC -Xmn256m -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</test.jvm.options>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <jvm>${project.basedir}/src/test/bin/java</jvm>
+          <environmentVariables><TEST_JAVA_HOME>${java.home}</TEST_JAVA_HOME></environmentVariables>
+          <!-- At low priority a short test can wait long for a processor. -->
+          <systemPropertyVariables>
+            <junit.jupiter.execution.timeout.default>30 m</junit.jupiter.execution.timeout.default>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

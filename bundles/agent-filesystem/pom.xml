@@ -18,4 +18,16 @@
     <dependency><groupId>org.systole</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <jvm>${project.basedir}/src/test/bin/java</jvm>
+          <environmentVariables><TEST_JAVA_HOME>${java.home}</TEST_JAVA_HOME></environmentVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -11,6 +11,11 @@
   <artifactId>ha-cib</artifactId>
   <name>Systole: the cluster information base</name>
 
+  <properties>
+    <!-- Most other modules wait for this one's tests. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId></dependency>
   </dependencies>

@@ -11,6 +11,13 @@
   <artifactId>ha-core</artifactId>
   <name>Systole: the running node</name>
 
+  <properties>
+    <!-- Many of these tests wait for timeouts of real nodes, and most other modules wait for this one. -->
+    <forkCount>3</forkCount>
+    <!-- The longest tests, in transport and replication, start first. -->
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>launcher</artifactId><scope>provided</scope></dependency>

@@ -26,7 +26,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <!-- A test connects with the class behind JConsole's window. -->
-        <configuration><argLine>--add-opens jdk.jconsole/sun.tools.jconsole=ALL-UNNAMED</argLine></configuration>
+        <configuration><argLine>@{argLine} ${test.jvm.options} --add-opens jdk.jconsole/sun.tools.jconsole=ALL-UNNAMED</argLine></configuration>
       </plugin>
     </plugins>
   </build>

@@ -11,6 +11,11 @@
   <artifactId>ha-policy</artifactId>
   <name>Systole: the policy engine</name>
 
+  <properties>
+    <!-- Most other modules wait for this one's tests. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId></dependency>
   </dependencies>

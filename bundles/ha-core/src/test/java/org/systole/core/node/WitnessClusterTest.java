@@ -30,6 +30,7 @@ import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.core.TestPorts;
 import org.systole.core.command.ClusterAccess.Answer;
 import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.executor.OperationLedger;
@@ -48,7 +49,7 @@ class WitnessClusterTest {
     @TempDir
     Path base;
 
-    private final int port = 22_000 + (int) (ProcessHandle.current().pid() % 1000) * 10;
+    private final int port = TestPorts.next();
     private final Map<NodeId, RunningNode> nodes = new TreeMap<>();
     private final Map<NodeId, Boolean> running = new ConcurrentHashMap<>();
 

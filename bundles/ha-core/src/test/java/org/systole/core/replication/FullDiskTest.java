@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,9 @@ class FullDiskTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
+
+    @RegisterExtension
+    final BenchLogsOnFailure logs = new BenchLogsOnFailure(() -> directory);
 
     @Test
     void fullDisksAcknowledgeNothingAndRecover() throws Exception {
@@ -40,7 +44,7 @@ class FullDiskTest {
             for (int i = 0; i < 100 && !saysFull(bench, first); i++) {
                 history.write();
             }
-            assertThat(saysFull(bench, first)).as(() -> bench.messages()).isTrue();
+            assertThat(saysFull(bench, first)).isTrue();
             history.writeElsewhere(first);
             disks.free(first);
             history.settleAndCheck();
@@ -54,7 +58,6 @@ class FullDiskTest {
                                         .count()
                                 >= 2;
                     }))
-                    .as(() -> bench.messages())
                     .isTrue();
             IntStream.rangeClosed(1, 3).forEach(disks::free);
             history.write();

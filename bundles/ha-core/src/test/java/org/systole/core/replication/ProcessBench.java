@@ -22,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.systole.api.process.Deadline;
 import org.systole.api.process.Ticker;
+import org.systole.core.TestPorts;
 import org.systole.core.replication.ReplicatedLog.Committed;
 import org.systole.core.replication.ReplicatedLog.Leadership;
 import org.systole.core.replication.ReplicatedLog.NotAccepted;
@@ -33,14 +34,11 @@ import org.systole.core.replication.ReplicatedLog.Position;
  * separated, in network namespaces.
  */
 final class ProcessBench implements LogBench {
-    private static final AtomicInteger PORTS =
-            new AtomicInteger(10_000 + (int) (ProcessHandle.current().pid() % 1000) * 20);
-
     private final Path directory;
     private final List<String> addresses = new ArrayList<>();
     private final Map<Integer, Child> children = new ConcurrentHashMap<>();
     private final Map<Integer, Path> bases = new ConcurrentHashMap<>();
-    private final int port = PORTS.getAndIncrement();
+    private final int port = TestPorts.next();
     private final int entriesPerSnapshot;
     private final TestNetwork network;
     private List<String> prefix = List.of();
@@ -239,6 +237,10 @@ final class ProcessBench implements LogBench {
 
     /** The end of the nodes' own messages, for a failure's report. */
     String messages() {
+        return messages(directory);
+    }
+
+    static String messages(Path directory) {
         StringBuilder text = new StringBuilder();
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file :

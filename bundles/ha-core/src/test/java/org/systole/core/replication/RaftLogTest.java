@@ -2,6 +2,7 @@ package org.systole.core.replication;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -10,6 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftLogTest implements ReplicatedLogContract {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
+
+    @RegisterExtension
+    final BenchLogsOnFailure logs = new BenchLogsOnFailure(() -> directory);
 
     @Override
     public LogBench bench(int size) {

@@ -17,8 +17,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.systole.api.model.NodeId;
+import org.systole.core.TestPorts;
 import org.systole.core.membership.IncarnationSource;
 import org.systole.core.membership.Passport;
 import org.systole.core.settings.KeyRing;
@@ -27,13 +27,10 @@ import org.systole.core.settings.NodeSettings.Transport;
 
 /** Nodes in this process, each on a loopback address of its own. */
 final class TestCluster implements AutoCloseable {
-    private static final AtomicInteger PORTS =
-            new AtomicInteger(10_000 + (int) (ProcessHandle.current().pid() % 2000) * 10);
-
     private final Path base;
     private final List<NodeId> names = new ArrayList<>();
     private final List<String> addresses = new ArrayList<>();
-    private final int port = PORTS.getAndIncrement();
+    private final int port = TestPorts.next();
     private final Map<NodeId, Member> members = new TreeMap<>();
     private final LogStore.Limits limits;
     private Optional<Passport> passport = Optional.empty();

@@ -2,6 +2,7 @@ package org.systole.core.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -40,8 +41,9 @@ class MulticastTest {
                 .start();
         List<String> said = process.inputReader().lines().toList();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(said).as(() -> "see " + directory.resolve("messages")).hasSize(2);
-        assertThat(said.get(0)).isEqualTo("members 2 stranger 1");
-        assertThat(said.get(1)).contains("n3@127.0.3.3", "wrong key");
+        String log = Files.readString(directory.resolve("messages"));
+        assertThat(said).as(log).hasSize(2);
+        assertThat(said.get(0)).as(log).isEqualTo("members 2 stranger 1");
+        assertThat(said.get(1)).as(log).contains("n3@127.0.3.3", "wrong key");
     }
 }

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
+import org.systole.core.TestPorts;
 import org.systole.core.membership.JoinGuard;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
@@ -22,12 +22,9 @@ import org.systole.core.state.Incarnation;
 final class TestChannels {
     private static final List<NodeId> NODES =
             IntStream.rangeClosed(1, 3).mapToObj(i -> new NodeId("n" + i)).toList();
-    private static final AtomicInteger PORTS =
-            new AtomicInteger(23_000 + (int) (ProcessHandle.current().pid() % 800) * 10);
-
     private final Path base;
     private final boolean multicast;
-    private final int port = PORTS.getAndIncrement();
+    private final int port = TestPorts.next();
 
     TestChannels(Path base, boolean multicast) {
         this.base = base;
