@@ -57,6 +57,7 @@ public final class Bed implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(bed.atExit);
         try {
             bed.assemble();
+            NodeLogs.created(bed, options.logs());
             return bed;
         } catch (RuntimeException e) {
             bed.close();
@@ -326,6 +327,7 @@ public final class Bed implements AutoCloseable {
             }
         }
         KeptLogs.copy(directory, options.logs());
+        NodeLogs.copied(this, options.logs());
         Leftovers.remove(directory);
         if (!failures.isEmpty()) {
             BedException failure = new BedException("the bed could not be removed in full");

@@ -12,7 +12,7 @@ import java.util.OptionalInt;
  * own pid 1, so whatever happens to the node happens to it.
  */
 public final class NodeProcess {
-    private static final String CONSOLE = "/var/log/systole-console.log";
+    static final String CONSOLE = "/var/log/systole-console.log";
     private static final String EXIT = "/var/log/systole-exit";
 
     private final Machine machine;

@@ -49,12 +49,12 @@ final class FiveHosts implements AutoCloseable {
                 doublings::add);
     }
 
-    static FiveHosts unpack() throws IOException {
+    static FiveHosts unpack(String name) throws IOException {
         Workspace workspace = Workspace.find();
         Path distribution = workspace
                 .distribution()
                 .orElseThrow(() -> new BedException("the distribution is not built; run mvn package"));
-        Bed bed = Bed.create(new BedOptions(5, 4, distribution, workspace.tools(), workspace.logs("pvfs2-page")));
+        Bed bed = Bed.create(new BedOptions(5, 4, distribution, workspace.tools(), workspace.logs(name)));
         try {
             Path archive = distribution.resolveSibling(distribution.getFileName() + ".tar.gz");
             for (String node : bed.nodes()) {

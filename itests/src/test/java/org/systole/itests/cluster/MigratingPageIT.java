@@ -96,7 +96,7 @@ class MigratingPageIT {
         for (String program : List.of("/usr/sbin/crm", "/usr/sbin/pcs")) {
             assumeTrue(Files.isExecutable(Path.of(program)), () -> "skipped: " + program + " is not here");
         }
-        try (FiveHosts hosts = FiveHosts.unpack()) {
+        try (FiveHosts hosts = FiveHosts.unpack("migrating-page")) {
             List<String> nodes = hosts.names().subList(0, 3);
             for (String node : nodes) {
                 hosts.ask(node, OLD_CLUSTER);

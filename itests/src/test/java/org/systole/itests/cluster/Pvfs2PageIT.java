@@ -110,7 +110,7 @@ class Pvfs2PageIT {
     @Timeout(value = 8, unit = TimeUnit.MINUTES)
     void everyCommandDoesWhatThePageSays() throws IOException {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (FiveHosts hosts = FiveHosts.unpack()) {
+        try (FiveHosts hosts = FiveHosts.unpack("pvfs2-page")) {
             String added = here(hosts, PAGE.files().get("/etc/hosts"));
             hosts.names().forEach(node -> hosts.append(node, "/etc/hosts", added));
             hosts.append("node1", "/var/tmp/mail.xml", PAGE.files().get("mail.xml"));
