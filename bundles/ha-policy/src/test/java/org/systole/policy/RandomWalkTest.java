@@ -1,6 +1,7 @@
 package org.systole.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
@@ -40,6 +42,16 @@ class RandomWalkTest {
             assertThat(met)
                     .as("deaths, failures, plans with an operation in flight")
                     .doesNotContain(0);
+        }
+    }
+
+    /** New seeds on each run, or those from {@code -Dpolicy.random=N} on. */
+    @Test
+    @Tag("soak")
+    void walksWithRandomSeedsSettleToo() {
+        int first = Integer.getInteger("policy.random", new Random().nextInt(1_000_000_000));
+        for (int seed = first; seed < first + 100; seed++) {
+            assertThatCode(new Walk(seed)::run).as("-Dpolicy.seed=%d", seed).doesNotThrowAnyException();
         }
     }
 

@@ -16,6 +16,7 @@ import org.systole.testbed.story.Workspace;
 
 /** Users of the nodes' own do what they may, and nothing else comes of what they type. */
 @Tag("cluster")
+@Tag("gate")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class AccessIT {
     private static final int FORBIDDEN = 4;

@@ -19,6 +19,7 @@ import org.systole.testbed.Bed;
 
 /** Debian's snmptrapd, aiosmtpd and nginx are told everything once, though the coordinator dies before it has. */
 @Tag("cluster")
+@Tag("gate")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class AlertsIT {
     private static final Duration SOON = Duration.ofSeconds(90);

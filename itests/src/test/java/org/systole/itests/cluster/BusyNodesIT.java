@@ -18,11 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
-/**
- * Nodes that have much to do, or whose machine has no time for them. Those of the tests that take minutes: {@code mvn
- * -pl itests -am verify -Dexcluded.groups=none -Dgroups=soak -Dit.test=BusyNodesIT -Dtest=none
- * -Dsurefire.failIfNoSpecifiedTests=false}
- */
+/** Nodes that have much to do, or whose machine has no time for them. */
 @Tag("cluster")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class BusyNodesIT {

@@ -24,8 +24,7 @@ import org.systole.testbed.watch.Watcher;
 
 /**
  * Three nodes grow to nine and shrink to three others, while a client writes and somebody needs an address; the
- * coordinator loses its power on both ways. Takes minutes: {@code mvn -pl itests -am verify -Dexcluded.groups=none
- * -Dgroups=soak -Dit.test=ClusterGrowsIT -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false}
+ * coordinator loses its power on both ways.
  */
 @Tag("cluster")
 @Tag("soak")

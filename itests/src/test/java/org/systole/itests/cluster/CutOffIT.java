@@ -115,6 +115,7 @@ class CutOffIT {
 
     /** It goes by the last configuration that it knows, by which nobody counts on its watchdog. */
     @Test
+    @Tag("gate")
     void watchdogsAreCountedOnWhileOneIsCutOffAlready() throws IOException {
         start("counted-late", 3, Medium.MCAST);
         fed.allFeed();

@@ -16,10 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.testbed.Bed;
 
-/**
- * So many nodes that most of them do not hear each other's keepalives. Takes minutes: {@code mvn -pl itests -am verify
- * -Dexcluded.groups=none -Dgroups=soak -Dit.test=LargeClusterIT -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false}
- */
+/** So many nodes that most of them do not hear each other's keepalives. */
 @Tag("cluster")
 @Tag("soak")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)

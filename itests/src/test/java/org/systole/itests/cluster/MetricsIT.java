@@ -18,6 +18,7 @@ import org.systole.testbed.story.StoryCluster;
 
 /** A node is scraped all the time while the cluster loses quorum and regains it. */
 @Tag("cluster")
+@Tag("gate")
 class MetricsIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Duration EVERY = Duration.ofMillis(500);

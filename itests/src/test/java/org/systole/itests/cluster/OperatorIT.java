@@ -3,7 +3,6 @@ package org.systole.itests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,10 +19,10 @@ class OperatorIT {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void whatRunsIsWhatIsConfigured() throws InterruptedException {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        long seed = Long.getLong("operator.seed", new Random().nextInt(Integer.MAX_VALUE));
+        long seed = Long.getLong("operator.seed", 1);
 
         assertThat(Operator.run(CHANGES, seed, System.out))
-                .as("differences between configuration and kernel")
+                .as("differences between configuration and kernel with -Doperator.seed=%d", seed)
                 .isEmpty();
     }
 }

@@ -23,6 +23,7 @@ import org.systole.testbed.Programs;
 
 /** One disaster after the other befalls a cluster of three, and docs/recovery.md has the way back from each. */
 @Tag("cluster")
+@Tag("gate")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class RecoveryIT {
     private static final Duration SOON = Duration.ofMinutes(2);

@@ -19,10 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.testbed.Bed;
 
-/**
- * Services that scripts start, as most are. The test with hundreds: {@code mvn -pl itests -am verify
- * -Dexcluded.groups=none -Dgroups=soak -Dit.test=ShellAgentsIT -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false}
- */
+/** Services that scripts start, as most are. */
 @Tag("cluster")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ShellAgentsIT {

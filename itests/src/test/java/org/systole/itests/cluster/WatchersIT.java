@@ -23,6 +23,7 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.story.Workspace;
 
 /** Prometheus and hawtio, as their makers ship them, on a live cluster. Run by {@code benchmarks/watchers}. */
+@Tag("cluster")
 @Tag("soak")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class WatchersIT {
@@ -95,7 +96,7 @@ class WatchersIT {
 
     @Test
     void hawtioLogsInReadsAndActs() throws IOException, InterruptedException {
-        assertThat(HAWTIO).as("benchmarks/watchers fetches it").exists();
+        assertThat(HAWTIO).as("the Maven profile hawtio fetches it").exists();
         try (PlainCluster cluster = PlainCluster.start("hawtio", 1)) {
             addUser(cluster, "operator");
             String node = String.valueOf(cluster.bed().pid1("node1").orElseThrow());

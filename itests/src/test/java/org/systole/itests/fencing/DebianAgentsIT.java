@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.agent.ResourceAgent.Parameter;
@@ -18,6 +19,7 @@ import org.systole.stonith.external.InstalledPrograms;
 import org.systole.testkit.FencingCalls;
 
 /** Real fence agents and plug-ins as Debian's fence-agents and cluster-glue install them. */
+@Tag("slow")
 class DebianAgentsIT {
     @TempDir
     Path directory;

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.api.fencing.FencingDriver.Outcome;
@@ -26,6 +27,7 @@ import org.systole.testbed.story.Workspace;
  * Each driver is told to switch an outlet off while something is wrong. What came of it stands in {@code
  * docs/fencing.md}; run with {@code -Dfaults.rewrite=true} to write it there, and read the difference.
  */
+@Tag("slow")
 class FaultTableIT {
     private static final String BEGIN = "<!-- written by FaultTableIT -->\n";
     private static final String END = "<!-- as far as here -->\n";

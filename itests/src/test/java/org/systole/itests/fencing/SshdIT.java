@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.systole.testkit.NeedsRoot;
  * its own only.
  */
 @NeedsRoot
+@Tag("slow")
 class SshdIT {
     private static final String PASSWORD = "right-password";
 

@@ -18,9 +18,9 @@ import org.systole.testbed.story.StoryCluster;
 
 /**
  * Where the power strip is dead, a node that is alone counts as off only if a watchdog certainly reset it. Takes two
- * minutes, most of them waiting for watchdogs: {@code mvn -pl itests -am verify -Dexcluded.groups=none -Dgroups=soak
- * -Dit.test=WatchdogIT -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false}.
+ * minutes, most of them waiting for watchdogs.
  */
+@Tag("cluster")
 @Tag("soak")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class WatchdogIT {

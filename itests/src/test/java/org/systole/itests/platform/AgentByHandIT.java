@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code systole agent} of the built distribution: no node runs, none is needed. */
+@Tag("slow")
 class AgentByHandIT {
     @TempDir
     Path work;

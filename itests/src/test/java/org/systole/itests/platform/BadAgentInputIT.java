@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * with the parameter, its value and what to do, and nothing is begun. What scripts can do wrong stands in
  * {@code OcfAgentTest}, a port that is taken in {@code Pvfs2AgentTest}.
  */
+@Tag("slow")
 class BadAgentInputIT {
     @TempDir
     Path work;

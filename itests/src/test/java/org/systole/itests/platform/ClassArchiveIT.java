@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code systole archive}: nodes load their classes from what an earlier one left behind. */
+@Tag("slow")
 class ClassArchiveIT {
     @TempDir
     private Path directory;

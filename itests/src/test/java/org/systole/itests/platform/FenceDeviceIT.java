@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.systole.api.process.Command;
 import org.systole.powerstrip.Front.Dialect;
@@ -13,6 +14,7 @@ import org.systole.powerstrip.PowerStrip;
 import org.systole.powerstrip.Settings;
 
 /** {@code systole fence-device} as it was built: no cluster, no node, the drivers of the distribution. */
+@Tag("slow")
 class FenceDeviceIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.systole.itests.page.Shell;
 import org.systole.testkit.FencingCalls;
 
 /** docs/plugins.md typed off: built by plain Maven outside this tree, dropped into a running node, used, removed. */
+@Tag("slow")
 class PluginsPageIT {
     private static final Page PAGE = Page.of("plugins.md");
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Our {@code crm_simulate} and Debian's decide the same about random configurations with every feature, but for what
  * the rules of {@link KnownDifference} explain. {@code benchmarks/policy-differences} goes over more seeds.
  */
+@Tag("slow")
 class PolicyDifferencesIT {
     private static final int SEEDS = 300;
 
