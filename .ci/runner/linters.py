@@ -1,0 +1,126 @@
+"""Runs the linters on the files that are not exempt."""
+
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
+
+from runner.repository import ROOT
+from runner.results import Result, Status
+
+_SUFFIXES = {".java": "java", ".sh": "shell", ".py": "python", ".js": "js", ".mjs": "js", ".cjs": "js"}
+_INTERPRETERS = {r"(ba|da)?sh": "shell", r"python[0-9.]*": "python", r"node(js)?": "js"}
+_JAVAC_PACKAGES = ("api", "code", "comp", "file", "main", "model", "parser", "processing", "tree", "util")
+_ESLINT = ROOT / "target/eslint"
+
+
+def language(file: Path) -> str | None:
+    """Recognizes a language by the file's suffix or, for a script, by its first line."""
+    if file.suffix in _SUFFIXES:
+        return _SUFFIXES[file.suffix]
+    with file.open("rb") as content:
+        first_line = content.readline(200).decode("latin-1")
+    for interpreter, name in _INTERPRETERS.items():
+        if re.match(rf"#!.*[/ ]{interpreter}(\s|$)", first_line):
+            return name
+    return None
+
+
+def lint(root: Path, files: list[str]) -> list[Result]:
+    """Returns one result for each linter that has files to check. Error Prone needs a build with -Plint."""
+    languages = {path: language(root / path) for path in files}
+
+    def written_in(name: str) -> list[str]:
+        return [path for path in files if languages[path] == name]
+
+    linters: list[tuple[str, Callable[[Path, list[str]], str], list[str]]] = [
+        ("Error Prone", _error_prone, written_in("java")),
+        ("ShellCheck", _shellcheck, written_in("shell")),
+        ("flake8", _flake8, written_in("python")),
+        ("mypy", _mypy, [path for path in written_in("python") if not re.search(r"(^|/)tests?/", path)]),
+        ("ESLint", _eslint, written_in("js")),
+    ]
+    results = []
+    for name, check, paths in linters:
+        if paths:
+            findings = check(root, paths)
+            results.append(Result(name, "", Status.FAILED if findings else Status.PASSED, findings))
+    return results
+
+
+def _findings(directory: Path, *command: str) -> str:
+    """Returns the command's output if it fails, and an empty string if it succeeds."""
+    done = subprocess.run(command, cwd=directory, stdin=subprocess.DEVNULL, capture_output=True, errors="replace")
+    return f"{done.stdout}{done.stderr}{command[0]} exited with {done.returncode}\n" if done.returncode else ""
+
+
+def _error_prone(root: Path, paths: list[str]) -> str:
+    """Compiles the files once more, module by module, against the classes that Maven built."""
+    by_module: dict[Path, list[str]] = {}
+    for path in paths:
+        module = next((parent for parent in (root / path).parents if (parent / "pom.xml").is_file()), root)
+        by_module.setdefault(module, []).append(path)
+    findings = ""
+    for module, sources in by_module.items():
+        target = module / "target"
+        dependencies = target / "test-classpath"
+        class_path = [str(target / "classes"), str(target / "test-classes")]
+        if dependencies.is_file() and dependencies.stat().st_size:
+            class_path.append(dependencies.read_text(encoding="utf-8"))
+        with tempfile.TemporaryDirectory() as output:
+            findings += _findings(
+                root,
+                "javac",
+                "-J-XX:TieredStopAtLevel=1",
+                *(f"-J--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in _JAVAC_PACKAGES),
+                "-XDcompilePolicy=simple",
+                "--should-stop=ifError=FLOW",
+                *("-processorpath", os.pathsep.join(map(str, sorted(ROOT.glob("target/error-prone/*.jar"))))),
+                "-Xplugin:ErrorProne",
+                *("-Werror", "-proc:none", "-implicit:none", "-parameters", "-encoding", "UTF-8"),
+                *("-classpath", os.pathsep.join(class_path), "-d", output),
+                *sources,
+            )
+    return findings
+
+
+def _shellcheck(root: Path, paths: list[str]) -> str:
+    return _findings(root, "shellcheck", "--external-sources", "--format=gcc", "--", *paths)
+
+
+def _flake8(root: Path, paths: list[str]) -> str:
+    return _findings(root, "flake8", "--isolated", "--max-line-length=120", "--", *paths)
+
+
+def _mypy(root: Path, paths: list[str]) -> str:
+    """One call for each directory, because scripts in different directories may have the same name."""
+    options = ("--strict", "--scripts-are-modules", "--follow-imports=silent", f"--cache-dir={ROOT}/target/mypy")
+    return "".join(
+        _findings(root, "mypy", *options, "--", *(path for path in paths if os.path.dirname(path) == directory))
+        for directory in sorted({os.path.dirname(path) for path in paths})
+    )
+
+
+def _eslint(root: Path, paths: list[str]) -> str:
+    return _install_eslint() or _findings(
+        root,
+        str(_ESLINT / "node_modules/.bin/eslint"),
+        *("--config", str(_ESLINT / "eslint.config.mjs"), "--max-warnings=0", "--"),
+        *paths,
+    )
+
+
+def _install_eslint() -> str:
+    """Installs the versions of the lock file below target/, unless they are there."""
+    shutil.copytree(ROOT / ".ci/eslint", _ESLINT, dirs_exist_ok=True)
+    lock = (_ESLINT / "package-lock.json").read_bytes()
+    installed = _ESLINT / "node_modules/.installed-lock"
+    if installed.is_file() and installed.read_bytes() == lock:
+        return ""
+    failure = _findings(_ESLINT, "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline")
+    if not failure:
+        installed.write_bytes(lock)
+    return failure

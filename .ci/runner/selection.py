@@ -1,0 +1,95 @@
+"""Turns the arguments of ./test into the tests to run."""
+
+import difflib
+import re
+from dataclasses import dataclass
+from enum import Enum
+from pathlib import Path
+
+from runner import repository
+
+
+class UsageError(Exception):
+    """The arguments of ./test are wrong."""
+
+
+class Form(Enum):
+    GATE = "gate"
+    FAST = "--fast"
+    FULL = "--full"
+    LINT = "--lint"
+    SINGLE = "single"
+
+
+@dataclass(frozen=True)
+class TestClass:
+    """A top-level JUnit class."""
+
+    module: str
+    qualified_name: str
+    source: str
+
+    @property
+    def name(self) -> str:
+        return self.qualified_name.rpartition(".")[2]
+
+    def runs_in(self, form: Form) -> bool:
+        """Whether the form may run one of its tests. JUnit decides for each method, by maven.EXCLUDED_TAGS."""
+        class_tags = set(re.findall(r'^@Tag\("(\w+)"\)', self.source, re.MULTILINE))
+        if form is Form.FULL:
+            return True
+        if form is Form.LINT or class_tags & {"soak", "slow"}:
+            return False
+        return "cluster" not in class_tags or (form is Form.GATE and '@Tag("gate")' in self.source)
+
+
+@dataclass(frozen=True)
+class Selection:
+    form: Form
+    classes: tuple[TestClass, ...]
+    method: str | None = None
+    seed: int | None = None
+    properties: tuple[str, ...] = ()
+
+
+def find_test_classes(root: Path) -> list[TestClass]:
+    """Returns the classes named *Test or *IT that declare or inherit tests."""
+    found = []
+    for module in repository.modules(root):
+        sources = module / "src/test/java"
+        for file in sorted([*sources.rglob("*Test.java"), *sources.rglob("*IT.java")]):
+            source = file.read_text(encoding="utf-8")
+            if re.search(r"@(Test|ParameterizedTest|RepeatedTest|TestFactory|Nested)\b|\w+Contract\b", source):
+                name = ".".join(file.relative_to(sources).with_suffix("").parts)
+                found.append(TestClass(str(module.relative_to(root)), name, source))
+    return found
+
+
+def select(arguments: list[str], classes: list[TestClass]) -> Selection:
+    properties = tuple(argument for argument in arguments if argument.startswith("-D"))
+    seeds = [argument for argument in arguments if argument.startswith("--seed")]
+    rest = [argument for argument in arguments if argument not in (*properties, *seeds)]
+    if seeds and (rest != ["--full"] or not re.fullmatch(r"--seed=[0-9]{1,9}", " ".join(seeds))):
+        raise UsageError("--seed goes with --full and takes a number of up to 9 digits: ./test --full --seed=42")
+    if len(rest) > 1:
+        raise UsageError(f"give one form or one test class, not {' and '.join(rest)}")
+    if rest and not rest[0].startswith("-"):
+        name, _, method = rest[0].partition("#")
+        return Selection(Form.SINGLE, _named(name, classes), method=method or None, properties=properties)
+    try:
+        form = Form(rest[0]) if rest else Form.GATE
+    except ValueError:
+        raise UsageError(f"unknown option '{rest[0]}'") from None
+    seed = int(seeds[0].partition("=")[2]) if seeds else None
+    return Selection(form, tuple(test for test in classes if test.runs_in(form)), seed=seed, properties=properties)
+
+
+def _named(name: str, classes: list[TestClass]) -> tuple[TestClass, ...]:
+    """Accepts a simple name, a qualified name or the path of the source file."""
+    dotted = "." + name.removesuffix(".java").rpartition("src/test/java/")[2].replace("/", ".")
+    matching = tuple(test for test in classes if f".{test.qualified_name}".endswith(dotted))
+    if not matching:
+        similar = difflib.get_close_matches(dotted.rpartition(".")[2], sorted({test.name for test in classes}))
+        hint = f" (similar: {', '.join(similar)})" if similar else ""
+        raise UsageError(f"there is no test class '{name}'{hint}")
+    return matching

@@ -1,0 +1,55 @@
+"""Judges the results of a run and writes the text that ends it."""
+
+import re
+from dataclasses import replace
+
+from runner.results import Result, Status
+
+_FOREIGN_FRAME = re.compile(r"\s+at (?!.*org\.systole\.)|\s+\.\.\. \d+ more$")
+_DETAIL_LINES = 400
+
+
+def enforce_skip_list(results: list[Result], allowed: dict[str, str]) -> list[Result]:
+    """Turns each skip that is not allowed into a failure, and gives the others their listed reason."""
+
+    def judged(result: Result) -> Result:
+        if result.status is not Status.SKIPPED:
+            return result
+        reason = allowed.get(result.name) or allowed.get(result.suite)
+        if reason:
+            return replace(result, detail=reason)
+        cause = result.detail.partition("\n")[0].removeprefix("org.opentest4j.TestAbortedException: ")
+        remedy = "Provide what it needs (.ci/test-packages), or list it with a reason in .ci/allowed-skips."
+        return replace(result, status=Status.FAILED, detail=f"The test was skipped: {cause}\n{remedy}")
+
+    return [judged(result) for result in results]
+
+
+def missing_suites(expected: set[str], results: list[Result]) -> list[Result]:
+    """Returns a failure for each class that had to run and has no result."""
+    missing = sorted(expected - {result.suite for result in results})
+    detail = "No test of this class ran; check the method name, the tags and Maven's output."
+    return [Result(suite, "", Status.FAILED, detail) for suite in missing]
+
+
+def render(results: list[Result], seconds_by_suite: dict[str, float]) -> str:
+    slowest = sorted(seconds_by_suite.items(), key=lambda entry: -entry[1])[:10]
+    lines = ["Slowest: " + ", ".join(f"{suite} {seconds:.0f} s" for suite, seconds in slowest)] if slowest else []
+    skipped = [result for result in results if result.status is Status.SKIPPED]
+    failed = [result for result in results if result.status is Status.FAILED]
+    lines += [f"SKIPPED {result.name}: {result.detail}" for result in skipped]
+    for result in failed:
+        lines += ["", f"FAILED {result.name} {result.label}".rstrip(), *_shortened(result.detail)]
+    if failed:
+        lines += ["", "Failed: " + ", ".join(dict.fromkeys(result.name for result in failed))]
+    counts = f"{len(results) - len(failed) - len(skipped)} passed, {len(failed)} failed"
+    return "\n".join([*lines, counts + (f", {len(skipped)} skipped" if skipped else "")])
+
+
+def _shortened(detail: str) -> list[str]:
+    """Drops the stack frames of libraries and, from a long text, the middle: the nodes' logs are at the end."""
+    lines = ["  " + line for line in detail.splitlines() if not _FOREIGN_FRAME.match(line)]
+    if len(lines) <= _DETAIL_LINES:
+        return lines
+    head = _DETAIL_LINES // 4
+    return [*lines[:head], f"  ({len(lines) - _DETAIL_LINES} lines omitted)", *lines[head - _DETAIL_LINES:]]

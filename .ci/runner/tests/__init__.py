@@ -1,0 +1,1 @@
+"""Unit tests of the runner; ./test runs them after the build."""
