@@ -255,6 +255,9 @@ final class HistoryUnpacker {
         if (primitive.isEmpty() || entry.operation().equals("stop")) {
             return false;
         }
+        if (origin.doubtsErrors() && entry.operation().equals("monitor") && entry.code() == NOT_CONFIGURED) {
+            return false; // only a cleanup probes the node again, so nothing else shows that the cause is gone
+        }
         Duration timeout = FailCounts.timeout(primitive.get());
         Duration lasts = timeout.isZero() && entry.recurring() ? cut : timeout;
         if (lasts.isZero()) {

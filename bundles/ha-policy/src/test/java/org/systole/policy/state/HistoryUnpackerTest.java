@@ -157,6 +157,15 @@ class HistoryUnpackerTest {
                 .isEmpty();
     }
 
+    @Test
+    void aConfigurationErrorOfAProbeOutlastsTheFailureTimeout() {
+        HistoryEntry probe = entry("monitor", 0, 2, 6, 0, "90");
+        HistoryEntry stop = entry("stop", 0, 3, 0, 0, "80");
+
+        assertThat(read("", probe, stop).bansEverywhere()).isTrue();
+        assertThat(read("of-pacemaker\n", probe, stop).bansEverywhere()).isFalse();
+    }
+
     /** What was promoted stays so until a demotion, a start or a stop, though a monitor only says that it runs. */
     @Test
     void aMonitorThatFindsItRunningDemotesNothing() {
