@@ -40,6 +40,7 @@ final class FencingDecisions {
     private final Executors executors;
     private final Watchdogs watchdogs;
     private final UnfencingDevices unfencing;
+    private final LateUnfencingGuard lateUnfencing;
     private final FencingDeviceCache cache = new FencingDeviceCache();
     private final SortedSet<NodeId> underWay = new TreeSet<>();
     private final SortedMap<NodeId, Long> notBefore = new TreeMap<>();
@@ -52,6 +53,7 @@ final class FencingDecisions {
         this.executors = new Executors(known);
         this.watchdogs = new Watchdogs(known);
         this.unfencing = new UnfencingDevices(known);
+        this.lateUnfencing = new LateUnfencingGuard(known, unfencing);
     }
 
     void forget() {
@@ -83,7 +85,7 @@ final class FencingDecisions {
 
     private void decide(NodeId target, Walk.Fence fence) {
         Kind kind = fence.how().equals(FencingOrder.ON) ? Kind.ON : Kind.OFF;
-        Levels levels = levels(target, kind);
+        Levels levels = kind == Kind.ON ? levels(target, kind) : lateUnfencing.usable(target, levels(target, kind));
         List<Level> configured = levels.levels().stream()
                 .map(level -> action(target, fence).equals(REBOOT) ? level.forReboot() : level)
                 .toList();

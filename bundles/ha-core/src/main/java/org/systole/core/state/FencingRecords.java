@@ -83,11 +83,16 @@ public record FencingRecords(
                 asked, under, all, fenced ? brake.cut(attempt.target(), attempt.ended()) : brake, reports);
     }
 
-    /** The same without ended attempts at the node, or at any, and without what an operator asked for in vain. */
-    FencingRecords cleanedUp(Optional<NodeId> node) {
+    /**
+     * The same without ended attempts at the node, or at any, and without what an operator asked for in vain.
+     *
+     * @param needed attempts that are kept all the same
+     */
+    FencingRecords cleanedUp(Optional<NodeId> node, List<Fencing> needed) {
         Predicate<NodeId> meant = n -> node.isEmpty() || n.equals(node.get());
-        List<Fencing> kept =
-                history.stream().filter(f -> !meant.test(f.target())).toList();
+        List<Fencing> kept = history.stream()
+                .filter(f -> !meant.test(f.target()) || needed.contains(f))
+                .toList();
         return new FencingRecords(demands, pending, kept, brake, reports)
                 .withoutDemands(d -> !d.cuts() && !d.byCluster() && meant.test(d.target()));
     }

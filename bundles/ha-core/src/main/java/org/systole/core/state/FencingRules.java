@@ -1,5 +1,6 @@
 package org.systole.core.state;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.systole.api.model.ResourceId;
@@ -168,7 +169,8 @@ final class FencingRules {
     }
 
     ClusterState forgotten(Entry.ForgetFencings entry) {
-        return state.withFencing(fencing.cleanedUp(entry.node()));
+        List<Fencing> needed = state.level() >= LogLevel.FABRIC_FENCING ? InterruptedUnfencings.of(state) : List.of();
+        return state.withFencing(fencing.cleanedUp(entry.node(), needed));
     }
 
     ClusterState proved(Entry.DevicesProved entry) throws Refused {

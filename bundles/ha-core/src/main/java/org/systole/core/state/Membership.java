@@ -94,7 +94,8 @@ final class Membership {
         ClusterState next = state;
         for (Fencing attempt : List.copyOf(state.fencings().values())) {
             if (attempt.executor().equals(node) && !state.node(node).isLiving(attempt.executorLife())) {
-                next = ended(next, attempt.ended(Fencing.Outcome.UNKNOWN, "its executor " + node + " is gone", at));
+                next = ended(
+                        next, attempt.ended(Fencing.Outcome.UNKNOWN, InterruptedUnfencings.executorGone(node), at));
             }
         }
         return next;

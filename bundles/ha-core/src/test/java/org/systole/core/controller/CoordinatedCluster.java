@@ -108,6 +108,10 @@ final class CoordinatedCluster {
         return running.stream().filter(one -> !one.startsWith("power ")).toList();
     }
 
+    List<String> problems() {
+        return coordinator.problems();
+    }
+
     int probes() {
         return probes;
     }
