@@ -41,6 +41,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.core.console.Accounts.Account;
 import org.systole.core.console.Console;
 import org.systole.core.console.Patience;
@@ -170,6 +172,31 @@ class ManagementTest {
                                 "{\"type\":\"exec\",\"mbean\":\"org.systole:type=Node,node=\\\"node2\\\"\",\"operation\":\"standby\"}"))
                 .build();
         return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', text/json, '', true",
+        "'', application/x-www-form-urlencoded, '', true",
+        "'', text/plain; charset=UTF-8, https://localhost:8443, true",
+        "read?ignoreErrors=true, application/json, '', true",
+        "'', text/plain, http://example.org, false"
+    })
+    void jolokiaTakesAPostAsClientsSendIt(String path, String type, String origin, boolean answered) throws Exception {
+        String login = Base64.getEncoder().encodeToString("vic:correct horse".getBytes(StandardCharsets.UTF_8));
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + jolokiaPort + "/jolokia/" + path))
+                .header("Authorization", "Basic " + login)
+                .header("Content-Type", type)
+                .POST(HttpRequest.BodyPublishers.ofString("{\"type\":\"version\"}"));
+        if (!origin.isEmpty()) {
+            request.header("Origin", origin);
+        }
+
+        String body = client.send(request.build(), HttpResponse.BodyHandlers.ofString())
+                .body();
+
+        assertThat(body.contains("\"protocol\"")).as(body).isEqualTo(answered);
     }
 
     @Test

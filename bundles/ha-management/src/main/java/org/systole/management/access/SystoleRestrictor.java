@@ -52,6 +52,12 @@ public final class SystoleRestrictor implements Restrictor {
         return origin == null || LOOPBACK.matcher(origin).matches();
     }
 
+    /** Jolokia cannot see that a {@link LenientPostExchange} came over TLS, and all allowed origins are local. */
+    @Override
+    public boolean ignoreScheme() {
+        return true;
+    }
+
     @Override
     public boolean isObjectNameHidden(ObjectName name) {
         return !AccessRules.readable(name);
