@@ -1,6 +1,7 @@
 package org.systole.itests.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -48,6 +49,7 @@ class WatchdogIT {
                     .isZero();
             assertThat(StoryCluster.await(SOON, () -> dogs.values().stream().allMatch(WatchdogDevice::runs)))
                     .isTrue();
+            awaitOptionOn(cluster.bed(), GUARDED);
             cluster.power().order("dead");
 
             cluster.bed().unplug(GUARDED);
@@ -64,6 +66,19 @@ class WatchdogIT {
             assertThat(cluster.doublings()).isEmpty();
         } finally {
             dogs.values().forEach(WatchdogDevice::close);
+        }
+    }
+
+    /** A watchdog counts only once its node has seen the option and said so in the log, which a later write follows. */
+    private static void awaitOptionOn(Bed bed, String node) {
+        await().atMost(SOON).until(() -> bed.exec(node, "crm_attribute", "-q", "-G", "-n", "stonith-watchdog-timeout")
+                .output()
+                .strip()
+                .equals("-1"));
+        for (String value : List.of("1", "2")) {
+            assertThat(bed.exec(node, "crm_attribute", "-N", node, "-l", "reboot", "-n", "written", "-v", value)
+                            .exit())
+                    .isZero();
         }
     }
 
