@@ -180,7 +180,8 @@ class ManagementTest {
         "'', application/x-www-form-urlencoded, '', true",
         "'', text/plain; charset=UTF-8, https://localhost:8443, true",
         "read?ignoreErrors=true, application/json, '', true",
-        "'', text/plain, http://example.org, false"
+        "'', text/plain, http://example.org, false",
+        "'', text/plain, null, false"
     })
     void jolokiaTakesAPostAsClientsSendIt(String path, String type, String origin, boolean answered) throws Exception {
         String login = Base64.getEncoder().encodeToString("vic:correct horse".getBytes(StandardCharsets.UTF_8));
@@ -196,7 +197,7 @@ class ManagementTest {
         String body = client.send(request.build(), HttpResponse.BodyHandlers.ofString())
                 .body();
 
-        assertThat(body.contains("\"protocol\"")).as(body).isEqualTo(answered);
+        assertThat(body).contains(answered ? "\"protocol\"" : "\"status\":403");
     }
 
     @Test
