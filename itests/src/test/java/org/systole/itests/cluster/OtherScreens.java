@@ -203,6 +203,8 @@ final class OtherScreens {
         show("overview");
         String records = "crm_mon -1 -r | grep records_server | grep ";
         order("online node3", "crm_resource --wait && crm_mon -1 | grep 'Online:.*node3'");
+        // A page that has not seen it return to node3 offers node3 as the target, and that move changes nothing.
+        awaitShown.accept("Object.keys((await import('./live.js')).resource('records').places).join() === 'node3'");
         order("move records", "crm_resource --wait && cibadmin -Q -o constraints | grep cli-prefer-records");
         order("stop records", records + "Stopped");
         order("unmanage records", records + "unmanaged");
