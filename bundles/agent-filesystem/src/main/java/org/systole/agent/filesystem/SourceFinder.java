@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.systole.agent.filesystem.Source.Kind;
 import org.systole.api.agent.Checked;
@@ -19,6 +20,9 @@ import org.systole.api.process.Deadline;
 final class SourceFinder {
     private static final Duration LOOK_LIMIT = Duration.ofSeconds(5);
     private static final Path BY = Path.of("/dev/disk");
+
+    /** libblkid's cache can name the wrong disk, or none, for two seconds after a device name is reused. */
+    private static final Map<String, String> WITHOUT_CACHE = Map.of("BLKID_FILE", "/dev/null");
 
     private final CommandRunner commands;
     private final Deadline deadline;
@@ -87,7 +91,8 @@ final class SourceFinder {
             return byDevice(link.toString(), settings);
         }
         Command.Completed completed = commands.run(
-                Command.of("findfs", tag), deadline.within(LOOK_LIMIT).left());
+                Command.of("findfs", tag).environment(WITHOUT_CACHE),
+                deadline.within(LOOK_LIMIT).left());
         if (completed.ok()) {
             return byDevice(completed.out().strip(), settings);
         }

@@ -104,8 +104,9 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
     @ParameterizedTest
     @ValueSource(strings = {"-L %1$s", "-L%1$s", "LABEL=%1$s", "-U %2$s", "UUID=%2$s"})
     void findsADiskByItsLabelOrId(String form) throws Exception {
-        String id =
-                disk.must("blkid", "-s", "UUID", "-o", "value", device).out().strip();
+        String id = disk.must("blkid", "-p", "-s", "UUID", "-o", "value", device)
+                .out()
+                .strip();
         AgentCalls calls = calls(form.formatted(disk.label + "a", id));
 
         assertThat(calls.start().reason()).isEmpty();
@@ -113,6 +114,20 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
                 .equals(device));
         assertThat(calls.monitor().reason()).isEmpty();
         assertThat(calls.stop().reason()).isEmpty();
+        assertThat(runs()).isFalse();
+    }
+
+    /** libblkid trusts an entry of its cache for two seconds without reading the device. */
+    @Test
+    void doesNotMountAnotherDiskThatTookOverTheDeviceName() throws Exception {
+        disk.must("losetup", "-d", disk.make("b"));
+        String label = "LABEL=" + disk.label + "a";
+        await().atMost(LoopDisk.LONG)
+                .until(() -> Command.of("findfs", label).run(LoopDisk.LONG).ok());
+        disk.must("losetup", "-d", device);
+        disk.must("losetup", device, disk.file("b").toString());
+
+        assertThat(calls(label).start().reason()).contains("no disk of this node has " + label);
         assertThat(runs()).isFalse();
     }
 
