@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
@@ -36,7 +35,6 @@ import org.systole.core.transport.MemberAddress;
 final class GuardedElection extends BaseElection {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedElection.class);
     private static final short ID = 2403;
-    private static final short VOTERS = 2404;
     private static final long TICK_MILLIS = 50;
     private static final long SURVEY_NANOS = 250_000_000L;
     private static final long STRAGGLERS_NANOS = 100_000_000L;
@@ -55,10 +53,9 @@ final class GuardedElection extends BaseElection {
     }
 
     private final GuardedRaft engine;
+    private final VoterListExchange voterLists;
     private final Object lock = new Object();
     private final Map<Address, ElectionNotice> standings = new HashMap<>();
-    private final Map<Address, Electorate> lists = new ConcurrentHashMap<>();
-    private final Map<Address, Ballot> ballots = new ConcurrentHashMap<>();
     private final ElectionPace pace = new ElectionPace(System.nanoTime());
     private final Ticks ticks = new Ticks(TICK_MILLIS, () -> !isSettled(), this::tick);
     private volatile long survey;
@@ -71,11 +68,9 @@ final class GuardedElection extends BaseElection {
     private volatile int rounds;
     private volatile boolean closed;
 
-    /** The list in a node's log when it voted: from then on only a leader of that term, or a later one, changes it. */
-    private record Ballot(long term, Electorate list) {}
-
     GuardedElection(GuardedRaft engine) {
         this.engine = engine;
+        this.voterLists = new VoterListExchange(engine);
         setId(ID);
         voteTimeout(500);
     }
@@ -107,8 +102,7 @@ final class GuardedElection extends BaseElection {
             }
         }
         view = next;
-        lists.keySet().retainAll(next.getMembers());
-        ballots.keySet().retainAll(next.getMembers());
+        voterLists.retainAll(next.getMembers());
         if (!majorityOfNames(next)) {
             stopVotingThread();
             engine.setLeaderAndTerm(null);
@@ -139,6 +133,7 @@ final class GuardedElection extends BaseElection {
     }
 
     private void tick() {
+        forgetDepartedLeader();
         View present = view;
         if (closed || engine.halted() || present == null || isSettled() || !majorityOfNames(present)) {
             return;
@@ -172,9 +167,20 @@ final class GuardedElection extends BaseElection {
         }
     }
 
+    /** A message that was queued before a view change can name a leader that the new view has removed. */
+    private void forgetDepartedLeader() {
+        engine.alone(() -> engine.leader() == null || isLeaderInView() ? null : engine.setLeaderAndTerm(null));
+    }
+
+    private boolean isLeaderInView() {
+        Address leader = engine.leader();
+        View present = view;
+        return leader != null && (present == null || present.containsMember(leader));
+    }
+
     /** Somebody leads, and nobody doubts it: as nearly always. */
     private boolean isSettled() {
-        boolean led = engine.leader() != null;
+        boolean led = isLeaderInView();
         ticksWithoutLeader = led ? 0 : ticksWithoutLeader;
         return led && survey == 0 && !missed;
     }
@@ -307,13 +313,9 @@ final class GuardedElection extends BaseElection {
     private void tell(Address to, Kind kind, long number) {
         boolean leads = local_addr.equals(engine.leader());
         ElectionNotice notice = new ElectionNotice(kind, standing(), leads, number, engine.currentTerm());
-        engine.send(this, withVoters(new EmptyMessage(to).putHeader(id, notice).setFlag(OOB), local_addr));
-    }
-
-    /** Who hears of an election has to know whose votes count, even if its own log lags behind. */
-    private Message withVoters(Message message, Address whose) {
-        Electorate list = listOf(whose);
-        return list.logged() ? message.putHeader(VOTERS, new VoterList(list)) : message;
+        engine.send(
+                this,
+                voterLists.attach(new EmptyMessage(to).putHeader(id, notice).setFlag(OOB), local_addr));
     }
 
     // ---------------------------------------------------------------- messages
@@ -323,7 +325,7 @@ final class GuardedElection extends BaseElection {
         if (closed || engine.halted()) {
             return;
         }
-        hear(message.getSrc(), message.getHeader(VOTERS), header);
+        voterLists.receive(message, header);
         if (header instanceof ElectionNotice notice) {
             noticed(message, notice);
         } else if (header instanceof VoteRequest) {
@@ -332,28 +334,6 @@ final class GuardedElection extends BaseElection {
             super.handleMessage(message, header);
         }
         ticks.wake();
-    }
-
-    /** Whose votes count by the log of another node, which may be newer than this one's. */
-    private void hear(Address from, VoterList said, RaftHeader header) {
-        if (header instanceof VoteRequest) {
-            return; // says nothing of its sender's log
-        }
-        Electorate list = said == null ? engine.founders() : said.electorate();
-        if (header instanceof VoteResponse) {
-            ballots.merge(from, new Ballot(header.currTerm(), list), (a, b) -> a.term() > b.term() ? a : b);
-        }
-        if (!(header instanceof LeaderElected elected)) {
-            lists.put(from, list);
-            engine.hear(list, false);
-        } else if (elected.currTerm() >= engine.currentTerm()) {
-            lists.put(elected.leader(), list);
-            engine.hear(list, true);
-        }
-    }
-
-    private Electorate listOf(Address node) {
-        return node.equals(local_addr) ? engine.electorate() : lists.getOrDefault(node, engine.founders());
     }
 
     private void noticed(Message message, ElectionNotice notice) {
@@ -381,7 +361,7 @@ final class GuardedElection extends BaseElection {
                 View present = view;
                 if (present != null && !majorityOfNames(present)) {
                     // It sees a majority: what is counted here has perhaps fallen with its entry.
-                    engine.hear(listOf(message.getSrc()), true);
+                    engine.hear(voterLists.of(message.getSrc()), true);
                 }
                 synchronized (lock) {
                     missed = true;
@@ -407,7 +387,7 @@ final class GuardedElection extends BaseElection {
         if (response != null) {
             engine.send(
                     this,
-                    withVoters(
+                    voterLists.attach(
                             new EmptyMessage(coordinator)
                                     .putHeader(id, response)
                                     .setFlag(OOB),
@@ -437,38 +417,13 @@ final class GuardedElection extends BaseElection {
         super.runVotingProcess();
     }
 
-    /**
-     * The voter with the newest log, if a majority of those voted for it whose votes count by that log. Otherwise this
-     * node, which counts for the others, went by another list, and the next round is better.
-     */
-    private Address elected(Map<Address, VoteResponse> votes, Address best) {
-        Ballot ballot = best == null ? null : ballots.get(best);
-        if (ballot == null || ballot.term() != engine.currentTerm()) {
-            return null;
-        }
-        Electorate list = ballot.list();
-        lists.put(best, list);
-        engine.hear(list, true);
-        long counted = votes.entrySet().stream()
-                .filter(vote -> vote.getValue() != null)
-                .map(vote -> MemberAddress.nameOf(vote.getKey()))
-                .filter(list.names()::contains)
-                .distinct()
-                .count();
-        if (counted >= list.majority()) {
-            return best;
-        }
-        LOG.info("{} of the votes for {} count by its log, whose voters are {}", counted, best, list.names());
-        return null;
-    }
-
     @Override
     protected void sendLeaderElectedMessage(Address leader, long term) {
         if (leader != null) {
             Message told = new EmptyMessage(null)
                     .putHeader(id, new LeaderElected(leader).currTerm(term))
                     .setFlag(DONT_LOOPBACK);
-            engine.send(this, withVoters(told, leader));
+            engine.send(this, voterLists.attach(told, leader));
         }
     }
 
@@ -476,7 +431,7 @@ final class GuardedElection extends BaseElection {
     protected Address determineLeader() {
         Map<Address, VoteResponse> votes = getVotes().getResults();
         if (!founding) {
-            return elected(votes, super.determineLeader());
+            return voterLists.confirmWinner(votes, super.determineLeader());
         }
         Map<String, String> disks = new TreeMap<>();
         votes.forEach((address, vote) -> {

@@ -6,7 +6,11 @@ import static org.systole.core.replication.OrderedCluster.SOON;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.jgroups.Header;
+import org.jgroups.Message;
+import org.jgroups.ObjectMessage;
+import org.jgroups.protocols.raft.AppendEntriesRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +80,39 @@ class GuardedElectionTest {
                     .until(
                             ahead::leadership,
                             now -> now.term() > term && now.leader().isPresent());
+            cluster.write("afterwards");
+        }
+    }
+
+    /** The message was queued when the view without its sender was installed, and no further view follows. */
+    @Test
+    void aLateMessageFromADepartedLeaderDoesNotBlockTheElection() throws Exception {
+        try (OrderedCluster cluster = new OrderedCluster(base)) {
+            cluster.start(1, 2, 3);
+            cluster.write("all");
+            GuardedRaft leader = cluster.leader().engine();
+            int survivorNumber = cluster.leader() == cluster.member(3) ? 2 : 3;
+            Member survivor = cluster.member(survivorNumber);
+            long term = leader.currentTerm();
+            AppendEntriesRequest header = leader.request(0, 0, term);
+            Message late = new ObjectMessage(survivor.engine().getAddress(), null).setSrc(leader.getAddress());
+            // The leader leaves last, so no election raises the term.
+            cluster.stop(IntStream.rangeClosed(1, 3)
+                    .filter(number ->
+                            number != survivorNumber && cluster.member(number).engine() != leader)
+                    .toArray());
+            cluster.stop(Integer.parseInt(leader.raftId().substring(1)));
+            await().atMost(SOON).until(() -> survivor.leadership().leader().isEmpty());
+            assertThat(survivor.engine().currentTerm()).isEqualTo(term);
+
+            survivor.engine().alone(() -> {
+                survivor.engine().handleUpRequest(late, header);
+                return null;
+            });
+            survivor.keepOnlyOwnVote();
+
+            await().atMost(Duration.ofSeconds(20))
+                    .until(() -> survivor.leadership().self());
             cluster.write("afterwards");
         }
     }

@@ -2,6 +2,7 @@ package org.systole.core.replication;
 
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,6 +95,11 @@ final class OrderedCluster implements AutoCloseable {
         /** How many messages with such a header it has sent. */
         long sent(Predicate<Header> which) {
             return sent.stream().filter(which).count();
+        }
+
+        /** What {@code systole give-up} does on the last node. */
+        void keepOnlyOwnVote() throws IOException {
+            replicated.outlive(List.of(engine.raftId()));
         }
 
         void write(String text) throws Exception {
