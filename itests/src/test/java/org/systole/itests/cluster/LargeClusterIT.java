@@ -71,6 +71,10 @@ class LargeClusterIT {
             await().atMost(SOON).untilAsserted(() -> assertThat(all)
                     .allSatisfy(node -> assertThat(status(node)).contains("messages go over another network")));
             cluster.ask(victim, "crm_attribute -n seen -v yes");
+            // An outage shorter than deadtime counts as a pause, which delays the early detection checked below.
+            await().during(NetworksIT.DEADTIME.plusSeconds(2))
+                    .atMost(SOON)
+                    .untilAsserted(() -> assertThat(cluster.views()).isEqualTo(before));
             cluster.bed().plug(victim);
             await().atMost(SOON).until(this::resting, nodes -> nodes.size() == 6);
             assertThat(all).allSatisfy(node -> assertThat(status(node)).doesNotContain("does not connect", "large"));

@@ -23,7 +23,7 @@ import org.systole.testbed.Bed;
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class NetworksIT {
     private static final Duration SOON = Duration.ofSeconds(60);
-    private static final Duration DEADTIME = Duration.ofSeconds(12);
+    static final Duration DEADTIME = Duration.ofSeconds(12);
     private static final String TOLD = "/var/tmp/told";
     private static final String PROGRAM = "/etc/systole/tell";
 
