@@ -28,7 +28,7 @@ class FabricSwitchTest {
                 .mapToInt(FabricSwitchTest::disconnections)
                 .sum();
 
-        if (SEEDS >= 8) {
+        if (SEEDS >= 4) {
             assertThat(disconnections).isPositive();
         }
     }
