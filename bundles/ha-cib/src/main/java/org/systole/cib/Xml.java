@@ -206,7 +206,7 @@ public final class Xml {
         out.append('<').append(element.name());
         element.attributes().forEach((name, value) -> {
             out.append(' ').append(name).append("=\"");
-            escape(value, out);
+            escape(XmlCharacters.replaceIllegal(value), out);
             out.append('"');
         });
     }

@@ -1,13 +1,11 @@
 package org.systole.core.alert;
 
-import java.util.regex.Pattern;
 import org.systole.api.notify.ClusterEvent;
+import org.systole.core.state.DiagnosticText;
 
 /** Agents and devices may say anything, at any length; messages are read on terminals, and servers limit their size. */
 final class PlainText {
     private static final int LONGEST_TITLE = 500;
-    private static final int LONGEST_TEXT = 4000;
-    private static final Pattern CODES = Pattern.compile("\\e\\[[0-?]*[ -/]*[@-~]|[\\p{Cc}&&[^\\n\\t]]");
 
     private PlainText() {}
 
@@ -18,15 +16,8 @@ final class PlainText {
                 event.kind(),
                 event.node(),
                 event.resource(),
-                of(event.title(), LONGEST_TITLE),
-                of(event.text(), LONGEST_TEXT),
+                DiagnosticText.sanitize(event.title(), LONGEST_TITLE),
+                DiagnosticText.sanitize(event.text()),
                 event.details());
-    }
-
-    private static String of(String text, int longest) {
-        String plain = CODES.matcher(text).replaceAll("");
-        return plain.codePointCount(0, plain.length()) <= longest
-                ? plain
-                : plain.substring(0, plain.offsetByCodePoints(0, longest)) + "...";
     }
 }

@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import org.systole.core.state.DiagnosticText;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -49,7 +50,11 @@ public sealed interface Event {
     record MonitorEnded(MonitorKey key, Execution execution) implements Event {}
 
     /** What came of {@link Effect.Fence}; {@code PENDING} never comes. */
-    record FencingEnded(Fencing attempt, Fencing.Outcome outcome, String said) implements Event {}
+    record FencingEnded(Fencing attempt, Fencing.Outcome outcome, String said) implements Event {
+        public FencingEnded {
+            said = DiagnosticText.sanitize(said);
+        }
+    }
 
     /**
      * What came of {@link Effect.ProveDevice}.
@@ -58,7 +63,11 @@ public sealed interface Event {
      * @param nodes nodes whose outlets were read, or that it lists
      */
     record DeviceProved(String device, boolean looked, boolean ok, SortedSet<NodeId> nodes, String said)
-            implements Event {}
+            implements Event {
+        public DeviceProved {
+            said = DiagnosticText.sanitize(said);
+        }
+    }
 
     /** The agents and drivers this node offers now. */
     record AgentsChanged(SortedSet<String> offered) implements Event {}
@@ -110,6 +119,10 @@ public sealed interface Event {
      */
     record Execution(
             boolean notRun, OperationRecord.Ended ended, int rc, String reason, long tookMillis, Restart restart) {
+        public Execution {
+            reason = DiagnosticText.sanitize(reason);
+        }
+
         /** Of an agent that cannot reload. */
         public Execution(boolean notRun, OperationRecord.Ended ended, int rc, String reason, long tookMillis) {
             this(notRun, ended, rc, reason, tookMillis, Restart.NONE);

@@ -174,6 +174,7 @@ public final class NodeController {
     /** What keeps the cluster from doing what it should, in sentences. */
     public List<String> problems() {
         List<String> all = new ArrayList<>(known.coordinating() ? coordinator.problems() : held());
+        all.addAll(participant.problems());
         all.addAll(known.clock.problems());
         all.addAll(settingProblems.of(known.state));
         return all;

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.XmlCharacters;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.IntentId;
@@ -39,6 +40,7 @@ final class Participant {
     private final Watching watching;
     private final StartDelays delays;
     private final WatchdogPromise promise;
+    private final ResultSubmitter submitter;
     private final SortedMap<IntentId, ResourceId> begun = new TreeMap<>();
     private final SortedSet<IntentId> executing = new TreeSet<>();
     private final SortedMap<IntentId, Entry.Result> unsettled = new TreeMap<>();
@@ -49,7 +51,6 @@ final class Participant {
     private NodeRecord begunIn;
     private SortedSet<String> offered = new TreeSet<>();
     private SortedSet<String> agreedOn;
-    private boolean resultsUnderWay;
     private boolean agentsUnderWay;
     private boolean drainUnderWay;
     private boolean draining;
@@ -68,12 +69,15 @@ final class Participant {
         this.watching = new Watching(known);
         this.delays = new StartDelays(known);
         this.promise = new WatchdogPromise(known);
+        this.submitter = new ResultSubmitter(known, this::pauseUnlessAccepted);
         this.settledIn = NodeRecord.unseen(known.self());
         this.begunIn = settledIn;
     }
 
     void offered(SortedSet<String> now) {
         offered = new TreeSet<>(now);
+        // The log separates them by spaces. What it cannot store unchanged would be submitted again and again.
+        offered.removeIf(word -> word.isBlank() || word.contains(" ") || !XmlCharacters.areLegal(word));
         offered.add(NodeRecord.SPOKEN);
         offered.add(LogLevel.WORD + LogLevel.NEWEST);
         agreedOn = null;
@@ -111,6 +115,10 @@ final class Participant {
     /** For how long that question has been without a yes; 0 if none is open. */
     long questionedMillis() {
         return known.nowMillis - questionedAt.orElse(known.nowMillis);
+    }
+
+    List<String> problems() {
+        return submitter.problems();
     }
 
     void drainSelf() {
@@ -343,19 +351,17 @@ final class Participant {
     }
 
     private void report() {
-        if (resultsUnderWay || known.nowMillis < quietUntil || !known.quorate()) {
+        if (submitter.isBusy() || known.nowMillis < quietUntil || !known.quorate()) {
             return;
         }
         List<Entry.Result> news = watching.news();
-        if ((!unsettled.isEmpty() || !news.isEmpty()) && !waitsForMore(news)) {
+        if (unsettled.isEmpty() && news.isEmpty()) {
+            submitter.clear();
+        } else if (!waitsForMore(news)) {
             List<Entry.Result> results = new ArrayList<>(unsettled.values());
             results.addAll(news);
             gatherUntil = known.nowMillis + known.stretched(GATHER_MILLIS);
-            resultsUnderWay = true;
-            known.submit(new Entry.Results(known.self(), known.incarnation, results, known.at()), s -> {
-                resultsUnderWay = false;
-                pauseUnlessAccepted(s);
-            });
+            submitter.submit(results);
         }
         fenced.values().forEach(this::reportFencing);
     }

@@ -47,9 +47,15 @@ final class Dispatch {
         this.messenger = messenger;
     }
 
-    /** Proposes the entry here if this node leads, else asks the leader to. Never fails. */
+    /** Proposes the entry here if this node leads, else asks the leader to; refuses an unreadable one. Never fails. */
     CompletableFuture<Submission> submit(Entry entry) {
         byte[] bytes = EntryCodec.encode(entry);
+        try {
+            EntryCodec.decode(bytes);
+        } catch (IllegalArgumentException e) {
+            return CompletableFuture.completedFuture(
+                    new Submission(How.REFUSED, Verdict.INVALID_ENTRY + e.getMessage()));
+        }
         Optional<NodeId> leader = log.leadership().leader();
         if (log.leadership().self()) {
             return propose(bytes);

@@ -53,7 +53,7 @@ final class LogMachine implements StateMachine {
         } catch (RuntimeException e) {
             // The same on every node, so the states stay equal; an entry that cannot be applied changes nothing.
             log.error("SY-1208 Entry {} cannot be applied and is skipped.", position, e);
-            verdict = new Verdict(false, "the entry cannot be applied: " + e.getMessage());
+            verdict = new Verdict(false, Verdict.INVALID_ENTRY + e.getMessage());
         }
         listener.accept(position, state);
         steps.applied(position, time, before, state);

@@ -354,6 +354,10 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
+        Optional<Answer> refusal = RequestTextCheck.refusal(verb);
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(refusal.get());
+        }
         if (wouldStoreStars(verb)) {
             return CompletableFuture.completedFuture(new Answer.Refused(
                     LeaderRequests.NOT_NOW,

@@ -37,7 +37,7 @@ final class VerbCodec {
         return Xml.compact(write(verb).with("origin", verb.origin())).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static Element write(Verb verb) {
+    static Element write(Verb verb) {
         if (verb instanceof Verb.ChangeConfiguration v) {
             CibRequest r = v.request();
             Element e = Element.of("configure", "operation", r.operation().name(), "target", r.target())

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Score;
 import org.systole.core.state.OperationRecord.Ended;
 
 /** Writes results into a node's operation history: what is known afterwards, and what counts as a failure. */
@@ -277,9 +278,16 @@ final class History {
         boolean fatal = result.operation().equals("stop")
                 || result.operation().equals("start") && AppliedOption.START_FAILURE_IS_FATAL.in(state);
         String before = node.attributes().getOrDefault("fail-count-" + suffix, "0");
-        String now = fatal || before.equals("INFINITY") ? "INFINITY" : String.valueOf(Long.parseLong(before) + 1);
+        String now = fatal || before.equals("INFINITY") ? "INFINITY" : incremented(before);
         node = node.withAttribute("fail-count-" + suffix, Optional.of(now))
                 .withAttribute("last-failure-" + suffix, Optional.of(String.valueOf(at)));
+    }
+
+    /** An operator can set the attribute to any text. */
+    private String incremented(String count) {
+        return state.level() >= LogLevel.LENIENT_FAIL_COUNTS
+                ? Score.text(Score.add(Math.max(0, Score.of(count, 0)), 1))
+                : String.valueOf(Long.parseLong(count) + 1);
     }
 
     /** The node with the resource's history and failures forgotten; what is under way there stays. */

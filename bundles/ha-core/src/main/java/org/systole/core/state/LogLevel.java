@@ -66,6 +66,9 @@ public final class LogLevel {
     /** The state machine reads cluster options as the scheduler does: with rules, scores, references and aliases. */
     public static final int RESOLVED_OPTIONS = 4;
 
+    /** A failure is counted even if the fail count is no number. */
+    public static final int LENIENT_FAIL_COUNTS = 4;
+
     /** A transient attribute can be incremented by an entry. */
     public static final int INCREMENTS = 4;
 

@@ -12,6 +12,9 @@ import java.util.Objects;
 public record Verdict(boolean accepted, String text) {
     public static final Verdict DONE = new Verdict(true, "");
 
+    /** Begins the text of the verdict on an entry that cannot be decoded or applied; a retry fails alike. */
+    public static final String INVALID_ENTRY = "the entry cannot be applied: ";
+
     public Verdict {
         Objects.requireNonNull(text);
     }

@@ -37,6 +37,10 @@ final class SingleNode implements AutoCloseable {
 
     final LoneLink link = new LoneLink(NAME);
     final RunningNode node;
+
+    /** If set, monitors of a running resource fail with this message. */
+    volatile String monitorFailure;
+
     private final List<AgentCall> calls = new CopyOnWriteArrayList<>();
 
     /** One call of the agent. */
@@ -62,6 +66,9 @@ final class SingleNode implements AutoCloseable {
             }
             calls.add(new AgentCall(Instant.now(), request));
             if (request.operation() == Operation.MONITOR) {
+                if (running && monitorFailure != null) {
+                    return Result.failed(monitorFailure);
+                }
                 return running ? Result.ok() : Result.notRunning("");
             }
             running = request.operation() != Operation.STOP;

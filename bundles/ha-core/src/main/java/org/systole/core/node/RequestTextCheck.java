@@ -1,0 +1,48 @@
+package org.systole.core.node;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.systole.cib.Element;
+import org.systole.cib.XmlCharacters;
+import org.systole.core.command.ClusterAccess.Answer;
+import org.systole.core.command.ClusterAccess.Verb;
+
+/** Refuses a request whose text the log cannot store unchanged. The text is not repeated, as it may be a secret. */
+final class RequestTextCheck {
+    private static final int BAD_DATA = 65;
+
+    private RequestTextCheck() {}
+
+    static Optional<Answer> refusal(Verb verb) {
+        Element request = asElement(verb);
+        return Stream.concat(Stream.of(request), request.descendants())
+                .flatMap(element -> element.attributes().entrySet().stream()
+                        .filter(attribute -> !XmlCharacters.areLegal(attribute.getValue()))
+                        .map(attribute -> "the " + attribute.getKey() + " of " + describe(element)))
+                .findFirst()
+                .map(place -> new Answer.Refused(
+                        BAD_DATA,
+                        "nothing was changed: " + place + " contains a control character or invalid Unicode, which"
+                                + " the cluster cannot store; remove it, or encode the value, for example in Base64"));
+    }
+
+    private static Element asElement(Verb verb) {
+        if (verb instanceof Verb.OnBehalf wrapped) {
+            return asElement(wrapped.verb());
+        }
+        if (verb instanceof Verb.TakeAttribute attribute) {
+            return Element.of(
+                    "attribute",
+                    "name",
+                    attribute.name(),
+                    "value",
+                    attribute.value().orElse(""));
+        }
+        return VerbCodec.write(verb);
+    }
+
+    private static String describe(Element element) {
+        String name = element.attribute("name", element.id());
+        return name.isEmpty() ? "the request" : element.name() + " " + XmlCharacters.replaceIllegal(name);
+    }
+}
