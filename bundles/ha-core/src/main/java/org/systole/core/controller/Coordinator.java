@@ -43,6 +43,7 @@ final class Coordinator {
 
     private final Absences absences;
     private final Forgetting forgetting;
+    private final MissingAgentProbes missingAgents;
     private final LockLimit lockLimit;
     private final DateRuleTimer dateRules;
     private final SortedSet<NodeId> membershipUnderWay = new TreeSet<>();
@@ -67,6 +68,7 @@ final class Coordinator {
         this.planning = new Planning(known);
         this.absences = new Absences(known);
         this.forgetting = new Forgetting(known);
+        this.missingAgents = new MissingAgentProbes(known);
         this.lockLimit = new LockLimit(known);
         this.dateRules = new DateRuleTimer(known);
     }
@@ -292,6 +294,7 @@ final class Coordinator {
     void planned(Event.Planned event) {
         if (known.coordinating() && planning.made(event)) {
             sayWaiting();
+            event.plan().ifPresent(missingAgents::planned);
             forgetting.decide(planning);
             if (!intentsUnderWay) {
                 begin(planning.intents());

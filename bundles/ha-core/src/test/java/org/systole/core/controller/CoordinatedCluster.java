@@ -121,6 +121,14 @@ final class CoordinatedCluster {
         return List.copyOf(state().fencings().values());
     }
 
+    /** The node reports that it has no agent for the services. */
+    CoordinatedCluster withoutServiceAgent(NodeId node) {
+        SortedSet<String> offered = new TreeSet<>(state().node(node).agents());
+        offered.remove("ocf:x:Y");
+        members.apply(new Entry.Agents(node, Members.life(node), offered, 100));
+        return this;
+    }
+
     CoordinatedCluster attribute(NodeId node, String name, String value) {
         members.apply(new Entry.SetAttribute(node, name, Optional.of(value), 100));
         return this;
@@ -231,6 +239,8 @@ final class CoordinatedCluster {
         String instance = intent.resource() + " on " + node;
         String operation = intent.operation() + " " + instance;
         int rc = 0;
+        boolean agentMissing = !state().node(node).agents().contains(
+                state().node(node).resources().get(intent.resource()).agent());
         if (intent.isProbe()) {
             probes++;
             rc = running.contains(instance) ? 0 : NOT_RUNNING;
@@ -245,7 +255,7 @@ final class CoordinatedCluster {
             }
         }
         Entry.Result result = new Entry.Result(
-                intent.resource(), intent.operation(), 0, pending.id(), false, Ended.DONE, rc, "", intent.digest(), 1);
+                intent.resource(), intent.operation(), 0, pending.id(), agentMissing, Ended.DONE, rc, "", intent.digest(), 1);
         members.apply(new Entry.Results(node, Members.life(node), List.of(result), members.known.wallSeconds));
     }
 }
