@@ -125,7 +125,11 @@ final class ForegroundProcess implements NodeProcess {
             } else {
                 log.error("SY-1904 The node ends: {}", why);
             }
-            new Thread(() -> System.exit(code), "systole-exit").start();
+            try {
+                new Thread(() -> System.exit(code), "systole-exit").start();
+            } catch (OutOfMemoryError noThread) {
+                Main.halt(code);
+            }
         }
     }
 

@@ -31,6 +31,7 @@ public final class Main {
             Options options = Options.parse(Path.of(args[0]), words, System.getenv());
             BaseDirectory base = BaseDirectory.take(options.base());
             logTo(base);
+            Thread.setDefaultUncaughtExceptionHandler(new FatalErrorHandler(Main::halt));
             NativeEncoding.problem(System.getProperties())
                     .ifPresent(problem -> LoggerFactory.getLogger(Main.class).warn("SY-1530 {}", problem));
             ForegroundProcess.start(options, base).await();
@@ -48,6 +49,15 @@ public final class Main {
         }
         System.setOut(LineStream.printStream(LoggerFactory.getLogger("stdout")::info));
         System.setErr(LineStream.printStream(line -> ERRORS.warn("SY-1912 {}", line)));
+    }
+
+    /** The same as {@link #end}, also on a thread that is interrupted. */
+    static void halt(int code) {
+        try {
+            end(code);
+        } catch (InterruptedException e) {
+            Runtime.getRuntime().halt(code);
+        }
     }
 
     /** Ends the process at once, after the log is written; usable inside a shutdown hook. */

@@ -27,6 +27,7 @@ import org.systole.api.process.OperationMark;
 import org.systole.api.process.Ticker;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.Offers.Lease;
+import org.systole.core.thread.EssentialThread;
 
 /**
  * Calls agents on worker threads: one operation at a time per resource, in the order submitted, and as many at once
@@ -74,11 +75,8 @@ public final class OperationRunner implements AutoCloseable {
         this.ticker = ticker;
         this.room = new Room(processors, ticker);
         AtomicInteger number = new AtomicInteger();
-        this.workers = Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(task, "systole-agent-" + number.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.workers = Executors.newCachedThreadPool(
+                task -> new EssentialThread(task, "systole-agent-" + number.incrementAndGet()));
     }
 
     /** The ways a call can end. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.systole.core.thread.EssentialThread;
 
 /** Does things later. Tests bring one whose time they move themselves. */
 public interface Timers extends AutoCloseable {
@@ -20,11 +21,7 @@ public interface Timers extends AutoCloseable {
 
     /** Timers of one daemon thread. */
     static Timers system(String threadName) {
-        ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, threadName);
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1, EssentialThread.factory(threadName));
         clock.setRemoveOnCancelPolicy(true);
         clock.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return new Timers() {

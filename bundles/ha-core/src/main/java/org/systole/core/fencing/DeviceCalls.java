@@ -27,6 +27,7 @@ import org.systole.core.fencing.FencingDevices.Device;
 import org.systole.core.fencing.FencingParameters.Problem;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.Offers.Lease;
+import org.systole.core.thread.EssentialThread;
 
 /**
  * Calls drivers: for each device no more than it takes at a time, each call no longer than it may last and no longer
@@ -50,9 +51,7 @@ final class DeviceCalls implements AutoCloseable {
     }
 
     static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
+        return new EssentialThread(task, name);
     }
 
     private record Turns(int limit, Semaphore free) {}
@@ -138,6 +137,9 @@ final class DeviceCalls implements AutoCloseable {
         }
         try (Lease<FencingDriver> held = lease.get()) {
             return Optional.of(held.service().metadata());
+        } catch (LinkageError | AssertionError | StackOverflowError e) {
+            // As an Error, the fault of a plug-in would end an essential thread, and with it the process.
+            throw new IllegalStateException("the fencing driver " + type + " cannot describe itself: " + e, e);
         }
     }
 

@@ -37,6 +37,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
+import org.systole.core.thread.EssentialThread;
 
 /** Carries the controller's effects out. Called on the controller's thread; whatever takes time goes elsewhere. */
 final class NodeEdge implements Effect.Visitor<Void> {
@@ -61,11 +62,8 @@ final class NodeEdge implements Effect.Visitor<Void> {
     private final RecurringMonitors<Event.MonitorKey, Event.Execution> monitors;
     private final Map<Long, CompletableFuture<Answer>> questions = new ConcurrentHashMap<>();
     /** Beside the controller, which must get on however many operations begin, and whatever that takes. */
-    private final ExecutorService beginner = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "systole-operations");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService beginner =
+            Executors.newSingleThreadExecutor(EssentialThread.factory("systole-operations"));
 
     NodeEdge(Parts parts) {
         this.parts = parts;

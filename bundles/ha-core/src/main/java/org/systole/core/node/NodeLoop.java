@@ -15,6 +15,7 @@ import org.systole.core.controller.Event;
 import org.systole.core.controller.NodeController;
 import org.systole.core.membership.PauseDetector;
 import org.systole.core.membership.StallWatchdog;
+import org.systole.core.thread.EssentialThread;
 
 /**
  * The node's one loop: takes events from a bounded queue, lets the controller decide, carries the effects out. States
@@ -74,7 +75,7 @@ final class NodeLoop implements AutoCloseable {
         this.pauses = new PauseDetector(
                 pauseLimit, System::nanoTime, gap -> stepNow(new Event.Paused(gap.toMillis()), System.nanoTime()));
         this.progress = watchdog.watch("the controller");
-        this.thread = new Thread(this::run, "systole-controller");
+        this.thread = new EssentialThread(this::run, "systole-controller");
     }
 
     /** From now on a longer gap is told. */

@@ -10,6 +10,7 @@ import org.systole.core.controller.Brain;
 import org.systole.core.controller.Event;
 import org.systole.core.controller.PlanMaker;
 import org.systole.core.controller.PlanRequest;
+import org.systole.core.thread.EssentialThread;
 import org.systole.policy.Plan;
 import org.systole.policy.SnapshotInput;
 
@@ -20,11 +21,8 @@ final class Planner implements AutoCloseable {
     private final PlanMaker maker;
     private final Consumer<Event> tell;
     private final Record record;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
-        Thread planner = new Thread(task, "systole-planner");
-        planner.setDaemon(true);
-        return planner;
-    });
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(EssentialThread.factory("systole-planner"));
 
     /** Takes note of a plan and what it was made of; never waits. */
     interface Record {

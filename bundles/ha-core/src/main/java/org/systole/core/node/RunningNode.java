@@ -1,5 +1,6 @@
 package org.systole.core.node;
 
+import org.systole.core.thread.EssentialThread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -91,11 +92,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
     private final DriverTraits traits;
     private final ClockRounds clocks;
     private final Rehearsal rehearsal = new Rehearsal(this::now);
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "systole-watchdog");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-watchdog"));
     private final LogTrouble logTrouble;
     private final AtomicLong tickets = new AtomicLong();
     private final CompletableFuture<Left> left = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 package org.systole.core.replication;
 
+import org.systole.core.thread.EssentialThread;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,11 +44,7 @@ public final class ClusterNode implements AutoCloseable {
     private final JGroupsMembership membership;
     private final JGroupsMessenger messenger = new JGroupsMessenger();
     private final RaftLog replicated;
-    private final ExecutorService joiner = Executors.newSingleThreadExecutor(work -> {
-        Thread thread = new Thread(work, "systole-join");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService joiner = Executors.newSingleThreadExecutor(EssentialThread.factory("systole-join"));
     private volatile Incarnation incarnation;
     private volatile KeyRing keys;
     /** The settings with the times that are used now. */

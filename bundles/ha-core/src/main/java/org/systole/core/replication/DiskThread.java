@@ -1,5 +1,6 @@
 package org.systole.core.replication;
 
+import org.systole.core.thread.EssentialThread;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -13,11 +14,7 @@ import org.systole.core.membership.StallWatchdog;
  * caller waits, whatever happens.
  */
 final class DiskThread {
-    private final ExecutorService executor = Executors.newSingleThreadExecutor(work -> {
-        Thread thread = new Thread(work, "systole-log-disk");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService executor = Executors.newSingleThreadExecutor(EssentialThread.factory("systole-log-disk"));
     private volatile StallWatchdog.Progress progress;
 
     /** Reports the beginning and end of each piece of work to a watchdog. */

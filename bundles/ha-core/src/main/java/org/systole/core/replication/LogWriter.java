@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.systole.core.replication.ReplicatedLog.Position;
+import org.systole.core.thread.EssentialThread;
 
 /**
  * Appends batches to the newest segment and moves on to the next, whose space a second thread has taken in advance. All
@@ -26,11 +27,8 @@ final class LogWriter {
     private final UUID disk;
     private final int sectors;
     private final Deque<Segment.Header> live = new ArrayDeque<>();
-    private final ExecutorService allocator = Executors.newSingleThreadExecutor(work -> {
-        Thread thread = new Thread(work, "systole-log-space");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService allocator =
+            Executors.newSingleThreadExecutor(EssentialThread.factory("systole-log-space"));
 
     private FileOperations.Output active;
     private Segment.Header current;

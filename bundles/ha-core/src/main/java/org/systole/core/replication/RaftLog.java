@@ -1,5 +1,6 @@
 package org.systole.core.replication;
 
+import org.systole.core.thread.EssentialThread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -26,11 +27,7 @@ final class RaftLog implements ReplicatedLog {
     private final LogStore store;
     private final Duration timeout;
     private final Stay stay;
-    private final ExecutorService answers = Executors.newSingleThreadExecutor(work -> {
-        Thread thread = new Thread(work, "systole-log-answers");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService answers = Executors.newSingleThreadExecutor(EssentialThread.factory("systole-log-answers"));
     private volatile Started started;
     private volatile GuardedRaft engine;
     private volatile Leadership leadership = Leadership.NONE;

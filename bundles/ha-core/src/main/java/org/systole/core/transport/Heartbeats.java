@@ -30,6 +30,7 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
+import org.systole.core.thread.EssentialThread;
 
 /**
  * Says on every network several times a second that this node lives, and hears the others. One thread does nothing else
@@ -64,7 +65,7 @@ final class Heartbeats implements AutoCloseable {
     private final List<PacketSizes> sizes = new ArrayList<>();
     private final Map<Integer, SortedMap<NodeId, Integer>> narrow = new TreeMap<>();
     private final ByteBuffer buffer = ByteBuffer.allocate(Ports.LAST);
-    private final Thread thread = new Thread(this::run, "systole-heartbeat");
+    private final Thread thread = new EssentialThread(this::run, "systole-heartbeat");
     private volatile Set<NodeId> members = Set.of();
     private final AtomicReference<Collection<NodeId>> changed = new AtomicReference<>();
     private final AtomicReference<Long> deadtime = new AtomicReference<>();
@@ -115,7 +116,6 @@ final class Heartbeats implements AutoCloseable {
             sizes.add(new PacketSizes());
             heard.add(-OPEN_AGAIN_MILLIS);
         });
-        thread.setDaemon(true);
         thread.setPriority(Thread.MAX_PRIORITY);
     }
 

@@ -15,6 +15,7 @@ import org.jgroups.Address;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.blocks.cs.Connection;
 import org.jgroups.protocols.TCP;
+import org.systole.core.thread.EssentialThread;
 
 /**
  * TCP with a sending thread per address. JGroups sends to one after the other on one thread, so that connecting to a
@@ -63,11 +64,7 @@ final class QueueingTcp extends TCP {
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(MOST_QUEUED),
-                work -> {
-                    Thread thread = new Thread(work, "systole-send-" + dest);
-                    thread.setDaemon(true);
-                    return thread;
-                },
+                EssentialThread.factory("systole-send-" + dest),
                 new ThreadPoolExecutor.DiscardPolicy());
         executor.allowCoreThreadTimeOut(true);
         return executor;
