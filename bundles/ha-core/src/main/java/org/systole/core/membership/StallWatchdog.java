@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Notices that something which must make progress does not: the controller's loop, the log's disk. Membership alone
+ * Notices that something which must make progress does not, such as the controller's loop. Membership alone
  * would keep such a node, because its heartbeats come from other threads. Call {@link #check} regularly from a timer.
  *
  * <p>Only time in which this process ran counts: while a machine is frozen or has no processor for this node, the timer

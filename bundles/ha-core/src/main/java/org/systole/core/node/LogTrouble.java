@@ -24,6 +24,7 @@ final class LogTrouble implements Listener {
     private final ScheduledExecutorService later;
     private final Consumer<String> fail;
     private volatile boolean failed;
+    private volatile boolean blocked;
     private volatile Optional<String> problem = Optional.empty();
 
     /** @param fail ends the node */
@@ -63,6 +64,25 @@ final class LogTrouble implements Listener {
             log.info("There is space for the log again.");
         }
         controller.accept(new Event.LogUsable(!full));
+    }
+
+    @Override
+    public void blocked(boolean now) {
+        blocked = now;
+        if (now) {
+            log.error(
+                    "SY-1218 A write to the replicated log hangs. This node has left the cluster, so that the others can"
+                            + " recover its resources; check the disk of {}.",
+                    settings.base());
+        } else {
+            log.warn("SY-1219 The write to the replicated log has finished. This node rejoins the cluster.");
+            controller.accept(new Event.WasAway());
+        }
+    }
+
+    /** Whether the node has left because its log hangs. */
+    boolean isBlocked() {
+        return blocked;
     }
 
     private String noSpace() {

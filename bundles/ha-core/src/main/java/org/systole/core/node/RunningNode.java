@@ -1,5 +1,6 @@
 package org.systole.core.node;
 
+import org.systole.core.controller.Effect;
 import org.systole.core.thread.EssentialThread;
 import java.io.IOException;
 import java.time.Duration;
@@ -96,12 +97,8 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
     private final LogTrouble logTrouble;
     private final AtomicLong tickets = new AtomicLong();
     private final CompletableFuture<Left> left = new CompletableFuture<>();
-    private final RenderedCib rendered = new RenderedCib();
+    private final SnapshotCache snapshots = new SnapshotCache();
     private volatile NodeSnapshot now;
-    private volatile Shown shown;
-
-    /** The newest form for commands and what it was made of: many look at it while nothing happens. */
-    private record Shown(NodeSnapshot of, List<String> local, Snapshot snapshot) {}
 
     /** How the node's part ended. */
     record Left(int code, String why) {}
@@ -183,12 +180,18 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         this.watchdog = new StallWatchdog(stepLimit, System::nanoTime, stalls::begins, stalls::ends);
         this.loop = new NodeLoop(
                 controller,
-                effect -> effect.accept(edge),
+                this::carryOut,
                 this::show,
                 ClockRounds::monotonicMillis,
                 () -> TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
                 settings.deadtime(),
                 watchdog);
+    }
+
+    private void carryOut(Effect effect) {
+        if (!(effect instanceof Effect.FeedWatchdog && logTrouble.isBlocked())) {
+            effect.accept(edge);
+        }
     }
 
     private void show(NodeController controller) {
@@ -329,8 +332,12 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public Snapshot snapshot() {
-        NodeSnapshot taken = now;
-        List<String> local = Stream.of(
+        return snapshots.get(now, ownProblems());
+    }
+
+    /** What is wrong on this node, apart from what the controller knows. */
+    private List<String> ownProblems() {
+        return Stream.of(
                         logTrouble.problem().stream(),
                         machineWatchdog.flatMap(Watchdog::problem).stream(),
                         localCib.problems().stream(),
@@ -339,14 +346,6 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
                         localProblems.get().stream())
                 .flatMap(all -> all)
                 .toList();
-        Shown last = shown;
-        if (last == null || !last.of().shows(taken) || !last.local().equals(local)) {
-            synchronized (rendered) {
-                last = new Shown(taken, local, taken.forCommands(local, rendered));
-            }
-            shown = last;
-        }
-        return last.snapshot();
     }
 
     @Override

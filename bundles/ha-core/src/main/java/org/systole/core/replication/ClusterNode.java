@@ -1,6 +1,5 @@
 package org.systole.core.replication;
 
-import org.systole.core.thread.EssentialThread;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +22,7 @@ import org.systole.core.membership.Passport;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.Incarnation;
+import org.systole.core.thread.EssentialThread;
 import org.systole.core.transport.ClusterChannel;
 import org.systole.core.transport.JGroupsMessenger;
 import org.systole.core.transport.LostNetwork;
@@ -130,6 +130,11 @@ public final class ClusterNode implements AutoCloseable {
         return now == null ? List.of() : now.narrowNetworks();
     }
 
+    /** Whether the log on this node has been blocked for several seconds, usually by a hanging disk. */
+    public boolean isLogStalled() {
+        return replicated.isStalled();
+    }
+
     /** The log; starting it lets the node join. Close the node, not the log. */
     public ReplicatedLog log() {
         return replicated;
@@ -211,6 +216,21 @@ public final class ClusterNode implements AutoCloseable {
                     replicated.spaceAgain();
                     ClusterNode.this.join();
                 }
+            });
+        }
+
+        @Override
+        public void leaveWhileBlocked() {
+            ClusterChannel now = channel;
+            if (now == null) {
+                return;
+            }
+            now.mute();
+            later(() -> {
+                membership.detached(incarnation);
+                replicated.blocked(true);
+                leave(); // stops the heartbeats, then waits for the engine
+                replicated.blocked(false);
             });
         }
 

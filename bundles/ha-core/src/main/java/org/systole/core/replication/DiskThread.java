@@ -1,12 +1,11 @@
 package org.systole.core.replication;
 
-import org.systole.core.thread.EssentialThread;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.systole.core.membership.StallWatchdog;
+import org.systole.core.thread.EssentialThread;
 
 /**
  * Runs everything that touches the log's files, one thing at a time, on a thread of its own: an interrupt of the
@@ -14,13 +13,8 @@ import org.systole.core.membership.StallWatchdog;
  * caller waits, whatever happens.
  */
 final class DiskThread {
-    private final ExecutorService executor = Executors.newSingleThreadExecutor(EssentialThread.factory("systole-log-disk"));
-    private volatile StallWatchdog.Progress progress;
-
-    /** Reports the beginning and end of each piece of work to a watchdog. */
-    void report(StallWatchdog.Progress to) {
-        progress = to;
-    }
+    private final ExecutorService executor =
+            Executors.newSingleThreadExecutor(EssentialThread.factory("systole-log-disk"));
 
     /** Work on files. */
     interface Work<T> {
@@ -30,18 +24,10 @@ final class DiskThread {
     <T> T run(Work<T> work) throws IOException {
         CompletableFuture<T> done = new CompletableFuture<>();
         executor.execute(() -> {
-            StallWatchdog.Progress watched = progress;
-            if (watched != null) {
-                watched.begin();
-            }
             try {
                 done.complete(work.run());
             } catch (IOException | RuntimeException | Error e) {
                 done.completeExceptionally(e);
-            } finally {
-                if (watched != null) {
-                    watched.end();
-                }
             }
         });
         return await(done);

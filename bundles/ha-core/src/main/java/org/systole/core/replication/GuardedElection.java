@@ -30,7 +30,7 @@ import org.systole.core.transport.MemberAddress;
  * here: before it asks for votes the coordinator asks how things stand, so that a leader that is alive is not deposed
  * after a merge, and a cluster is founded only on a majority of empty disks when no other can be seen; who misses a
  * leader says so; answers to an earlier round are not counted; and a node whose disk is not admitted, or full, has no
- * vote.
+ * vote. A member whose log is blocked ({@link StallMonitor}) neither leads nor counts votes.
  */
 final class GuardedElection extends BaseElection {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedElection.class);
@@ -54,6 +54,7 @@ final class GuardedElection extends BaseElection {
 
     private final GuardedRaft engine;
     private final VoterListExchange voterLists;
+    private final StallMonitor stalls;
     private final Object lock = new Object();
     private final Map<Address, ElectionNotice> standings = new HashMap<>();
     private final ElectionPace pace = new ElectionPace(System.nanoTime());
@@ -68,8 +69,10 @@ final class GuardedElection extends BaseElection {
     private volatile int rounds;
     private volatile boolean closed;
 
-    GuardedElection(GuardedRaft engine) {
+    /** @param onHang called when the engine has been blocked for so long that the node must leave; must not wait */
+    GuardedElection(GuardedRaft engine, Runnable onHang) {
         this.engine = engine;
+        this.stalls = new StallMonitor(engine, this, this::isMajority, onHang);
         this.voterLists = new VoterListExchange(engine);
         setId(ID);
         voteTimeout(500);
@@ -79,13 +82,31 @@ final class GuardedElection extends BaseElection {
     public void start() throws Exception {
         super.start();
         ticks.start(getTransport().getTimer());
+        stalls.start(getTransport().getTimer());
     }
 
     @Override
     public void stop() {
         closed = true;
         ticks.stop();
+        stalls.stop();
         super.stop();
+    }
+
+    /** Null before the first view. */
+    View currentView() {
+        return view;
+    }
+
+    boolean isStalled() {
+        return stalls.isStalled();
+    }
+
+    /** The first member of the view that is able to count votes stands in for its coordinator. */
+    @Override
+    protected boolean isViewCoordinator() {
+        View present = view;
+        return present != null && stalls.eligible(present).get(0).equals(local_addr);
     }
 
     // ---------------------------------------------------------------- when
@@ -123,8 +144,12 @@ final class GuardedElection extends BaseElection {
     }
 
     private boolean majorityOfNames(View of) {
+        return isMajority(of.getMembers());
+    }
+
+    private boolean isMajority(List<Address> members) {
         Set<String> names = new HashSet<>();
-        of.getMembers().stream()
+        members.stream()
                 .flatMap(address -> MemberAddress.of(address).stream())
                 .map(member -> member.node().value())
                 .filter(engine.members()::contains)
@@ -133,7 +158,7 @@ final class GuardedElection extends BaseElection {
     }
 
     private void tick() {
-        forgetDepartedLeader();
+        forgetIneligibleLeader();
         View present = view;
         if (closed || engine.halted() || present == null || isSettled() || !majorityOfNames(present)) {
             return;
@@ -167,20 +192,20 @@ final class GuardedElection extends BaseElection {
         }
     }
 
-    /** A message that was queued before a view change can name a leader that the new view has removed. */
-    private void forgetDepartedLeader() {
-        engine.alone(() -> engine.leader() == null || isLeaderInView() ? null : engine.setLeaderAndTerm(null));
+    /** The leader has stalled, or a message that was queued before a view change named one that has left. */
+    private void forgetIneligibleLeader() {
+        engine.alone(() -> engine.leader() == null || hasEligibleLeader() ? null : engine.setLeaderAndTerm(null));
     }
 
-    private boolean isLeaderInView() {
+    private boolean hasEligibleLeader() {
         Address leader = engine.leader();
         View present = view;
-        return leader != null && (present == null || present.containsMember(leader));
+        return leader != null && (present == null || stalls.eligible(present).contains(leader));
     }
 
     /** Somebody leads, and nobody doubts it: as nearly always. */
     private boolean isSettled() {
-        boolean led = isLeaderInView();
+        boolean led = hasEligibleLeader();
         ticksWithoutLeader = led ? 0 : ticksWithoutLeader;
         return led && survey == 0 && !missed;
     }
@@ -189,7 +214,7 @@ final class GuardedElection extends BaseElection {
     void tellCoordinator() {
         View present = view;
         if (present != null && !closed) {
-            tell(present.getCoord(), Kind.NO_LEADER, 0);
+            tell(stalls.eligible(present).get(0), Kind.NO_LEADER, 0);
         }
     }
 
@@ -322,7 +347,8 @@ final class GuardedElection extends BaseElection {
 
     @Override
     protected void handleMessage(Message message, RaftHeader header) {
-        if (closed || engine.halted()) {
+        // While the engine is blocked, each message would tie up another thread.
+        if (closed || engine.halted() || stalls.receive(message.getSrc(), header) || stalls.isStalled()) {
             return;
         }
         voterLists.receive(message, header);

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.systole.core.membership.StallWatchdog;
 import org.systole.core.replication.ReplicatedLog.Position;
 import org.systole.core.replication.SnapshotFile.Snapshot;
 
@@ -109,11 +108,6 @@ final class LogStore implements AutoCloseable {
             }
             throw e;
         }
-    }
-
-    /** Reports disk work to a watchdog. */
-    void report(StallWatchdog.Progress progress) {
-        thread.report(progress);
     }
 
     /** Identifies this disk's part of the log: a replaced or emptied disk has another one. */

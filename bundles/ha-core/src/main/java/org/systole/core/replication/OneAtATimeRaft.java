@@ -2,6 +2,8 @@ package org.systole.core.replication;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -22,11 +24,13 @@ abstract class OneAtATimeRaft extends RAFT {
     }
 
     private final ReentrantLock turn = new ReentrantLock();
+    private final AtomicLong lockChanges = new AtomicLong();
     private volatile boolean halted;
 
     /** Runs something while nothing else changes the engine's state. */
     final <T> T alone(Supplier<T> work) {
         turn.lock();
+        countLockChange();
         try {
             return work.get();
         } catch (LogFailed e) {
@@ -34,8 +38,21 @@ abstract class OneAtATimeRaft extends RAFT {
             throw e;
         } finally {
             changed();
+            countLockChange();
             turn.unlock();
         }
+    }
+
+    private void countLockChange() {
+        if (turn.getHoldCount() == 1) {
+            lockChanges.incrementAndGet();
+        }
+    }
+
+    /** Identifies the step that holds the lock; empty if none does. Never waits. */
+    final OptionalLong currentStep() {
+        long changes = lockChanges.get();
+        return changes % 2 == 1 ? OptionalLong.of(changes) : OptionalLong.empty();
     }
 
     /** Runs something on the engine's thread, unless the engine has stopped. */

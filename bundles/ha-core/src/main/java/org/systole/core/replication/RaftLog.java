@@ -1,6 +1,5 @@
 package org.systole.core.replication;
 
-import org.systole.core.thread.EssentialThread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.jgroups.stack.Protocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
+import org.systole.core.thread.EssentialThread;
 import org.systole.core.transport.TimeLimit;
 
 /**
@@ -27,9 +27,11 @@ final class RaftLog implements ReplicatedLog {
     private final LogStore store;
     private final Duration timeout;
     private final Stay stay;
-    private final ExecutorService answers = Executors.newSingleThreadExecutor(EssentialThread.factory("systole-log-answers"));
+    private final ExecutorService answers =
+            Executors.newSingleThreadExecutor(EssentialThread.factory("systole-log-answers"));
     private volatile Started started;
     private volatile GuardedRaft engine;
+    private volatile GuardedElection currentElection;
     private volatile Leadership leadership = Leadership.NONE;
 
     private record Started(LogMachine machine, Listener listener) {}
@@ -48,6 +50,9 @@ final class RaftLog implements ReplicatedLog {
 
         /** There is no space; joins again, and says so by {@link RaftLog#spaceAgain}, when there is. */
         void leaveUntilSpace();
+
+        /** The engine hangs. Goes silent at once, and reports both that and its end to {@link RaftLog#blocked}. */
+        void leaveWhileBlocked();
     }
 
     /**
@@ -111,7 +116,8 @@ final class RaftLog implements ReplicatedLog {
                 tell(election[0]::tellCoordinator);
             }
         });
-        election[0] = new GuardedElection(raft);
+        election[0] = new GuardedElection(raft, stay::leaveWhileBlocked);
+        currentElection = election[0];
         engine = raft;
         return List.of(election[0], raft);
     }
@@ -129,6 +135,18 @@ final class RaftLog implements ReplicatedLog {
         Started now = started;
         log.info("{} has space for the replicated log again and joins", self);
         tell(() -> now.listener().outOfSpace(false));
+    }
+
+    /** The node has left because the engine hangs, or that has ended. */
+    void blocked(boolean now) {
+        Listener listener = started.listener();
+        tell(() -> listener.blocked(now));
+    }
+
+    /** Whether one step of the engine has been blocked for several seconds. */
+    boolean isStalled() {
+        GuardedElection election = currentElection;
+        return election != null && election.isStalled();
     }
 
     private void tell(Runnable news) {

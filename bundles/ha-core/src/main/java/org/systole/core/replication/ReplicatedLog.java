@@ -98,6 +98,9 @@ public interface ReplicatedLog extends AutoCloseable {
 
         /** No space for the log: the node takes part in nothing until there is again. */
         void outOfSpace(boolean full);
+
+        /** The node has left because its log hangs; or that has ended, and the node can join in a new incarnation. */
+        default void blocked(boolean blocked) {}
     }
 
     /** Certainly not in the log. */

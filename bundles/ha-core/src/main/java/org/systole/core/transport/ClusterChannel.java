@@ -94,6 +94,9 @@ public final class ClusterChannel implements AutoCloseable {
         channel.setReceiver(new Receiver() {
             @Override
             public void viewAccepted(View view) {
+                if (seal.isMuted()) {
+                    return; // it was held up, and is out of date
+                }
                 heartbeats.members(names(view.getMembers()));
                 viewListeners.forEach(listener -> listener.accept(view));
             }
@@ -256,6 +259,11 @@ public final class ClusterChannel implements AutoCloseable {
         } catch (Exception e) {
             throw new IOException("sending to " + MemberAddress.nameOf(to) + " failed: " + e.getMessage(), e);
         }
+    }
+
+    /** Stops sending and receiving for good, without waiting for any lock. The channel must still be closed. */
+    public void mute() {
+        seal.mute();
     }
 
     @Override

@@ -27,6 +27,7 @@ final class Seal extends Protocol {
     private final SealedBox box;
     private final SealReports reports;
     private final BooleanSupplier several;
+    private volatile boolean muted;
 
     /** @param several whether messages may come over several ways, so that a second copy is no news */
     Seal(SealedBox box, SealReports reports, BooleanSupplier several) {
@@ -40,8 +41,20 @@ final class Seal extends Protocol {
         box.use(ring);
     }
 
+    /** Drops all messages from now on, in both directions. */
+    void mute() {
+        muted = true;
+    }
+
+    boolean isMuted() {
+        return muted;
+    }
+
     @Override
     public Object down(Message message) {
+        if (muted) {
+            return null;
+        }
         if (message.getSrc() == null) {
             message.setSrc(local_addr);
         }
@@ -83,6 +96,9 @@ final class Seal extends Protocol {
     }
 
     private Message open(Message outer) {
+        if (muted) {
+            return null;
+        }
         SealedBox.Opened opened = outer instanceof BytesMessage && outer.hasArray() && outer.getLength() > 0
                 ? box.open(outer.getArray(), outer.getOffset(), outer.getLength())
                 : new SealedBox.Opened.Refused("", SealedBox.Reason.NO_KEY, 0);

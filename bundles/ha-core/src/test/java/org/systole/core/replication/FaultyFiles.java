@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -28,6 +29,7 @@ final class FaultyFiles implements FileOperations {
     private final AtomicInteger stepsLeft = new AtomicInteger(Integer.MAX_VALUE);
     private final AtomicReference<String> failing = new AtomicReference<>("");
     private volatile boolean full;
+    private volatile CompletableFuture<Void> thawed = CompletableFuture.completedFuture(null);
 
     FaultyFiles(Random random) {
         this.random = random;
@@ -46,6 +48,15 @@ final class FaultyFiles implements FileOperations {
     /** Lets the next flush fail that this thread makes, once. */
     void failForceOf(String thread) {
         failing.set(thread);
+    }
+
+    /** Lets every operation wait until {@link #thaw}. */
+    void freeze() {
+        thawed = new CompletableFuture<>();
+    }
+
+    void thaw() {
+        thawed.complete(null);
     }
 
     void full(boolean now) {
@@ -93,6 +104,7 @@ final class FaultyFiles implements FileOperations {
     }
 
     private void step() throws IOException {
+        thawed.join();
         int left = stepsLeft.getAndUpdate(n -> n == Integer.MAX_VALUE ? n : n - 1);
         if (left <= 0) {
             throw new IOException("the power is cut");

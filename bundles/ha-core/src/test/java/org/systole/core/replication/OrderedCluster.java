@@ -122,6 +122,9 @@ final class OrderedCluster implements AutoCloseable {
         public void leaveUntilSpace() {}
 
         @Override
+        public void leaveWhileBlocked() {}
+
+        @Override
         public void leadershipChanged(ReplicatedLog.Leadership leadership) {}
 
         @Override

@@ -50,6 +50,7 @@ final class TestCluster implements AutoCloseable {
         final ListMachine machine = new ListMachine();
         final List<String> failures = new CopyOnWriteArrayList<>();
         final List<Boolean> space = new CopyOnWriteArrayList<>();
+        final List<Boolean> blocked = new CopyOnWriteArrayList<>();
 
         Member(ClusterNode node) {
             this.node = node;
@@ -71,6 +72,11 @@ final class TestCluster implements AutoCloseable {
         @Override
         public void outOfSpace(boolean full) {
             space.add(full);
+        }
+
+        @Override
+        public void blocked(boolean now) {
+            blocked.add(now);
         }
     }
 

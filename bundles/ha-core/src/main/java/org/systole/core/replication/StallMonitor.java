@@ -1,0 +1,107 @@
+package org.systole.core.replication;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jgroups.Address;
+import org.jgroups.EmptyMessage;
+import org.jgroups.Message;
+import org.jgroups.View;
+import org.jgroups.protocols.raft.RaftHeader;
+import org.jgroups.util.TimeScheduler;
+import org.systole.core.replication.ElectionNotice.Kind;
+import org.systole.core.replication.ElectionNotice.Standing;
+
+/**
+ * Detects that the Raft engine is blocked in one step, usually by a hanging disk. The node first announces it, so that
+ * the others elect a leader without it, and later leaves the cluster. Nothing here takes the engine's lock.
+ */
+final class StallMonitor {
+    /** Replacing a leader costs little. A stall of five seconds stays below this limit. */
+    static final Duration ANNOUNCE_AFTER = Duration.ofSeconds(6);
+
+    /** Leaving costs a fencing. */
+    static final Duration LEAVE_AFTER = Duration.ofSeconds(30);
+
+    private static final long SAMPLE_MILLIS = 500;
+
+    /** An announcement is an answer to a survey that no node has begun, which earlier versions ignore. */
+    private static final long STALLED_SURVEY = Long.MIN_VALUE + 1;
+
+    private final GuardedRaft engine;
+    private final GuardedElection election;
+    private final Predicate<List<Address>> isMajority;
+    private final Runnable leave;
+    private final StallTimer timer = new StallTimer();
+    private final StalledMembers stalledMembers = new StalledMembers();
+    private volatile Future<?> sampling = CompletableFuture.completedFuture(null);
+    private volatile boolean stalled;
+    private boolean left;
+
+    /** @param leave called at most once; must not wait */
+    StallMonitor(GuardedRaft engine, GuardedElection election, Predicate<List<Address>> isMajority, Runnable leave) {
+        this.engine = engine;
+        this.election = election;
+        this.isMajority = isMajority;
+        this.leave = leave;
+    }
+
+    /** Samples on the timer's own thread, because the pool's threads may all be waiting for the engine. */
+    void start(TimeScheduler scheduler) {
+        sampling = scheduler.scheduleWithFixedDelay(
+                this::sample, SAMPLE_MILLIS, SAMPLE_MILLIS, TimeUnit.MILLISECONDS, false);
+    }
+
+    void stop() {
+        sampling.cancel(false);
+        stalled = false;
+    }
+
+    /** Whether this node's engine has been blocked for {@link #ANNOUNCE_AFTER}. */
+    boolean isStalled() {
+        return stalled;
+    }
+
+    /** The members of the view that can lead or count votes, in its order. */
+    List<Address> eligible(View view) {
+        return stalledMembers.eligible(view.getMembers(), isMajority, System.nanoTime());
+    }
+
+    /** Records the header if it is an announcement, and returns whether it was. */
+    boolean receive(Address sender, RaftHeader header) {
+        boolean announcement = header instanceof ElectionNotice notice && notice.survey() == STALLED_SURVEY;
+        if (announcement) {
+            stalledMembers.announced(sender, System.nanoTime());
+        }
+        return announcement;
+    }
+
+    private void sample() {
+        Duration blocked = timer.sample(engine.currentStep(), System.nanoTime());
+        stalled = blocked.compareTo(ANNOUNCE_AFTER) >= 0;
+        View view = election.currentView();
+        if (!stalled || left || view == null) {
+            return;
+        }
+        announce();
+        // While a majority is stalled, as on shared storage, nobody could take over.
+        if (blocked.compareTo(LEAVE_AFTER) >= 0 && !eligible(view).contains(election.getAddress())) {
+            left = true;
+            leave.run();
+        }
+    }
+
+    private void announce() {
+        stalledMembers.announced(election.getAddress(), System.nanoTime());
+        ElectionNotice notice = new ElectionNotice(Kind.STANDING, Standing.OUT, false, STALLED_SURVEY, 0);
+        engine.send(
+                election,
+                new EmptyMessage(null)
+                        .putHeader(election.getId(), notice)
+                        .setFlag(Message.Flag.OOB, Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC)
+                        .setFlag(Message.TransientFlag.DONT_LOOPBACK));
+    }
+}
