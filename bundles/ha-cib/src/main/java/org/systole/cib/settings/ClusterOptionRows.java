@@ -40,7 +40,7 @@ final class ClusterOptionRows {
             pe-input-series-max | integer | 4000 | PlanKeeperTest#onlyTheNewestPlansAreKept | How many scheduler inputs are kept; -1 for all.
             pe-warn-series-max | integer | 4000 | PlanKeeperTest#onlyTheNewestPlansAreKept | The same for plans that fence a node.
             pe-error-series-max | integer | -1 | no effect | There is no separate series for plans with errors.
-            cluster-delay | duration | 60s | no effect | The timeout of an operation is enforced by the node that runs it.
+            cluster-delay | duration | 60s | MemberDeadlinesTest#clusterDelaySetsTheLimitButNotBelowThirtySeconds | How long the coordinator waits for a member that makes no progress before it fences it; at least 30 s.
             dc-deadtime | duration | 20s | no effect | The wait for other nodes at a cold start is initdead in ha.cf.
             shutdown-escalation | duration | 20min | no effect | The time that a node has for stopping is SYSTOLE_STOP_LIMIT in its environment.
             node-pending-timeout | duration | 0 | no effect | A node joins the membership and the controller in one step, so it is never pending.

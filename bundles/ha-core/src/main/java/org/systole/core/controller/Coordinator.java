@@ -42,6 +42,7 @@ final class Coordinator {
     private final SortedMap<NodeId, Long> missing = new TreeMap<>();
 
     private final Absences absences;
+    private final MemberDeadlines deadlines;
     private final Forgetting forgetting;
     private final MissingAgentProbes missingAgents;
     private final LockLimit lockLimit;
@@ -67,6 +68,7 @@ final class Coordinator {
         this.unfencing = new Unfencing(known);
         this.planning = new Planning(known);
         this.absences = new Absences(known);
+        this.deadlines = new MemberDeadlines(known);
         this.forgetting = new Forgetting(known);
         this.missingAgents = new MissingAgentProbes(known);
         this.lockLimit = new LockLimit(known);
@@ -89,6 +91,7 @@ final class Coordinator {
                         + " is away. During maintenance it is not fenced, and nothing it may run starts"
                         + " elsewhere; it is given up when that ends: crm_attribute -n maintenance-mode -v false")
                 .forEach(all::add);
+        all.addAll(deadlines.problems());
         all.addAll(leftovers());
         if (!planning.trouble().isEmpty()) {
             all.add(planning.trouble());
@@ -112,6 +115,7 @@ final class Coordinator {
         seedAsked = false;
         intentsUnderWay = false;
         membershipUnderWay.clear();
+        deadlines.reset();
         planning.forget();
         fencing.forget();
         unfencing.forget();
@@ -133,6 +137,10 @@ final class Coordinator {
                         known.effect(Telling.of(e, known.state.facts(), known.position.index()));
                     });
         }
+    }
+
+    void membersBehind(SortedSet<NodeId> members) {
+        deadlines.behind(members);
     }
 
     void seedFound(Element cib, String clusterId) {
@@ -215,6 +223,11 @@ final class Coordinator {
                 membership(record.node(), new Entry.Lost(term(), record.node(), record.incarnation(), why, known.at()));
             }
         }
+        deadlines
+                .check()
+                .forEach((node, why) -> membership(
+                        node,
+                        new Entry.Lost(term(), node, known.state.node(node).incarnation(), why, known.at())));
     }
 
     private long term() {

@@ -1,6 +1,5 @@
 package org.systole.core.controller;
 
-import org.systole.core.state.DiagnosticText;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -12,6 +11,7 @@ import org.systole.core.membership.Membership.View;
 import org.systole.core.replication.ReplicatedLog.Leadership;
 import org.systole.core.replication.ReplicatedLog.Position;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.DiagnosticText;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Incarnation;
 import org.systole.core.state.IntentId;
@@ -28,6 +28,9 @@ public sealed interface Event {
 
     /** These members of the view are silent, or seem to have gone on without this node; told as long as it lasts. */
     record OutOfTouch(SortedSet<NodeId> members) implements Event {}
+
+    /** The members that do not keep up with the log; only the leader is told. */
+    record MembersBehind(SortedSet<NodeId> members) implements Event {}
 
     record LeadershipChanged(Leadership leadership) implements Event {}
 

@@ -81,6 +81,8 @@ public final class NodeController {
         } else if (event instanceof Event.LeadershipChanged e) {
             known.leadership = e.leadership();
             coordinator.leadershipChanged();
+        } else if (event instanceof Event.MembersBehind e) {
+            coordinator.membersBehind(e.members());
         } else if (event instanceof Event.ClockRead e) {
             known.clock.read(e.node(), e.wallMillis(), e.readMillis());
         } else if (event instanceof Event.LogUsable e) {

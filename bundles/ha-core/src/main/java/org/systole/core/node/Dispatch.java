@@ -34,6 +34,7 @@ final class Dispatch {
     static final byte AUDIT = 'A';
     static final byte REPORTS = 'R';
     static final byte ALERTS = 'N';
+    static final byte STATUS = 'H';
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

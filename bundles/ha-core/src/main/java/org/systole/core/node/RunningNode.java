@@ -1,7 +1,5 @@
 package org.systole.core.node;
 
-import org.systole.core.controller.Effect;
-import org.systole.core.thread.EssentialThread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +33,7 @@ import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.TestMessages;
 import org.systole.core.controller.ControllerSettings;
+import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
 import org.systole.core.controller.NodeController;
 import org.systole.core.controller.PolicyBrain;
@@ -49,7 +48,7 @@ import org.systole.core.state.Incarnation;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.RenderedCib;
+import org.systole.core.thread.EssentialThread;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
 final class RunningNode implements ClusterAccess, AutoCloseable {
@@ -92,8 +91,10 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
     private final StallWatchdog watchdog;
     private final DriverTraits traits;
     private final ClockRounds clocks;
+    private final StatusExchange status;
     private final Rehearsal rehearsal = new Rehearsal(this::now);
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-watchdog"));
+    private final ScheduledExecutorService looks =
+            Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-watchdog"));
     private final LogTrouble logTrouble;
     private final AtomicLong tickets = new AtomicLong();
     private final CompletableFuture<Left> left = new CompletableFuture<>();
@@ -176,6 +177,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         this.traits =
                 new DriverTraits(plugIns.fencing(), () -> now.state().configuration(), this::sbdDisks, this::offer);
         this.clocks = new ClockRounds(settings.self(), dispatch, System::currentTimeMillis, this::tell);
+        this.status = statusExchange();
         Stalls stalls = new Stalls(link, looks, this::tell, this::fail);
         this.watchdog = new StallWatchdog(stepLimit, System::nanoTime, stalls::begins, stalls::ends);
         this.loop = new NodeLoop(
@@ -197,6 +199,15 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
     private void show(NodeController controller) {
         now = NodeSnapshot.of(settings.self(), controller);
         own.shows(controller.position().index(), controller.state().version());
+    }
+
+    private StatusExchange statusExchange() {
+        return new StatusExchange(
+                this::now,
+                () -> own.shown().index(),
+                this::ownProblems,
+                (leader, report) -> dispatch.ask(leader, Dispatch.STATUS, report, ASK_TIMEOUT),
+                this::tell);
     }
 
     private ReportRounds reportRounds() {
@@ -241,6 +252,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         clocks.start(link.membership());
         audit.start(link.membership());
         alerts.start();
+        status.start();
         link.log()
                 .start(
                         new LogMachine((position, state) -> {
@@ -292,6 +304,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
             case Dispatch.AUDIT -> audit.answer(from, body);
             case Dispatch.ALERTS -> CompletableFuture.completedFuture(alerts.answer(body));
             case Dispatch.REPORTS -> reports.answer(body);
+            case Dispatch.STATUS -> status.answer(from, body);
             case Dispatch.KEYS -> link.answerKeys(body);
             case Dispatch.OUTLIVE -> CompletableFuture.completedFuture(outliving.answer(body));
             case Dispatch.CLOCK -> CompletableFuture.completedFuture(clocks.answer(body));
@@ -332,7 +345,8 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public Snapshot snapshot() {
-        return snapshots.get(now, ownProblems());
+        NodeSnapshot taken = now;
+        return snapshots.get(taken, status.problems(taken));
     }
 
     /** What is wrong on this node, apart from what the controller knows. */
@@ -482,6 +496,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         traits.close();
         localCheck.close();
         clocks.close();
+        status.close();
         loop.close();
         signs.close();
         edge.close();

@@ -81,6 +81,9 @@ public final class LogLevel {
     /** An agent of a template unit answers for all its instances. */
     public static final int TEMPLATES = 4;
 
+    /** A member reports its progress and its problems to the leader. */
+    public static final int STATUS_REPORTS = 4;
+
     /** What this version knows. */
     public static final int NEWEST = 4;
 

@@ -40,6 +40,9 @@ final class CoordinatedCluster {
     /** Operations that fail the next time, in the same form. */
     final List<String> failOnce = new ArrayList<>();
 
+    /** Nodes that stay in the view but carry out nothing. */
+    final SortedSet<NodeId> hanging = new TreeSet<>();
+
     private final SortedSet<String> running = new TreeSet<>();
     private final Coordinator coordinator;
     private int probes;
@@ -181,6 +184,29 @@ final class CoordinatedCluster {
         return settle();
     }
 
+    /** The same, one second after the other. */
+    CoordinatedCluster runFor(long seconds) {
+        for (long second = 0; second < seconds; second++) {
+            after(1);
+        }
+        return this;
+    }
+
+    /** The coordinator learns that these members do not keep up with the log. */
+    CoordinatedCluster behind(NodeId... nodes) {
+        coordinator.membersBehind(new TreeSet<>(List.of(nodes)));
+        return this;
+    }
+
+    /** Time passes while nothing is committed. */
+    CoordinatedCluster logStallsFor(long seconds) {
+        for (long second = 0; second < seconds; second++) {
+            members.known.nowMillis += 1000;
+            coordinator.decide();
+        }
+        return settle();
+    }
+
     /** An operator replaces a section, as with {@code cibadmin --replace}. */
     Answer replace(String section) {
         Answer answer = request(section);
@@ -225,6 +251,9 @@ final class CoordinatedCluster {
             }
         }
         for (NodeId node : members.known.present()) {
+            if (hanging.contains(node)) {
+                continue;
+            }
             NodeRecord record = state().node(node);
             for (ResourceRecord resource : record.resources().values()) {
                 busy |= resource.pending().isPresent();
@@ -239,8 +268,9 @@ final class CoordinatedCluster {
         String instance = intent.resource() + " on " + node;
         String operation = intent.operation() + " " + instance;
         int rc = 0;
-        boolean agentMissing = !state().node(node).agents().contains(
-                state().node(node).resources().get(intent.resource()).agent());
+        boolean agentMissing = !state().node(node)
+                .agents()
+                .contains(state().node(node).resources().get(intent.resource()).agent());
         if (intent.isProbe()) {
             probes++;
             rc = running.contains(instance) ? 0 : NOT_RUNNING;
@@ -255,7 +285,16 @@ final class CoordinatedCluster {
             }
         }
         Entry.Result result = new Entry.Result(
-                intent.resource(), intent.operation(), 0, pending.id(), agentMissing, Ended.DONE, rc, "", intent.digest(), 1);
+                intent.resource(),
+                intent.operation(),
+                0,
+                pending.id(),
+                agentMissing,
+                Ended.DONE,
+                rc,
+                "",
+                intent.digest(),
+                1);
         members.apply(new Entry.Results(node, Members.life(node), List.of(result), members.known.wallSeconds));
     }
 }

@@ -1,0 +1,204 @@
+package org.systole.core.node;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.api.model.NodeId;
+import org.systole.core.controller.Event;
+import org.systole.core.replication.ReplicatedLog.Leadership;
+import org.systole.core.state.Incarnation;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.thread.EssentialThread;
+
+/**
+ * Each member regularly reports its progress and its problems to the leader, which answers with the problems of all.
+ * So the leader learns who does not keep up, and every node shows the problems of every other. Thread-safe.
+ */
+final class StatusExchange implements AutoCloseable {
+    static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private static final Logger log = LoggerFactory.getLogger(StatusExchange.class);
+
+    private final Supplier<NodeSnapshot> now;
+    private final LongSupplier appliedIndex;
+    private final Supplier<List<String>> ownProblems;
+    private final BiFunction<NodeId, byte[], CompletableFuture<byte[]>> ask;
+    private final Consumer<Event> controller;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-status"));
+    private final SortedMap<NodeId, List<String>> remoteProblems = new TreeMap<>();
+    private MemberProgress progress = new MemberProgress();
+    private Leadership leadership = Leadership.NONE;
+    private NodeSnapshot previous;
+    private volatile int roundsWithoutStep;
+    private int roundsWithoutAnswer;
+    private boolean anyBehind;
+
+    /**
+     * @param ownProblems those of this node that its controller does not know of
+     * @param ask sends a report to the leader
+     */
+    StatusExchange(
+            Supplier<NodeSnapshot> now,
+            LongSupplier appliedIndex,
+            Supplier<List<String>> ownProblems,
+            BiFunction<NodeId, byte[], CompletableFuture<byte[]>> ask,
+            Consumer<Event> controller) {
+        this.now = now;
+        this.appliedIndex = appliedIndex;
+        this.ownProblems = ownProblems;
+        this.ask = ask;
+        this.controller = controller;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // it ends with the executor
+    void start() {
+        timer.scheduleWithFixedDelay(
+                this::guardedRound, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** An exception would cancel all later rounds. */
+    private void guardedRound() {
+        try {
+            round();
+        } catch (RuntimeException e) {
+            log.error("SY-1306 The status could not be exchanged with the other nodes; it is tried again.", e);
+        }
+    }
+
+    void round() {
+        NodeSnapshot snapshot = now.get();
+        follow(snapshot);
+        if (snapshot.leadership().self()) {
+            checkMembers(snapshot).ifPresent(controller);
+        } else {
+            snapshot.leadership()
+                    .leader()
+                    .filter(leader -> exchangesStatus(snapshot.state().node(leader)))
+                    .ifPresent(leader -> reportTo(leader, snapshot));
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each step of the controller, even a tick, makes a new snapshot
+    private synchronized void follow(NodeSnapshot snapshot) {
+        roundsWithoutStep = snapshot == previous ? roundsWithoutStep + 1 : 0;
+        previous = snapshot;
+        if (!snapshot.leadership().equals(leadership)) {
+            leadership = snapshot.leadership();
+            progress = new MemberProgress();
+            remoteProblems.clear();
+            roundsWithoutAnswer = 0;
+        }
+    }
+
+    private static boolean exchangesStatus(NodeRecord node) {
+        return node.level() >= LogLevel.STATUS_REPORTS && !node.agents().isEmpty();
+    }
+
+    private synchronized Optional<Event> checkMembers(NodeSnapshot snapshot) {
+        SortedMap<NodeId, Incarnation> expected = new TreeMap<>(snapshot.view().members());
+        expected.remove(snapshot.self());
+        remoteProblems.keySet().retainAll(expected.keySet());
+        expected.keySet().removeIf(node -> !exchangesStatus(snapshot.state().node(node)));
+        SortedSet<NodeId> behind = progress.nextRound(expected);
+        boolean news = anyBehind || !behind.isEmpty();
+        anyBehind = !behind.isEmpty();
+        return news ? Optional.of(new Event.MembersBehind(behind)) : Optional.empty();
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a failure shows as a missing answer
+    private void reportTo(NodeId leader, NodeSnapshot snapshot) {
+        synchronized (this) {
+            roundsWithoutAnswer++;
+        }
+        StatusReport report = new StatusReport(appliedIndex.getAsLong(), problemsOfThisNode(snapshot));
+        ask.apply(leader, report.encode())
+                .thenAccept(answer -> answered(snapshot.leadership(), StatusReport.decode(answer)));
+    }
+
+    private SortedMap<NodeId, List<String>> problemsOfThisNode(NodeSnapshot snapshot) {
+        List<String> all = Stream.concat(localProblems().stream(), snapshot.problems().stream())
+                .toList();
+        return new TreeMap<>(Map.of(snapshot.self(), all));
+    }
+
+    private List<String> localProblems() {
+        List<String> all = new ArrayList<>(ownProblems.get());
+        if (roundsWithoutStep >= MemberProgress.MAX_ROUNDS) {
+            all.add("the controller has been blocked for several seconds, so this node does nothing");
+        }
+        return all;
+    }
+
+    private synchronized void answered(Leadership asked, StatusReport answer) {
+        if (asked.equals(leadership)) {
+            roundsWithoutAnswer = 0;
+            remoteProblems.clear();
+            remoteProblems.putAll(answer.problems());
+        }
+    }
+
+    /** Takes a member's report and answers it. A node that does not lead refuses. */
+    CompletableFuture<byte[]> answer(NodeId member, byte[] question) {
+        NodeSnapshot snapshot = now.get();
+        if (!snapshot.leadership().self()) {
+            return CompletableFuture.failedFuture(new IllegalStateException(snapshot.self() + " is not the leader"));
+        }
+        StatusReport report = StatusReport.decode(question);
+        SortedMap<NodeId, List<String>> all = problemsOfThisNode(snapshot);
+        long leaderIndex = appliedIndex.getAsLong();
+        synchronized (this) {
+            progress.reported(member, report.appliedIndex(), leaderIndex);
+            remoteProblems.put(member, report.problems().getOrDefault(member, List.of()));
+            all.putAll(remoteProblems);
+        }
+        all.remove(member);
+        return CompletableFuture.completedFuture(new StatusReport(leaderIndex, all).encode());
+    }
+
+    /** This node's own problems, followed by those of other nodes that it does not have itself. */
+    List<String> problems(NodeSnapshot snapshot) {
+        List<String> all = localProblems();
+        Map<String, List<String>> nodesByText = new LinkedHashMap<>();
+        synchronized (this) {
+            if (!snapshot.leadership().equals(leadership)) {
+                return all;
+            }
+            if (roundsWithoutAnswer >= MemberProgress.MAX_ROUNDS) {
+                all.add("the coordinator " + leadership.leader().orElseThrow() + " does not answer " + snapshot.self()
+                        + ", so this status may be out of date");
+            }
+            remoteProblems.forEach((node, texts) -> texts.stream()
+                    .filter(text -> snapshot.view().members().containsKey(node))
+                    .filter(text -> !all.contains(text) && !snapshot.problems().contains(text))
+                    .forEach(text -> nodesByText
+                            .computeIfAbsent(text, key -> new ArrayList<>())
+                            .add(node.value())));
+        }
+        nodesByText.forEach((text, nodes) -> all.add("reported by " + String.join(", ", nodes) + ": " + text));
+        return all;
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}
