@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import org.systole.core.state.Incarnation;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -95,6 +96,11 @@ final class Alone {
             beginAnew("this node gets on again; it left the view, so it begins a new life and is probed");
         } else if (isGivenUp()) {
             beginAnew("the others took this node for dead; it begins a new life and is probed");
+        } else if (isRestored() && isDone()) {
+            newLifeAsked = true;
+            known.warn("SY-1018 the log knows a later incarnation of this node, so it was restored from a snapshot or"
+                    + " a backup; it rejoins in a new incarnation and is probed");
+            sayThatItIsBackSoon(known.me().incarnation().orElseThrow());
         }
         if (known.inMajority()) {
             together();
@@ -111,7 +117,7 @@ final class Alone {
             newLifeAsked = true;
             known.info(
                     "SY-1015 there is a majority again; this node acted alone, so it begins a new life and is probed");
-            sayThatItIsBackSoon();
+            sayThatItIsBackSoon(known.incarnation);
         }
         if (!acted) {
             fork = null;
@@ -132,9 +138,9 @@ final class Alone {
     }
 
     /** A new life begins with leaving the view, for which members are fenced if nobody knows better. */
-    private void sayThatItIsBackSoon() {
+    private void sayThatItIsBackSoon(Incarnation recorded) {
         Entry entry = new Entry.SetAttribute(
-                known.self(), NodeRecord.ENDING_LIFE, Optional.of(known.incarnation.toString()), known.at());
+                known.self(), NodeRecord.ENDING_LIFE, Optional.of(recorded.toString()), known.at());
         known.submit(entry, s -> known.effect(new Effect.NewLife()));
     }
 
@@ -146,6 +152,17 @@ final class Alone {
                 && me.barredBoot().isEmpty()
                 && me.incarnation().filter(known.incarnation::equals).isPresent()
                 && !me.drained(known.incarnation);
+    }
+
+    /** Whether the log has another incarnation of this node that is not older. The present one can never join then. */
+    private boolean isRestored() {
+        Incarnation own = known.incarnation;
+        return known.quorate()
+                && known.me()
+                        .incarnation()
+                        .filter(recorded -> recorded.uuid().equals(own.uuid()) && recorded.counter() >= own.counter())
+                        .filter(recorded -> !recorded.equals(own))
+                        .isPresent();
     }
 
     /** The new life has begun. */

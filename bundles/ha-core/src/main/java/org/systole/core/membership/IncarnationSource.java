@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Incarnation;
 
@@ -24,6 +25,7 @@ public final class IncarnationSource {
 
     private final Path var;
     private final Path proc;
+    private final AtomicLong recorded = new AtomicLong();
 
     /** @param var the node's {@code var} directory; made when missing */
     public IncarnationSource(Path var) {
@@ -43,9 +45,14 @@ public final class IncarnationSource {
      */
     public synchronized Incarnation next() throws IOException {
         Files.createDirectories(var);
-        long counter = counter() + 1;
+        long counter = Math.max(counter(), recorded.get()) + 1;
         write(var.resolve("incarnation"), Long.toString(counter));
         return new Incarnation(uuid(), boot(), counter);
+    }
+
+    /** The log has this counter for the node. The file has a lower one after a restore from a backup. Never waits. */
+    public void recorded(long counter) {
+        recorded.accumulateAndGet(counter, Math::max);
     }
 
     /**

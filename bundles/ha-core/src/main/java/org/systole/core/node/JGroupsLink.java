@@ -24,12 +24,15 @@ final class JGroupsLink implements ClusterLink {
     private static final String LOG_STALLED =
             "a write to the replicated log has not finished for several seconds; check the disk of var/raft";
 
+    private final NodeId self;
     private final IncarnationSource lives;
     private final ClusterNode node;
     private final KeyRounds keys;
     private Incarnation incarnation;
 
-    private JGroupsLink(IncarnationSource lives, ClusterNode node, KeyRounds keys, Incarnation incarnation) {
+    private JGroupsLink(
+            NodeId self, IncarnationSource lives, ClusterNode node, KeyRounds keys, Incarnation incarnation) {
+        this.self = self;
         this.lives = lives;
         this.node = node;
         this.keys = keys;
@@ -54,7 +57,7 @@ final class JGroupsLink implements ClusterLink {
                 node.membership(),
                 node::use);
         keys.start();
-        return new JGroupsLink(lives, node, keys, first);
+        return new JGroupsLink(settings.self(), lives, node, keys, first);
     }
 
     @Override
@@ -84,6 +87,7 @@ final class JGroupsLink implements ClusterLink {
 
     @Override
     public void applied(ClusterState state) {
+        state.node(self).incarnation().ifPresent(recorded -> lives.recorded(recorded.counter()));
         AtomicReference<Passport> made = new AtomicReference<>(); // when it is first shown, as most never are
         node.show(() -> made.updateAndGet(before -> before == null ? Passport.of(state) : before));
     }
