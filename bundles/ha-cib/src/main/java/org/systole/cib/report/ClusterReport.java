@@ -78,11 +78,19 @@ public record ClusterReport(
         return resources.stream().flatMap(r -> r.instances().stream()).toList();
     }
 
+    /** Whether nobody can tell if the resource runs: there is no quorum, and it was last seen only on lost nodes. */
+    public boolean isUnknown(List<Instance> instances) {
+        List<Place> places =
+                instances.stream().flatMap(i -> i.places().stream()).toList();
+        return !summary.quorate() && !places.isEmpty() && places.stream().allMatch(Place::unclean);
+    }
+
     /**
      * The top of the report.
      *
      * @param coordinator name of the coordinating node; empty if there is none
      * @param coordinatorId its id
+     * @param quorumLost whether the document says that quorum was lost, and not only that there is none
      * @param options cluster options in effect, defaults filled in
      */
     public record Summary(
@@ -91,6 +99,7 @@ public record ClusterReport(
             String coordinator,
             String coordinatorId,
             boolean quorate,
+            boolean quorumLost,
             LastChange lastChange,
             int nodesConfigured,
             int instancesConfigured,

@@ -141,6 +141,9 @@ final class NodeReader {
     }
 
     private boolean unclean(Node node) {
+        if (Booleans.isTrue(node.state().attribute("unreachable", "false"))) {
+            return true; // as seen without quorum, where nobody can declare it down, with fencing or without
+        }
         if (!Booleans.isTrue(options.get("stonith-enabled")) || node.online() || node.pending()) {
             return false;
         }

@@ -84,6 +84,8 @@ final class ReportReader {
                 coordinator == null ? "" : coordinator.name(),
                 coordinator == null ? "" : coordinator.id(),
                 Booleans.isTrue(cib.attribute("have-quorum", "0")),
+                !Booleans.isTrue(cib.attribute("have-quorum", "0"))
+                        && Booleans.isTrue(cib.attribute("no-quorum-panic", "0")),
                 new LastChange(
                         cib.attribute("cib-last-written", ""),
                         cib.attribute("update-user", ""),

@@ -144,7 +144,7 @@ public final class TextReport {
         if (!show.has(Part.NO_COORDINATOR)) {
             lines.add(
                     s.coordinator().isEmpty()
-                            ? "* Current DC: NONE"
+                            ? "* Current DC: NONE" + (s.quorumLost() ? " - partition WITHOUT quorum" : "")
                             : "* Current DC: " + name(s.coordinator(), s.coordinatorId()) + " (version " + s.version()
                                     + ") - partition " + (s.quorate() ? "with" : "WITHOUT") + " quorum");
         }

@@ -210,6 +210,16 @@ public interface ClusterAccess {
             this(self, cib, leadership, quorate, present, plan, agents, fencing, problems, Optional.empty());
         }
 
+        /** The leader, if there is quorum. */
+        public Optional<NodeId> coordinator() {
+            return leadership.leader().filter(leader -> quorate);
+        }
+
+        /** Whether a majority would be left if this node were lost. */
+        public boolean keepsQuorumWithout(String node) {
+            return votes.margin() >= (present.contains(new NodeId(node)) ? 1 : 0);
+        }
+
         /** The same with this plan. */
         public Snapshot withPlan(Plan made) {
             return new Snapshot(

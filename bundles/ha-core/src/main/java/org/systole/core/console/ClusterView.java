@@ -198,6 +198,9 @@ public record ClusterView(
             String note,
             long failCount,
             List<String> members) {
+        /** The role while there is no quorum and the nodes where it was last active are lost. */
+        public static final String UNKNOWN = "Unknown";
+
         public ResourceView {
             nodes = List.copyOf(nodes);
             members = List.copyOf(members);

@@ -1,6 +1,5 @@
 package org.systole.core.controller;
 
-import org.systole.core.state.Incarnation;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -13,6 +12,7 @@ import org.systole.core.replication.ReplicatedLog.Position;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.Incarnation;
 import org.systole.core.state.Intent;
 import org.systole.core.state.IntentId;
 import org.systole.core.state.Known;
@@ -34,6 +34,7 @@ final class Alone {
     private SortedSet<ResourceId> ours = new TreeSet<>();
     private ClusterState fork;
     private ClusterState planned;
+    private Displayed displayed;
     private long forkIndex;
     private long number;
     private Optional<PlanRequest> underWay = Optional.empty();
@@ -43,9 +44,23 @@ final class Alone {
     private boolean newLifeAsked;
     private boolean resetAsked;
 
+    /** Readers recognize an unchanged state by its identity, so the result is kept. */
+    private record Displayed(ClusterState committed, ClusterState fork, ClusterState result) {}
+
     Alone(Knowledge known, Participant participant) {
         this.known = known;
         this.participant = participant;
+    }
+
+    /** The committed state, with what this node has done since it lost its majority. */
+    ClusterState displayedState() {
+        if (fork == null || !acted || !known.state.nodes().containsKey(known.self())) {
+            return known.state;
+        }
+        if (displayed == null || displayed.committed() != known.state || displayed.fork() != fork) {
+            displayed = new Displayed(known.state, fork, known.state.withRecordFrom(fork, known.self()));
+        }
+        return displayed.result();
     }
 
     void drainSelf() {

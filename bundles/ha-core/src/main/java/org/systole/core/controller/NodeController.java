@@ -137,6 +137,11 @@ public final class NodeController {
         return known.state;
     }
 
+    /** The state that operators see: it includes what this node has done without a majority. */
+    public ClusterState displayedState() {
+        return alone.displayedState();
+    }
+
     /** Up to where the log is known here. */
     public Position position() {
         return known.position;

@@ -25,6 +25,7 @@ import org.systole.policy.Plan;
  *
  * @param time cluster time in seconds since the epoch
  * @param votes as the log counts them
+ * @param displayed the state that operators see
  */
 record NodeSnapshot(
         NodeId self,
@@ -35,7 +36,22 @@ record NodeSnapshot(
         Optional<Plan> plan,
         List<String> problems,
         long time,
-        Votes votes) {
+        Votes votes,
+        ClusterState displayed) {
+    /** Of a node that has done nothing without a majority. */
+    NodeSnapshot(
+            NodeId self,
+            ClusterState state,
+            View view,
+            Leadership leadership,
+            boolean quorate,
+            Optional<Plan> plan,
+            List<String> problems,
+            long time,
+            Votes votes) {
+        this(self, state, view, leadership, quorate, plan, problems, time, votes, state);
+    }
+
     static NodeSnapshot of(NodeId self, NodeController controller) {
         return new NodeSnapshot(
                 self,
@@ -46,12 +62,14 @@ record NodeSnapshot(
                 controller.plan(),
                 controller.problems(),
                 controller.time(),
-                controller.votes());
+                controller.votes(),
+                controller.displayedState());
     }
 
     /** Whether both show the same; the cheap way, as states and plans are immutable. */
     boolean shows(NodeSnapshot other) {
         return state == other.state
+                && displayed == other.displayed
                 && plan.orElse(null) == other.plan.orElse(null)
                 && quorate == other.quorate
                 && view.equals(other.view)
@@ -92,11 +110,11 @@ record NodeSnapshot(
                 .withTime(Optional.of(state.evaluationTime(state.time())));
     }
 
-    /** Right after an election the log names who coordinated before; without quorum there is nobody else to name. */
+    /** The log still names the previous coordinator right after an election, and while there is no quorum. */
     private Element cib(RenderedCib rendered) {
-        Element cib = rendered.of(state, quorate);
-        boolean passed = quorate && !state.coordinator().equals(leadership.leader());
-        return passed ? cib.without("dc-uuid") : cib;
+        Element cib = rendered.of(displayed, quorate);
+        Element current = votes.margin() < 0 ? MinorityStatus.of(cib, state, view) : cib;
+        return quorate && state.coordinator().equals(leadership.leader()) ? current : current.without("dc-uuid");
     }
 
     private static FencingRecord record(Fencing f) {

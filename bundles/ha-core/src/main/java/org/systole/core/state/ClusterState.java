@@ -207,6 +207,11 @@ public record ClusterState(
         return mapNodes(n -> leaving.contains(n.node()) ? n.withAttribute(NodeRecord.SHUTDOWN, Optional.empty()) : n);
     }
 
+    /** The same with what another state records of one node; only for display. */
+    public ClusterState withRecordFrom(ClusterState other, NodeId node) {
+        return withNode(other.node(node));
+    }
+
     ClusterState withNode(NodeRecord record) {
         TreeMap<NodeId, NodeRecord> all = new TreeMap<>(nodes);
         all.put(record.node(), record);

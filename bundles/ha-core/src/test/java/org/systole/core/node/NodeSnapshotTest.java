@@ -40,6 +40,6 @@ class NodeSnapshotTest {
     void namesNoCoordinatorOfBeforeAnElection() {
         assertThat(coordinator(Optional.of(GONE), true)).isEqualTo("node2");
         assertThat(coordinator(Optional.of(OURS), true)).isEqualTo("none");
-        assertThat(coordinator(Optional.empty(), false)).isEqualTo("node2");
+        assertThat(coordinator(Optional.empty(), false)).isEqualTo("none");
     }
 }

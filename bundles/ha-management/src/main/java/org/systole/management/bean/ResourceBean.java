@@ -65,7 +65,8 @@ final class ResourceBean implements ResourceMXBean {
 
     @Override
     public boolean isRunning() {
-        return !resource().nodes().isEmpty();
+        ResourceView now = resource();
+        return !now.nodes().isEmpty() && !now.role().equals(ResourceView.UNKNOWN);
     }
 
     @Override

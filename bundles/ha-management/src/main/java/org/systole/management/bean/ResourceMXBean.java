@@ -17,7 +17,8 @@ public interface ResourceMXBean {
     @Description("The agent of a primitive, class:provider:type")
     String getAgent();
 
-    @Description("Its role: Started, Stopped, Promoted, Unpromoted, Starting, Stopping; of a group also Partial")
+    @Description(
+            "Its role: Started, Stopped, Promoted, Unpromoted, Starting, Stopping, Unknown; of a group also Partial")
     String getRole();
 
     @Description("Whether it is active somewhere")

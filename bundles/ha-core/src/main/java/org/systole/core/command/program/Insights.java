@@ -134,7 +134,9 @@ public final class Insights {
         SortedMap<String, List<String>> out = new TreeMap<>();
         report.resources().stream()
                 .filter(i -> node(i).filter(node::equals).isPresent())
-                .forEach(i -> out.put(i.id(), List.copyOf(Whereabouts.places(i, plan))));
+                .forEach(i -> out.put(
+                        i.id(),
+                        snapshot.keepsQuorumWithout(node) ? List.copyOf(Whereabouts.places(i, plan)) : List.of()));
         return out;
     }
 

@@ -76,6 +76,13 @@ public final class PlanForecast implements Session.Forecast {
                     + "; no resource would be touched.\n";
         }
         Change change = change(now.cib(), verb);
+        if (now.quorate()
+                && leaving(verb)
+                        .filter(node -> !now.keepsQuorumWithout(node.value()))
+                        .isPresent()) {
+            return "Dry run, nothing was changed.\n" + change.sentence() + "\nThe remaining nodes would have no quorum:"
+                    + " they would start nothing, and treat their resources as no-quorum-policy says.\n";
+        }
         Plan before = plan(now, now.cib());
         Plan after = plan(now, change.cib());
         Set<String> anyway = new LinkedHashSet<>(Steps.inOrder(before));
@@ -98,6 +105,14 @@ public final class PlanForecast implements Session.Forecast {
                         .append('\n'));
         moved(before, after).forEach(l -> out.append(l).append('\n'));
         return out.toString();
+    }
+
+    /** The node whose vote the request takes away. */
+    private static Optional<NodeId> leaving(Verb verb) {
+        if (verb instanceof Verb.Fence fence && !fence.how().equals("on")) {
+            return Optional.of(fence.node());
+        }
+        return verb instanceof Verb.Drain drain ? Optional.of(drain.node()) : Optional.empty();
     }
 
     /** What follows is not known before the probes have answered, so no plan is shown. */

@@ -57,7 +57,9 @@ final class Problems {
     private void node(NodeLine node) {
         String name = node.name();
         String sentence = "node " + name + " is " + node.state();
-        if (node.unclean()) {
+        if (node.unclean() && snapshot.votes().margin() < 0) {
+            add(true, name, sentence, "It may still run its services. Start it, or repair the network to it.");
+        } else if (node.unclean()) {
             add(
                     true,
                     name,

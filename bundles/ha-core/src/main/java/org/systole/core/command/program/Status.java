@@ -78,7 +78,7 @@ final class Status {
                 online,
                 nodes,
                 snapshot.votes().needed(),
-                snapshot.leadership().leader().map(NodeId::value).orElse("none"),
+                snapshot.coordinator().map(NodeId::value).orElse("none"),
                 CibVersion.of(snapshot.cib()),
                 by);
     }
@@ -100,10 +100,10 @@ final class Status {
                 .map(ClusterReport.Place::node)
                 .distinct()
                 .toList();
-        boolean single = on.size() == 1 && !(item instanceof ClusterReport.Clone);
+        boolean single = on.size() == 1 && !report.isUnknown(instances) && !(item instanceof ClusterReport.Clone);
         return List.of(
                 item.id(),
-                state(item, instances),
+                report.isUnknown(instances) ? "unknown" : state(item, instances),
                 on.isEmpty() ? "-" : String.join(" ", on),
                 single ? since(instances, on.get(0)) : "-",
                 single ? whyHere(item, on.get(0)) : "-",
@@ -171,6 +171,9 @@ final class Status {
 
     /** Where the planner would put it if the node were fenced now. */
     private String next(Item item, String node) {
+        if (!snapshot.keepsQuorumWithout(node)) {
+            return "nowhere (no quorum)";
+        }
         Plan plan = withoutNode.computeIfAbsent(node, n -> session.planFor(StatusEdits.down(snapshot.cib(), n)));
         SortedSet<String> places = Whereabouts.places(item, plan);
         return places.isEmpty() ? "nowhere" : String.join(" ", places);

@@ -1,0 +1,161 @@
+package org.systole.itests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.systole.testbed.Bed;
+import org.systole.testbed.NodeProcess;
+import org.systole.testbed.Programs;
+import org.systole.testbed.story.StoryCluster;
+
+/** Nodes that send heartbeats but do not work, and the status that the others show. */
+@Tag("cluster")
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
+class HalfDeadNodesIT {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final String RAFT = "/var/lib/systole/var/raft";
+
+    @BeforeEach
+    void needsNamespaces() {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+    }
+
+    private static String status(Bed bed, String node) {
+        return bed.exec(node, "systole", "status").output();
+    }
+
+    private static void run(Bed bed, String node, String command) {
+        Programs.Ended ended = bed.exec(node, "bash", "-c", command);
+        assertThat(ended.exit()).as(ended.text()).isZero();
+    }
+
+    private static void awaitAllServed(StoryCluster cluster) {
+        await().atMost(LIMIT).until(() -> cluster.served().size() == cluster.groups());
+    }
+
+    @Test
+    @SuppressWarnings("try") // the resource is the fault
+    void theCoordinatorsDiskHangs() throws IOException {
+        try (StoryCluster cluster = StoryCluster.create("hanging-disk")) {
+            Bed bed = cluster.bed();
+            bed.nodes().forEach(node -> FrozenDirectory.prepare(bed, node, RAFT));
+            cluster.startAll();
+            awaitAllServed(cluster);
+            String victim = await().atMost(LIMIT)
+                    .until(() -> cluster.coordinator("node1"), Optional::isPresent)
+                    .orElseThrow();
+            Map.Entry<Integer, String> other = cluster.served().entrySet().stream()
+                    .filter(group -> !group.getValue().equals(victim))
+                    .findFirst()
+                    .orElseThrow();
+            List<ProcessHandle> processes = bed.processesOf(victim);
+
+            try (FrozenDirectory frozen = FrozenDirectory.freeze(bed, victim, RAFT)) {
+                run(bed, other.getValue(), "ip address flush to " + cluster.address(other.getKey()) + "/32");
+                await("the lost address is recovered").atMost(LIMIT).until(() -> cluster.serving(other.getKey())
+                        .isPresent());
+                await().atMost(LIMIT).untilAsserted(() -> assertThat(status(bed, other.getValue()))
+                        .contains("reported by " + victim + ": a write to the replicated log has not finished")
+                        .doesNotContain("HEALTHY", "coordinator " + victim + " "));
+                await().atMost(LIMIT)
+                        .until(() -> status(bed, other.getValue()).contains("node " + victim + " is UNCLEAN"));
+            }
+
+            await().atMost(LIMIT).until(() -> processes.stream().noneMatch(ProcessHandle::isAlive));
+            awaitAllServed(cluster);
+            assertThat(cluster.doublings()).isEmpty();
+        }
+    }
+
+    @Test
+    void aNodeIsRestoredFromASnapshot() {
+        try (StoryCluster cluster = StoryCluster.create("restored-node")) {
+            Bed bed = cluster.bed();
+            cluster.startAll();
+            awaitAllServed(cluster);
+            String victim = await().atMost(LIMIT)
+                    .until(() -> cluster.serving(0), Optional::isPresent)
+                    .orElseThrow();
+            String other = victim.equals("node1") ? "node2" : "node1";
+            run(bed, other, "crm_attribute -n maintenance-mode -v true");
+            bed.killJvm(victim);
+            run(bed, victim, "cp -a /var/lib/systole/var /var/tmp/snapshot");
+            startAndAwaitQuorum(bed, victim);
+            run(bed, victim, "crm_resource --wait");
+
+            bed.powerCut(victim);
+            bed.boot(victim);
+            run(bed, victim, "rm -r /var/lib/systole/var && cp -a /var/tmp/snapshot /var/lib/systole/var");
+            startAndAwaitQuorum(bed, victim);
+            run(bed, other, "crm_attribute -n maintenance-mode -v false");
+
+            awaitAllServed(cluster);
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(status(bed, other)).contains("HEALTHY   online 5/5"));
+            assertThat(cluster.doublings()).isEmpty();
+            assertThat(cluster.power().journal())
+                    .noneMatch(entry -> entry.text().startsWith("off"));
+        }
+    }
+
+    private static void startAndAwaitQuorum(Bed bed, String node) {
+        bed.startNode(node);
+        await().atMost(LIMIT)
+                .until(() -> bed.exec(node, "crm_node", "-q").output().strip().equals("1"));
+    }
+
+    @Test
+    @SuppressWarnings("try") // the resource is the fault
+    void noThreadCanBeStarted() throws IOException {
+        try (PlainCluster cluster = PlainCluster.start("no-threads", 3)) {
+            NodeProcess process = cluster.bed().nodeProcess("node3").orElseThrow();
+
+            try (ThreadLimit limit = new ThreadLimit(cluster.jvms("node3").get(0))) {
+                cluster.load(3);
+                await().atMost(LIMIT).until(() -> !process.isAlive());
+            }
+
+            assertThat(process.exitValue()).isEqualTo(71);
+            assertThat(cluster.console("node3")).anyMatch(line -> line.contains("SY-1913"));
+            await().atMost(LIMIT).until(() -> cluster.started("node1").size() == 3);
+        }
+    }
+
+    @Test
+    void quorumIsLost() throws IOException {
+        try (PlainCluster cluster = PlainCluster.start("lost-quorum", 3)) {
+            Bed bed = cluster.bed();
+            cluster.load(3);
+            await().atMost(LIMIT).until(() -> cluster.started("node1").size() == 3);
+            assertThat(status(bed, "node1")).doesNotContain("no quorum");
+
+            bed.powerCut("node2");
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.status("node1"))
+                    .contains("OFFLINE: [ node2 ]", "Started node1", "Started node3")
+                    .doesNotContain("Stopped", "Starting"));
+            assertThat(status(bed, "node1")).contains("nowhere (no quorum)");
+            assertThat(cluster.ask("node1", "systole drain node3 --dry-run")).contains("would have no quorum");
+            bed.powerCut("node3");
+
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.status("node1"))
+                    .contains("Current DC: NONE - partition WITHOUT quorum", "node3: UNCLEAN (offline)")
+                    .contains("Online: [ node1 ]")
+                    .doesNotContain("Started node1"));
+            assertThat(status(bed, "node1"))
+                    .contains("NO QUORUM   online 1/3", "coordinator none")
+                    .containsPattern("r\\d +unknown +node3")
+                    .doesNotContain("running");
+        }
+    }
+}
