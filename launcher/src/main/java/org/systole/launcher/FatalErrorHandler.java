@@ -24,7 +24,7 @@ final class FatalErrorHandler implements Thread.UncaughtExceptionHandler {
     @Override
     public void uncaughtException(Thread thread, Throwable failure) {
         if (!(failure instanceof InternalError)) {
-            log.warn("SY-1912 Uncaught exception in thread {}.", thread.getName(), failure);
+            log.warn("SY-1914 Uncaught exception in thread {}.", thread.getName(), failure);
             return;
         }
         try {

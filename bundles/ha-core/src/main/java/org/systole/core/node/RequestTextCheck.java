@@ -4,8 +4,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.XmlCharacters;
+import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ClusterAccess.Answer;
 import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.state.LogLevel;
 
 /** Refuses a request whose text the log cannot store unchanged. The text is not repeated, as it may be a secret. */
 final class RequestTextCheck {
@@ -13,7 +15,20 @@ final class RequestTextCheck {
 
     private RequestTextCheck() {}
 
-    static Optional<Answer> refusal(Verb verb) {
+    /** @param level the log level that all nodes know */
+    static Optional<Answer> refusal(Verb verb, int level) {
+        Verb asked = verb instanceof Verb.OnBehalf wrapped ? wrapped.verb() : verb;
+        if (level < LogLevel.SECRETS
+                && asked instanceof Verb.ChangeConfiguration change
+                && change.request().payload().filter(Secrets::hasStars).isPresent()) {
+            return Optional.of(new Answer.Refused(
+                    LeaderRequests.NOT_NOW,
+                    "a node of an earlier version would take the stars for the secret itself; update all nodes first"));
+        }
+        return illegalCharacter(asked);
+    }
+
+    private static Optional<Answer> illegalCharacter(Verb verb) {
         Element request = asElement(verb);
         return Stream.concat(Stream.of(request), request.descendants())
                 .flatMap(element -> element.attributes().entrySet().stream()
@@ -27,9 +42,6 @@ final class RequestTextCheck {
     }
 
     private static Element asElement(Verb verb) {
-        if (verb instanceof Verb.OnBehalf wrapped) {
-            return asElement(wrapped.verb());
-        }
         if (verb instanceof Verb.TakeAttribute attribute) {
             return Element.of(
                     "attribute",

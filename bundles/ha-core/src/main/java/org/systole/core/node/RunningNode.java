@@ -20,7 +20,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.verify.Secrets;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ConfigurationVersions;
@@ -46,7 +45,6 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.Incarnation;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
 
@@ -174,8 +172,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         });
         this.outliving = new Outliving(settings.self(), settings.nodes(), this::now, dispatch, link);
         this.reports = reportRounds();
-        this.traits =
-                new DriverTraits(plugIns.fencing(), () -> now.state().configuration(), this::sbdDisks, this::offer);
+        this.traits = driverTraits();
         this.clocks = new ClockRounds(settings.self(), dispatch, System::currentTimeMillis, this::tell);
         this.status = statusExchange();
         Stalls stalls = new Stalls(link, looks, this::tell, this::fail);
@@ -208,6 +205,10 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
                 this::ownProblems,
                 (leader, report) -> dispatch.ask(leader, Dispatch.STATUS, report, ASK_TIMEOUT),
                 this::tell);
+    }
+
+    private DriverTraits driverTraits() {
+        return new DriverTraits(plugIns.fencing(), () -> now.state().configuration(), this::sbdDisks, this::offer);
     }
 
     private ReportRounds reportRounds() {
@@ -364,25 +365,13 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
-        Optional<Answer> refusal = RequestTextCheck.refusal(verb);
+        Optional<Answer> refusal = RequestTextCheck.refusal(verb, now.state().level());
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
-        }
-        if (wouldStoreStars(verb)) {
-            return CompletableFuture.completedFuture(new Answer.Refused(
-                    LeaderRequests.NOT_NOW,
-                    "a node of an earlier version would take the stars for the secret itself; update all nodes first"));
         }
         return verb instanceof Verb.TakeAttribute attribute
                 ? agentAttributes.take(attribute)
                 : requests.submit(verb, timeout);
-    }
-
-    private boolean wouldStoreStars(Verb verb) {
-        Verb asked = verb instanceof Verb.OnBehalf other ? other.verb() : verb;
-        return asked instanceof Verb.ChangeConfiguration change
-                && now.state().level() < LogLevel.SECRETS
-                && change.request().payload().filter(Secrets::hasStars).isPresent();
     }
 
     @Override
