@@ -245,8 +245,8 @@ final class GuardedElection extends BaseElection {
             if (survey == 0 || present == null) {
                 return false;
             }
-            if (engine.currentTerm() != surveyedTerm || isVotingThreadRunning()) {
-                // What was answered may be older than an election since.
+            if (engine.currentTerm() != surveyedTerm || isVotingThreadRunning() || !isViewCoordinator()) {
+                // The answers may be older than an election, or than a merge that made another node the coordinator.
                 survey = 0;
                 return false;
             }
