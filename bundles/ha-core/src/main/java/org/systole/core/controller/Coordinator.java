@@ -242,17 +242,23 @@ final class Coordinator {
         return !older && !incarnation.boot().equals(record.barredBoot());
     }
 
-    /** A node that was seen is given up when it leaves the view; one that was not, when the cold start is over. */
+    /** A member is given up when it leaves the view; a node that has not joined, when the cold start is over. */
     private boolean giveUp(NodeRecord record) {
         boolean candidate = record.life() == Life.ONLINE || record.life() == Life.UNSEEN;
         boolean expected = isExpected(record);
         boolean over = known.nowMillis >= coldStartEnds;
         return candidate
-                && (over || seen.containsKey(record.node()))
+                && (over || hasJoinedAndLeft(record))
                 && !expected
                 && !mayFollow()
                 && !absences.isWaitedFor(record)
                 && !absences.isBetweenLives(record);
+    }
+
+    /** Views change often during a cold start: a node that was in one before it could join has not failed. */
+    private boolean hasJoinedAndLeft(NodeRecord record) {
+        Incarnation last = seen.get(record.node());
+        return last != null && record.incarnation().isPresent() && !joinable(record, last);
     }
 
     /**
