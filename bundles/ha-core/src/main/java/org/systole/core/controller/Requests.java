@@ -1,7 +1,9 @@
 package org.systole.core.controller;
 
+import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.command.ClusterAccess.Answer;
 import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.access.Rights;
@@ -180,6 +182,9 @@ final class Requests {
                 || known.state.nodes().values().stream()
                         .anyMatch(n -> n.resources().containsKey(v.resource()));
         if (exists) {
+            // The log keeps the order, so the answer to the last entry covers these.
+            numberedInstances(v.resource())
+                    .forEach(instance -> known.submit(new Entry.CleanUp(instance, v.node(), known.at()), s -> {}));
             put(
                     ticket,
                     new Entry.CleanUp(v.resource(), v.node(), known.at()),
@@ -188,6 +193,15 @@ final class Requests {
         } else {
             known.effect(NodeController.refuse(ticket, NO_SUCH_OBJECT, "there is no resource " + v.resource()));
         }
+    }
+
+    /** Each instance of a globally unique clone has a history of its own, such as {@code web:1}. */
+    private List<ResourceId> numberedInstances(ResourceId primitive) {
+        return known.state.nodes().values().stream()
+                .flatMap(node -> node.resources().keySet().stream())
+                .filter(id -> id.value().startsWith(primitive + ":"))
+                .distinct()
+                .toList();
     }
 
     private void fail(long ticket, Verb.Fail v) {

@@ -76,7 +76,13 @@ final class ResourceRepair {
             return asked;
         }
         TreeSet<String> failed = failed(Reports.of(session.snapshot()));
-        return given.isPresent() ? asked.stream().filter(failed::contains).toList() : List.copyOf(failed);
+        // An instance of a globally unique clone is named after its primitive, with a number.
+        return given.isEmpty()
+                ? List.copyOf(failed)
+                : asked.stream()
+                        .flatMap(primitive ->
+                                failed.stream().filter(id -> id.equals(primitive) || id.startsWith(primitive + ":")))
+                        .toList();
     }
 
     /** Resources with a failure on record; also those the configuration no longer has. */
