@@ -3,19 +3,24 @@ package org.systole.itests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import org.systole.testbed.Bed;
-import org.systole.testbed.Programs;
 
 /** Makes the kernel block every write to one directory of a node, as a hanging disk does. */
 final class FrozenDirectory implements AutoCloseable {
+    /** A node has no free loop devices, so the host attaches one, which goes away with the mount. */
     private static final String MOUNT =
             """
             set -e
-            truncate -s 64M /var/tmp/freezable
-            mkfs.ext4 -qF /var/tmp/freezable
-            mkdir -p "$0"
-            mount -o loop /var/tmp/freezable "$0"
-            rmdir "$0/lost+found"
+            truncate -s 64M "$2"
+            mkfs.ext4 -qF "$2"
+            loop=$(losetup -f --show "$2")
+            trap 'losetup -d "$loop"' EXIT
+            nsenter -t "$1" -m -p -r sh -ec '
+                mknod /dev/freezable b 7 "$1"
+                mkdir -p "$0"
+                mount /dev/freezable "$0"
+                rmdir "$0/lost+found"' "$0" "$((0x$(stat -c %T "$loop")))"
             """;
 
     /** Holds the directory open, so it can thaw it after the node has lost power, or the test has died. */
@@ -37,10 +42,15 @@ final class FrozenDirectory implements AutoCloseable {
     }
 
     /** Gives the directory a file system of its own, until the node reboots. */
-    static void prepare(Bed bed, String node, String directory) {
+    static void prepare(Bed bed, String node, String directory) throws IOException {
         bed.boot(node);
-        Programs.Ended ended = bed.exec(node, "bash", "-c", MOUNT, directory);
-        assertThat(ended.exit()).as(ended.text()).isZero();
+        String pid1 = String.valueOf(bed.pid1(node).orElseThrow());
+        String image = bed.inside(node, "/var/tmp/freezable").toString();
+        Process mount = new ProcessBuilder("bash", "-c", MOUNT, directory, pid1, image)
+                .redirectErrorStream(true)
+                .start();
+        List<String> output = mount.inputReader().lines().toList();
+        assertThat(mount.onExit().join().exitValue()).as("%s", output).isZero();
     }
 
     static FrozenDirectory freeze(Bed bed, String node, String directory) throws IOException {

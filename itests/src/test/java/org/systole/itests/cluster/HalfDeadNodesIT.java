@@ -49,7 +49,9 @@ class HalfDeadNodesIT {
     void theCoordinatorsDiskHangs() throws IOException {
         try (StoryCluster cluster = StoryCluster.create("hanging-disk")) {
             Bed bed = cluster.bed();
-            bed.nodes().forEach(node -> FrozenDirectory.prepare(bed, node, RAFT));
+            for (String node : bed.nodes()) {
+                FrozenDirectory.prepare(bed, node, RAFT);
+            }
             cluster.startAll();
             awaitAllServed(cluster);
             String victim = await().atMost(LIMIT)
@@ -63,10 +65,12 @@ class HalfDeadNodesIT {
 
             try (FrozenDirectory frozen = FrozenDirectory.freeze(bed, victim, RAFT)) {
                 run(bed, other.getValue(), "ip address flush to " + cluster.address(other.getKey()) + "/32");
+                await().atMost(LIMIT)
+                        .until(() -> cluster.serving(other.getKey()).isEmpty());
                 await("the lost address is recovered").atMost(LIMIT).until(() -> cluster.serving(other.getKey())
                         .isPresent());
                 await().atMost(LIMIT).untilAsserted(() -> assertThat(status(bed, other.getValue()))
-                        .contains("reported by " + victim + ": a write to the replicated log has not finished")
+                        .contains("a write to the replicated log on " + victim + " has not finished")
                         .doesNotContain("HEALTHY", "coordinator " + victim + " "));
                 await().atMost(LIMIT)
                         .until(() -> status(bed, other.getValue()).contains("node " + victim + " is UNCLEAN"));
@@ -92,7 +96,7 @@ class HalfDeadNodesIT {
             bed.killJvm(victim);
             run(bed, victim, "cp -a /var/lib/systole/var /var/tmp/snapshot");
             startAndAwaitQuorum(bed, victim);
-            run(bed, victim, "crm_resource --wait");
+            run(bed, victim, "crm_attribute -n written-after-the-join -v yes");
 
             bed.powerCut(victim);
             bed.boot(victim);
@@ -104,6 +108,9 @@ class HalfDeadNodesIT {
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(status(bed, other)).contains("HEALTHY   online 5/5"));
             assertThat(cluster.doublings()).isEmpty();
+            assertThat(bed.nodeProcess(victim).orElseThrow().console())
+                    .content()
+                    .contains("SY-1018");
             assertThat(cluster.power().journal())
                     .noneMatch(entry -> entry.text().startsWith("off"));
         }
@@ -119,15 +126,16 @@ class HalfDeadNodesIT {
     @SuppressWarnings("try") // the resource is the fault
     void noThreadCanBeStarted() throws IOException {
         try (PlainCluster cluster = PlainCluster.start("no-threads", 3)) {
-            NodeProcess process = cluster.bed().nodeProcess("node3").orElseThrow();
+            String victim = cluster.status("node1").contains("Current DC: node3") ? "node2" : "node3";
+            NodeProcess process = cluster.bed().nodeProcess(victim).orElseThrow();
 
-            try (ThreadLimit limit = new ThreadLimit(cluster.jvms("node3").get(0))) {
+            try (ThreadLimit limit = new ThreadLimit(cluster.jvms(victim).get(0))) {
                 cluster.load(3);
                 await().atMost(LIMIT).until(() -> !process.isAlive());
             }
 
-            assertThat(process.exitValue()).isEqualTo(71);
-            assertThat(cluster.console("node3")).anyMatch(line -> line.contains("SY-1913"));
+            assertThat(process.exitValue()).hasValue(71);
+            assertThat(cluster.console(victim)).anyMatch(line -> line.contains("SY-1913"));
             await().atMost(LIMIT).until(() -> cluster.started("node1").size() == 3);
         }
     }

@@ -21,9 +21,6 @@ import org.systole.core.transport.Messenger;
 
 /** The link over JGroups and the log on this node's disk. */
 final class JGroupsLink implements ClusterLink {
-    private static final String LOG_STALLED =
-            "a write to the replicated log has not finished for several seconds; check the disk of var/raft";
-
     private final NodeId self;
     private final IncarnationSource lives;
     private final ClusterNode node;
@@ -110,7 +107,9 @@ final class JGroupsLink implements ClusterLink {
     @Override
     public List<String> problems() {
         return Stream.of(
-                        node.isLogStalled() ? Stream.of(LOG_STALLED) : Stream.<String>empty(),
+                        node.stalledMembers().stream()
+                                .map(name -> "a write to the replicated log on " + name
+                                        + " has not finished for several seconds; check the disk of its var/raft"),
                         node.lostNetworks().stream().map(LostNetwork::sentence),
                         node.narrowNetworks().stream(),
                         keys.problems().stream())

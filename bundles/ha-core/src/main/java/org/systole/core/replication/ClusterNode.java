@@ -130,9 +130,9 @@ public final class ClusterNode implements AutoCloseable {
         return now == null ? List.of() : now.narrowNetworks();
     }
 
-    /** Whether the log on this node has been blocked for several seconds, usually by a hanging disk. */
-    public boolean isLogStalled() {
-        return replicated.isStalled();
+    /** The names of the members whose log has been blocked for several seconds, usually by a hanging disk. */
+    public List<String> stalledMembers() {
+        return replicated.stalledNames();
     }
 
     /** The log; starting it lets the node join. Close the node, not the log. */

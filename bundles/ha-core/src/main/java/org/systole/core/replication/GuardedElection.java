@@ -98,8 +98,8 @@ final class GuardedElection extends BaseElection {
         return view;
     }
 
-    boolean isStalled() {
-        return stalls.isStalled();
+    List<String> stalledNames() {
+        return stalls.stalledNames();
     }
 
     /** The first member of the view that is able to count votes stands in for its coordinator. */

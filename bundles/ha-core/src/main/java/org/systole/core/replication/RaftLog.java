@@ -143,10 +143,10 @@ final class RaftLog implements ReplicatedLog {
         tell(() -> listener.blocked(now));
     }
 
-    /** Whether one step of the engine has been blocked for several seconds. */
-    boolean isStalled() {
+    /** The members whose engine has been blocked for several seconds. */
+    List<String> stalledNames() {
         GuardedElection election = currentElection;
-        return election != null && election.isStalled();
+        return election == null ? List.of() : election.stalledNames();
     }
 
     private void tell(Runnable news) {

@@ -14,6 +14,7 @@ import org.jgroups.protocols.raft.RaftHeader;
 import org.jgroups.util.TimeScheduler;
 import org.systole.core.replication.ElectionNotice.Kind;
 import org.systole.core.replication.ElectionNotice.Standing;
+import org.systole.core.transport.MemberAddress;
 
 /**
  * Detects that the Raft engine is blocked in one step, usually by a hanging disk. The node first announces it, so that
@@ -65,6 +66,14 @@ final class StallMonitor {
         return stalled;
     }
 
+    /** The names of the members that are stalled, this node included. */
+    List<String> stalledNames() {
+        return stalledMembers.current(System.nanoTime()).stream()
+                .map(MemberAddress::nameOf)
+                .sorted()
+                .toList();
+    }
+
     /** The members of the view that can lead or count votes, in its order. */
     List<Address> eligible(View view) {
         return stalledMembers.eligible(view.getMembers(), isMajority, System.nanoTime());
@@ -83,12 +92,12 @@ final class StallMonitor {
         Duration blocked = timer.sample(engine.currentStep(), System.nanoTime());
         stalled = blocked.compareTo(ANNOUNCE_AFTER) >= 0;
         View view = election.currentView();
-        if (!stalled || left || view == null) {
+        if (!stalled || view == null) {
             return;
         }
         announce();
         // While a majority is stalled, as on shared storage, nobody could take over.
-        if (blocked.compareTo(LEAVE_AFTER) >= 0 && !eligible(view).contains(election.getAddress())) {
+        if (!left && blocked.compareTo(LEAVE_AFTER) >= 0 && !eligible(view).contains(election.getAddress())) {
             left = true;
             leave.run();
         }

@@ -18,12 +18,21 @@ final class StalledMembers {
         announcedAt.put(member, nowNanos);
     }
 
+    List<Address> current(long nowNanos) {
+        expire(nowNanos);
+        return List.copyOf(announcedAt.keySet());
+    }
+
+    private void expire(long nowNanos) {
+        announcedAt.values().removeIf(at -> nowNanos - at > VALID_NANOS);
+    }
+
     /**
      * The members that can lead or count votes: those that are not stalled. If these are no majority, excluding the
      * others gains nothing, so all members are returned.
      */
     List<Address> eligible(List<Address> members, Predicate<List<Address>> isMajority, long nowNanos) {
-        announcedAt.values().removeIf(at -> nowNanos - at > VALID_NANOS);
+        expire(nowNanos);
         if (announcedAt.isEmpty()) {
             return members;
         }

@@ -82,9 +82,13 @@ class HangingDiskTest {
         propose(next, "second").get(LIMIT.toSeconds(), TimeUnit.SECONDS);
 
         assertThat(viewSize(next)).as("replacing a leader removes nobody").isEqualTo(3);
-        assertThat(leader.node.isLogStalled()).isTrue();
+        assertThat(next.node.stalledMembers())
+                .containsExactly("n" + (cluster.members().indexOf(leader) + 1));
         diskOf(leader).thaw();
-        await().atMost(LIMIT).until(() -> has(leader, "second") && !leader.leads() && !leader.node.isLogStalled());
+        await().atMost(LIMIT)
+                .until(() -> has(leader, "second")
+                        && !leader.leads()
+                        && next.node.stalledMembers().isEmpty());
         assertThat(leader.blocked).isEmpty();
     }
 
