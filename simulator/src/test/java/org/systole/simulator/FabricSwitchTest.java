@@ -10,7 +10,9 @@ import org.systole.core.controller.PolicyBrain;
 
 /** Clusters with fabric fencing; {@code -Dsimulation.fabrics=N} runs N seeds, from {@code -Dsimulation.first} on. */
 class FabricSwitchTest {
-    private static final long FIRST = Long.getLong("simulation.first", 1);
+    /** About one seed in six disconnects a machine that runs something; 30 and 34 do. */
+    private static final long FIRST = Long.getLong("simulation.first", 30);
+
     private static final long SEEDS = Long.getLong("simulation.fabrics", 8);
 
     private static int disconnections(long seed) {
