@@ -209,7 +209,12 @@ final class Alone {
         planned = null;
         ours = new TreeSet<>();
         known.me().resources().forEach((id, record) -> {
-            if (record.known() == Known.STARTED || record.known() == Known.PROMOTED) {
+            // The majority may have the result of a pending stop already, and may have started it elsewhere.
+            boolean leaving = record.pending()
+                    .filter(p ->
+                            p.intent().operation().equals("stop") || p.intent().sends())
+                    .isPresent();
+            if (!leaving && (record.known() == Known.STARTED || record.known() == Known.PROMOTED)) {
                 ours.add(id);
             }
         });

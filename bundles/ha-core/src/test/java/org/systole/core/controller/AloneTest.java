@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,6 +19,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.membership.Membership.View;
+import org.systole.core.replication.ReplicatedLog.Leadership;
 import org.systole.core.replication.ReplicatedLog.Position;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
@@ -40,6 +42,7 @@ class AloneTest {
     private final Participant participant = new Participant(known);
     private final Alone alone = new Alone(known, participant);
     private long index;
+    private String webSettings = "";
 
     private static Incarnation life(NodeId node) {
         return new Incarnation("uuid-" + node, "boot", 1);
@@ -75,10 +78,10 @@ class AloneTest {
                 <cib epoch="4"><configuration><crm_config><cluster_property_set id="o">
                 <nvpair id="o-q" name="no-quorum-policy" value="%s"/>
                 </cluster_property_set></crm_config><nodes/><resources>
-                <primitive id="web" class="ocf" provider="x" type="Y"/>
+                <primitive id="web" class="ocf" provider="x" type="Y">%s</primitive>
                 </resources><constraints/></configuration><status/></cib>
                 """
-                                .formatted(policy)),
+                                .formatted(policy, webSettings)),
                 NODES,
                 100));
         for (NodeId node : NODES) {
@@ -178,6 +181,25 @@ class AloneTest {
 
         assertThat(effects).filteredOn(e -> e instanceof Effect.ResetMachine).hasSize(1);
         assertThat(operations(effects)).containsExactly("stop");
+    }
+
+    /** The majority may have committed the result of the stop, and started the service elsewhere. */
+    @ParameterizedTest
+    @ValueSource(strings = {"ignore", "freeze"})
+    void aServiceThatTheLogOrderedToStopIsNotStartedAgain(String policy) throws Xml.Malformed {
+        webSettings = "<meta_attributes id='m'><nvpair id='r' name='requires' value='nothing'/></meta_attributes>";
+        withoutMajority(policy, true);
+        apply(new Entry.Intents(1, List.of(new Intent("stop", WEB, SELF, life(SELF), 20_000, 0, "", 100)), 100));
+        View cutOff = known.view;
+        known.view = new View(1, new TreeMap<>(Map.of(SELF, life(SELF), NODES.get(1), life(NODES.get(1)))));
+        known.leadership = new Leadership(1, Optional.of(SELF), true);
+        participant.decide();
+        assertThat(operations(known.takeEffects())).containsExactly("stop");
+        participant.ended(
+                new Event.OperationEnded(new IntentId(index, 0), new Event.Execution(false, Ended.DONE, 0, "", 5)));
+        known.view = cutOff;
+
+        assertThat(operations(decide())).isEmpty();
     }
 
     @Test
