@@ -129,6 +129,11 @@ final class SimulatedLog {
         return slots.size();
     }
 
+    /** Whether an entry that gives up a node is neither committed nor dropped yet. */
+    boolean mayStillCommitLoss() {
+        return limbo.stream().anyMatch(open -> EntryCodec.decode(open.entry) instanceof Entry.Lost);
+    }
+
     /** The kinds of the newest entries. */
     List<String> newest() {
         return slots.subList(Math.max(0, slots.size() - 12), slots.size()).stream()

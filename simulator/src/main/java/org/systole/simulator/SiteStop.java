@@ -115,7 +115,8 @@ final class SiteStop {
     void start() {
         simulation.tale("---- somebody starts all nodes");
         fencings = simulation.coverage.fencings;
-        left = simulation.log.committed().nodes().values().stream().noneMatch(n -> n.life() == Life.UNCLEAN);
+        left = simulation.log.committed().nodes().values().stream().noneMatch(n -> n.life() == Life.UNCLEAN)
+                && !(lost.isPresent() && simulation.log.mayStillCommitLoss());
         started = true;
         simulation.stayAway(false);
         simulation
