@@ -160,6 +160,8 @@ class ReleasedDirectoryIT {
         Released.replace(bed, NODE);
 
         bed.startNode(NODE);
+        // Until the log level has risen, the status is the old process's, and an edit replaces what ran.
+        await().atMost(SOON).until(() -> LogText.of(bed, NODE).contains("<definition "));
         await().atMost(SOON).untilAsserted(() -> assertThat(ask("crm_mon", "-1", "-r"))
                 .containsPattern("\\bfirst\\b.*Started node1")
                 .containsPattern("\\bsecond\\b.*Started node1"));
