@@ -126,6 +126,6 @@ class EntryCodecTest {
                 new Entry.SetAttributes(List.of(attribute), 100),
                 new Entry.Ticket(ticket, 100),
                 new Entry.Secret(WEB, text, Optional.of(text), 100),
-                new Entry.User(text, Optional.of(new ClusterUsers.User(Role.values()[0], text)), 100));
+                new Entry.User(text, Optional.of(new ClusterUsers.User(Role.OPERATOR, text)), 100));
     }
 }
