@@ -122,11 +122,14 @@ public final class ProcessTable {
         return handle(id).map(ProcessHandle::destroyForcibly).orElse(false);
     }
 
-    /** The handle checks the start time itself before it signals, so that a number given out again is never hit. */
+    /**
+     * The handle checks the start time itself before it signals, so that a number given out again is never hit. It
+     * refers to the local process of that number, which a table of another directory need not describe.
+     */
     private Optional<ProcessHandle> handle(ProcessId id) {
         if (id.pid() == ProcessHandle.current().pid()) {
             return Optional.empty();
         }
-        return ProcessHandle.of(id.pid()).filter(handle -> lives(id));
+        return ProcessHandle.of(id.pid()).filter(handle -> lives(id) && local().lives(id));
     }
 }

@@ -3,10 +3,13 @@ package org.systole.api.linux;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ProcessTableTest {
     private final ProcessTable table = ProcessTable.local();
@@ -79,5 +82,19 @@ class ProcessTableTest {
         ProcessId self = table.stat(ProcessHandle.current().pid()).orElseThrow().id();
 
         assertThat(table.terminate(self)).isFalse();
+    }
+
+    @Test
+    void aTableOfAnotherDirectoryNeverSignalsALocalProcessWithTheSameNumber(@TempDir Path proc) throws Exception {
+        Path directory = Files.createDirectory(proc.resolve(Long.toString(process.pid())));
+        Files.writeString(
+                directory.resolve("stat"), process.pid() + " (mount) D 1 1 1 0 -1 0 0 0 0 0 0 0 0 0 0 0 1 0 0 0");
+        ProcessTable other = new ProcessTable(proc);
+        ProcessId id = other.stat(process.pid()).orElseThrow().id();
+
+        assertThat(other.lives(id)).isTrue();
+        assertThat(other.terminate(id)).isFalse();
+        assertThat(other.kill(id)).isFalse();
+        assertThat(process.isAlive()).isTrue();
     }
 }
