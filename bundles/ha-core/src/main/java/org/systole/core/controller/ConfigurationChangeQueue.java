@@ -71,7 +71,9 @@ final class ConfigurationChangeQueue {
             known.effect(new Effect.Reply(change.ticket(), forbidden.get()));
             return;
         }
-        Brain.Edited edited = known.brain.edit(before, change.verb().request());
+        CibRequest request = change.verb().request();
+        Brain.Edited edited =
+                NodeRetention.applyTo(known.brain.edit(before, request), request.operation(), known.state);
         if (edited.code() != 0) {
             known.effect(NodeController.refuse(change.ticket(), edited.code(), edited.sentence()));
             return;

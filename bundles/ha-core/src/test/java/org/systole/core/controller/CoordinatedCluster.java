@@ -207,6 +207,20 @@ final class CoordinatedCluster {
         return settle();
     }
 
+    /** Time passes until the coordinator proposes such an entry, which is not committed. */
+    Entry nextProposal(Class<? extends Entry> kind) {
+        for (int second = 0; second < MAX_ROUNDS; second++) {
+            members.known.nowMillis += 1000;
+            coordinator.decide();
+            for (Effect effect : members.known.takeEffects()) {
+                if (effect instanceof Effect.Submit submit && kind.isInstance(submit.entry())) {
+                    return submit.entry();
+                }
+            }
+        }
+        throw new AssertionError("no " + kind.getSimpleName() + " was proposed");
+    }
+
     /** An operator replaces a section, as with {@code cibadmin --replace}. */
     Answer replace(String section) {
         Answer answer = request(section);
@@ -216,8 +230,11 @@ final class CoordinatedCluster {
 
     /** The same, but the coordinator has not looked at the result yet. */
     Answer request(String section) {
-        CibRequest request = new CibRequest(
-                CibRequest.Operation.REPLACE, "", Optional.of(Members.xml(section)), "root", "cibadmin", "");
+        return request(new CibRequest(
+                CibRequest.Operation.REPLACE, "", Optional.of(Members.xml(section)), "root", "cibadmin", ""));
+    }
+
+    Answer request(CibRequest request) {
         new Requests(members.known).asked(1, new Verb.ChangeConfiguration(request, "test"));
         List<Effect> effects = new ArrayList<>(members.effects());
         effects.addAll(members.effects());

@@ -1,0 +1,54 @@
+package org.systole.core.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.systole.cib.CibRequest;
+import org.systole.cib.Element;
+import org.systole.core.command.ClusterAccess.Answer;
+
+class NodeRetentionTest {
+    private final CoordinatedCluster cluster = new CoordinatedCluster("<nodes><node id='1' uname='node1'>"
+                    + "<instance_attributes id='a'><nvpair id='a-s' name='standby' value='on'/></instance_attributes>"
+                    + "</node></nodes><resources>" + CoordinatedCluster.DEVICE + "</resources>")
+            .settle();
+
+    private List<Element> nodes() {
+        return cluster.state().configuration().childOrEmpty("nodes").children();
+    }
+
+    @Test
+    void aReplacedConfigurationKeepsTheNodesWithTheirAttributesAndItsServicesStart() {
+        List<Element> before = nodes();
+
+        cluster.replace("<configuration><crm_config/><nodes/><resources>" + CoordinatedCluster.DEVICE
+                + CoordinatedCluster.service("web") + "</resources><constraints/></configuration>");
+
+        assertThat(nodes()).isEqualTo(before);
+        assertThat(cluster.running()).singleElement().isNotEqualTo("web on node1");
+    }
+
+    @Test
+    void aKeptNodeGetsAFreeIdIfAnotherNodeHasTakenItsOwn() {
+        cluster.replace("<nodes><node id='1' uname='node2'/><node id='node1' uname='node3'/></nodes>");
+
+        assertThat(nodes()).extracting(node -> node.attribute("uname", "")).containsExactly("node2", "node3", "node1");
+        assertThat(nodes()).extracting(Element::id).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void deletingAMemberIsRefusedWithTheRemedy() {
+        Answer answer = cluster.request(new CibRequest(
+                CibRequest.Operation.DELETE,
+                "",
+                Optional.of(Members.xml("<node id='2' uname='node2'/>")),
+                "root",
+                "cibadmin",
+                ""));
+
+        assertThat(answer).isInstanceOf(Answer.Refused.class).asString().contains("systole remove node2");
+        assertThat(nodes()).hasSize(3);
+    }
+}
