@@ -209,6 +209,9 @@ final class Coordinator {
             boolean other = !record.incarnation().filter(incarnation::equals).isPresent();
             if (other && joinable(record, incarnation) || Return.isOpen(known.state, node, incarnation)) {
                 membership(node, new Entry.Joined(term(), node, incarnation, known.at()));
+            } else if (record.online() && isAnotherMachine(record, incarnation)) {
+                String why = "is absent, and another machine has started under its name";
+                membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
             } else if (record.isLiving(incarnation)
                     && record.idle()
                     && planning.leaving().isTurn(node)) {
@@ -223,11 +226,11 @@ final class Coordinator {
                 membership(record.node(), new Entry.Lost(term(), record.node(), record.incarnation(), why, known.at()));
             }
         }
-        deadlines
-                .check()
-                .forEach((node, why) -> membership(
-                        node,
-                        new Entry.Lost(term(), node, known.state.node(node).incarnation(), why, known.at())));
+        deadlines.check().forEach(this::loseRunningMember);
+    }
+
+    private void loseRunningMember(NodeId node, String why) {
+        membership(node, new Entry.Lost(term(), node, known.state.node(node).incarnation(), why, known.at(), true));
     }
 
     private long term() {
@@ -239,7 +242,14 @@ final class Coordinator {
         boolean older = record.incarnation()
                 .filter(i -> i.uuid().equals(incarnation.uuid()) && i.counter() >= incarnation.counter())
                 .isPresent();
-        return !older && !incarnation.boot().equals(record.barredBoot());
+        boolean nameInUse = record.life() != Life.DOWN && isAnotherMachine(record, incarnation);
+        return !older && !nameInUse && !incarnation.boot().equals(record.barredBoot());
+    }
+
+    private static boolean isAnotherMachine(NodeRecord record, Incarnation incarnation) {
+        return record.incarnation()
+                .filter(i -> !i.uuid().equals(incarnation.uuid()))
+                .isPresent();
     }
 
     /** A member is given up when it leaves the view; a node that has not joined, when the cold start is over. */
@@ -346,8 +356,7 @@ final class Coordinator {
         due.forEach((node, fence) -> {
             NodeRecord record = known.state.node(node);
             if (record.online() && planning.unchanged(node)) {
-                String why = "must be fenced: " + fence.reason();
-                membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
+                loseRunningMember(node, "must be fenced: " + fence.reason());
             }
         });
         due.keySet()

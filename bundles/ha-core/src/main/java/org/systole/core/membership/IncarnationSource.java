@@ -8,13 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import org.systole.api.linux.KernelFile;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Incarnation;
 
 /**
- * Makes this node's incarnations. The uuid is minted once in {@code var/node-uuid}; the boot is the kernel's boot id
+ * Makes this node's incarnations. The uuid is minted in {@code var/node-uuid}, once for each machine; the boot is the kernel's boot id
  * with the start time of pid 1 (field 22 of {@code /proc/1/stat}, in clock ticks), because all namespaces of a machine
  * share one boot id; the counter stands in {@code var/incarnation} and is on disk before it is used.
  */
@@ -22,17 +25,24 @@ public final class IncarnationSource {
     private static final int START_TIME_AFTER_NAME = 19;
     private static final String UUID_FILE = "node-uuid";
     private static final String NAME_FILE = "node-name";
+    private static final String MACHINE_FILE = "node-machine";
+
+    /** Where firmware and hypervisors identify the machine, below {@code /sys}. */
+    private static final List<String> MACHINE_IDS = List.of(
+            "class/dmi/id/product_uuid", "firmware/devicetree/base/vm,uuid", "firmware/devicetree/base/serial-number");
 
     private final Path var;
     private final Path proc;
+    private final Path sys;
     private final AtomicLong recorded = new AtomicLong();
 
     /** @param var the node's {@code var} directory; made when missing */
     public IncarnationSource(Path var) {
-        this(var, Path.of("/proc"));
+        this(var, Path.of("/proc"), Path.of("/sys"));
     }
 
-    IncarnationSource(Path var, Path proc) {
+    IncarnationSource(Path var, Path proc, Path sys) {
+        this.sys = sys;
         this.var = var;
         this.proc = proc;
     }
@@ -82,8 +92,17 @@ public final class IncarnationSource {
 
     private String uuid() throws IOException {
         Path file = var.resolve(UUID_FILE);
-        if (!Files.exists(file)) {
+        Path machineFile = var.resolve(MACHINE_FILE);
+        String machine = machine();
+        String recordedMachine =
+                Files.exists(machineFile) ? Files.readString(machineFile).strip() : "";
+        // The same uuid in a new boot proves that the previous boot has ended. A copy of the disk must not claim that.
+        boolean moved = !recordedMachine.isEmpty() && !recordedMachine.equals(machine);
+        if (moved || !Files.exists(file)) {
             write(file, UUID.randomUUID().toString());
+        }
+        if (!recordedMachine.equals(machine)) {
+            write(machineFile, machine);
         }
         String text = Files.readString(file).strip();
         try {
@@ -94,6 +113,15 @@ public final class IncarnationSource {
                             + " the file: the node then counts as new",
                     e);
         }
+    }
+
+    /** The machine's ID, which unlike {@code /etc/machine-id} is not on its disk; empty if it has none. */
+    private String machine() {
+        return MACHINE_IDS.stream()
+                .flatMap(path -> KernelFile.text(sys.resolve(path)).stream())
+                .map(id -> id.replace("\0", "").strip().toLowerCase(Locale.ROOT))
+                .findFirst()
+                .orElse("");
     }
 
     private long counter() throws IOException {

@@ -96,6 +96,9 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             if (!unseen && !entry.incarnation().map(node::isLiving).orElse(false)) {
                 return refused(entry.node() + " is not a member in that life");
             }
+            if (entry.running() && !state.fencingEnabled() && state.level() >= LogLevel.RUNNING_NODES) {
+                return refused(entry.node() + " is still running, and fencing is disabled");
+            }
             boolean dangerous = state.fencingEnabled() && (!unseen || AppliedOption.STARTUP_FENCING.in(state));
             NodeRecord after;
             if (node.harmless()) {

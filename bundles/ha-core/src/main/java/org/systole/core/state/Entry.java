@@ -115,8 +115,15 @@ public sealed interface Entry {
 
     /**
      * A node is given up: not in the leader's view any more, never seen at all, or to be fenced for what failed there.
+     *
+     * @param running whether the node is known to be running, so that only a fencing can free its resources
      */
-    record Lost(long term, NodeId node, Optional<Incarnation> incarnation, String why, long at) implements Entry {
+    record Lost(long term, NodeId node, Optional<Incarnation> incarnation, String why, long at, boolean running)
+            implements Entry {
+        public Lost(long term, NodeId node, Optional<Incarnation> incarnation, String why, long at) {
+            this(term, node, incarnation, why, at, false);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.lost(this);

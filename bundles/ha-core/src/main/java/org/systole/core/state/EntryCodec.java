@@ -83,8 +83,10 @@ public final class EntryCodec {
 
         @Override
         public Element lost(Entry.Lost e) {
-            return of("lost", "term", e.term(), "node", e.node(), "life", text(e.incarnation()), "at", e.at())
+            Element element = of(
+                            "lost", "term", e.term(), "node", e.node(), "life", text(e.incarnation()), "at", e.at())
                     .with("why", e.why());
+            return e.running() ? element.with("running", "true") : element;
         }
 
         @Override
@@ -338,7 +340,13 @@ public final class EntryCodec {
             case "barrier" -> new Entry.Barrier(
                     number(e, "term"), node(e, "leader"), at, Boolean.parseBoolean(e.attribute("sets-back", "false")));
             case "joined" -> new Entry.Joined(number(e, "term"), node(e, "node"), life(e), at);
-            case "lost" -> new Entry.Lost(number(e, "term"), node(e, "node"), maybeLife(e), need(e, "why"), at);
+            case "lost" -> new Entry.Lost(
+                    number(e, "term"),
+                    node(e, "node"),
+                    maybeLife(e),
+                    need(e, "why"),
+                    at,
+                    Boolean.parseBoolean(e.attribute("running", "false")));
             case "drained" -> new Entry.Drained(number(e, "term"), node(e, "node"), life(e), at);
             case "agents" -> new Entry.Agents(node(e, "node"), life(e), new TreeSet<>(words(need(e, "offered"))), at);
             case "intents" -> new Entry.Intents(

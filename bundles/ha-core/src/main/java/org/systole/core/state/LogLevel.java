@@ -84,6 +84,9 @@ public final class LogLevel {
     /** A member reports its progress and its problems to the leader. */
     public static final int STATUS_REPORTS = 4;
 
+    /** A node that is known to be running is not declared down just because fencing has been disabled. */
+    public static final int RUNNING_NODES = 4;
+
     /** What this version knows. */
     public static final int NEWEST = 4;
 

@@ -5,11 +5,13 @@ import static org.systole.core.controller.Members.NODE1;
 import static org.systole.core.controller.Members.NODE2;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.state.Entry;
+import org.systole.core.state.Incarnation;
 
 class MemberDeadlinesTest {
     private static final String RESOURCES = "<nodes/><resources>" + CoordinatedCluster.DEVICE
@@ -106,5 +108,35 @@ class MemberDeadlinesTest {
         assertThat(cluster.state().node(NODE1).online()).isTrue();
         assertThat(cluster.problems())
                 .anyMatch(problem -> problem.startsWith("node1 does not keep up with the replicated log; check"));
+    }
+
+    @Test
+    void aLateMemberStaysOnlineIfFencingIsDisabledBeforeItsLossIsCommitted() {
+        CoordinatedCluster cluster = cluster().behind(NODE1).runFor(58);
+        Entry lost = cluster.nextProposal(Entry.Lost.class);
+
+        cluster.request(CoordinatedCluster.options("stonith-enabled=false"));
+        cluster.members.apply(lost);
+
+        assertThat(cluster.state().node(NODE1).online()).isTrue();
+        assertThat(cluster.settle().running()).containsExactly("web on node1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anotherMachineWithAMembersNameJoinsOnlyAfterThatMemberIsFenced(boolean lostAlready) {
+        CoordinatedCluster cluster = cluster();
+        if (lostAlready) {
+            cluster.members.apply(new Entry.Lost(1, NODE1, Optional.of(Members.life(NODE1)), "is absent", 100));
+        }
+        cluster.members.see(NODE1, new Incarnation("another-uuid", "another-boot", 2));
+        cluster.hanging.add(NODE1);
+
+        cluster.runFor(2);
+        assertThat(cluster.operations).contains("reboot node1").doesNotContain("start web on node3");
+
+        cluster.confirmFencings();
+        assertThat(cluster.state().node(NODE1).incarnation().orElseThrow().uuid())
+                .isEqualTo("another-uuid");
     }
 }

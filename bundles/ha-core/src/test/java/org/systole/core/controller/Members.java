@@ -138,6 +138,13 @@ final class Members {
         known.view = new View(1, members);
     }
 
+    /** The view holds this incarnation under the node's name. */
+    void see(NodeId node, Incarnation incarnation) {
+        TreeMap<NodeId, Incarnation> members = new TreeMap<>(known.view.members());
+        members.put(node, incarnation);
+        known.view = new View(1, members);
+    }
+
     /** The effects since the last look; what was submitted is applied and accepted. */
     List<Effect> effects() {
         List<Effect> effects = known.takeEffects();

@@ -28,7 +28,7 @@ class EntryCodecTest {
 
     @Test
     void everyKindOfEntryIsCovered() {
-        assertThat(entries("text").stream().<Class<?>>map(Entry::getClass))
+        assertThat(entries("text").stream().<Class<?>>map(Entry::getClass).distinct())
                 .containsExactlyInAnyOrder(Entry.class.getPermittedSubclasses());
     }
 
@@ -70,6 +70,7 @@ class EntryCodecTest {
                 new Entry.Barrier(1, NODE, 100),
                 new Entry.Joined(1, NODE, LIFE, 100),
                 new Entry.Lost(1, NODE, Optional.of(LIFE), text, 100),
+                new Entry.Lost(1, NODE, Optional.of(LIFE), text, 100, true),
                 new Entry.Drained(1, NODE, LIFE, 100),
                 new Entry.Agents(NODE, LIFE, new TreeSet<>(List.of("ocf:" + text.replace(' ', '_') + ":Y")), 100),
                 new Entry.AddNode(NODE, List.of("10.0.0.1"), false, text, text, 100),
