@@ -17,9 +17,10 @@ import org.systole.api.model.NodeId;
 import org.systole.core.state.Incarnation;
 
 /**
- * Makes this node's incarnations. The uuid is minted in {@code var/node-uuid}, once for each machine; the boot is the kernel's boot id
- * with the start time of pid 1 (field 22 of {@code /proc/1/stat}, in clock ticks), because all namespaces of a machine
- * share one boot id; the counter stands in {@code var/incarnation} and is on disk before it is used.
+ * Makes this node's incarnations. The uuid in {@code var/node-uuid} is minted once for each machine; the boot is the
+ * kernel's boot id with the start time of pid 1 (field 22 of {@code /proc/1/stat}, in clock ticks), because all
+ * namespaces of a machine share one boot id; the counter stands in {@code var/incarnation} and is on disk before it is
+ * used.
  */
 public final class IncarnationSource {
     private static final int START_TIME_AFTER_NAME = 19;

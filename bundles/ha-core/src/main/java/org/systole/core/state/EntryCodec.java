@@ -333,6 +333,16 @@ public final class EntryCodec {
                 restart(e));
     }
 
+    private static Entry readLost(Element e, long at) {
+        return new Entry.Lost(
+                number(e, "term"),
+                node(e, "node"),
+                maybeLife(e),
+                need(e, "why"),
+                at,
+                Boolean.parseBoolean(e.attribute("running", "false")));
+    }
+
     private static Entry read(Element e) {
         long at = number(e, "at");
         return switch (e.name()) {
@@ -340,13 +350,7 @@ public final class EntryCodec {
             case "barrier" -> new Entry.Barrier(
                     number(e, "term"), node(e, "leader"), at, Boolean.parseBoolean(e.attribute("sets-back", "false")));
             case "joined" -> new Entry.Joined(number(e, "term"), node(e, "node"), life(e), at);
-            case "lost" -> new Entry.Lost(
-                    number(e, "term"),
-                    node(e, "node"),
-                    maybeLife(e),
-                    need(e, "why"),
-                    at,
-                    Boolean.parseBoolean(e.attribute("running", "false")));
+            case "lost" -> readLost(e, at);
             case "drained" -> new Entry.Drained(number(e, "term"), node(e, "node"), life(e), at);
             case "agents" -> new Entry.Agents(node(e, "node"), life(e), new TreeSet<>(words(need(e, "offered"))), at);
             case "intents" -> new Entry.Intents(
