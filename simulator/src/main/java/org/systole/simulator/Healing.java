@@ -19,6 +19,7 @@ final class Healing {
     private final Options options;
     private final Homecoming homecoming;
     private long lastLook;
+    private long lastCleanUp;
     private long lastTrickle;
     private int lastSize;
     private boolean back;
@@ -78,6 +79,7 @@ final class Healing {
         if (back) {
             return;
         }
+        lastCleanUp = agenda.now();
         simulation.releaseBrake();
         simulation.watchdogs.ifPresent(Watchdogs::lendAHand);
         Changes.services(simulation.log.committed().configuration())
@@ -121,7 +123,9 @@ final class Healing {
         }
         boolean all = simulation.processes().size() == simulation.names().size()
                 && simulation.log.committed().nodes().values().stream().noneMatch(NodeRecord::draining);
-        boolean calm = still && all && !homecoming.isBusy();
+        // A clean-up that is not in the log yet would erase the history under the drill.
+        boolean cleaningUp = agenda.now() - lastCleanUp < BETWEEN_LOOKS;
+        boolean calm = still && all && !cleaningUp && !homecoming.isBusy();
         return (calm || !options.checks(Check.CALM)) && homecoming.missing().isEmpty();
     }
 
