@@ -1,5 +1,6 @@
 package org.systole.cib.settings;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,9 @@ import java.util.stream.Stream;
  * {@code docs/options.md} come from it; {@code docs/checklists/new-setting.md} says how to add a row.
  */
 public final class SettingsTable {
+    /** A smaller {@code cluster-delay} would fence nodes that are only busy. */
+    public static final Duration MIN_CLUSTER_DELAY = Duration.ofSeconds(30);
+
     private static final List<Setting> ALL = Stream.of(
                     rows(Scope.CLUSTER, ClusterOptionRows.ROWS),
                     rows(Scope.RESOURCE, ResourceSettingRows.META_ATTRIBUTES),

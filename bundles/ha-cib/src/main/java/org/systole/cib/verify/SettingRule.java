@@ -1,5 +1,6 @@
 package org.systole.cib.verify;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.systole.cib.Element;
 import org.systole.cib.Nearest;
+import org.systole.cib.settings.Literals;
 import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.Setting;
 import org.systole.cib.settings.SettingsTable;
@@ -87,6 +89,7 @@ final class SettingRule implements Rule {
                 .ifPresent(value -> {
                     if (checkValue(at, setting.get(), name.get(), value, report)) {
                         checkEffect(at, setting.get(), name.get(), report);
+                        checkMinimum(at, setting.get(), value, report);
                     }
                 });
     }
@@ -129,6 +132,21 @@ final class SettingRule implements Rule {
                     at,
                     sets(at, setting.scope(), name) + ", which has no effect in Systole (" + reason(setting) + ")",
                     "remove it");
+        }
+    }
+
+    private static void checkMinimum(Occurrence at, Setting setting, String value, Report report) {
+        Duration minimum = SettingsTable.MIN_CLUSTER_DELAY;
+        if (setting.name().equals("cluster-delay")
+                && Literals.duration(value)
+                        .filter(delay -> delay.compareTo(minimum) < 0)
+                        .isPresent()) {
+            report.warning(
+                    "no-effect",
+                    at,
+                    sets(at, setting.scope(), setting.name()) + "=\"" + value + "\", but Systole waits at least "
+                            + minimum.toSeconds() + " s, so that a busy node is not fenced",
+                    "set it to " + minimum.toSeconds() + "s or more");
         }
     }
 

@@ -95,4 +95,10 @@ class SettingRuleTest {
         assertThat(Verifier.verify(Samples.cib("", "", "", "", "").with("validate-with", "pacemaker-4.0")))
                 .isEmpty();
     }
+
+    @Test
+    void aClusterDelayBelowTheMinimumIsReported() {
+        only(option("cluster-delay", "29s"), Severity.WARNING, "no-effect", "n", "cluster-delay", "at least 30 s");
+        assertThat(option("cluster-delay", "30s")).isEmpty();
+    }
 }

@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.cib.settings.SettingsTable;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Incarnation;
 import org.systole.core.state.NodeRecord;
@@ -20,9 +21,6 @@ import org.systole.core.state.NodeRecord;
  */
 final class MemberDeadlines {
     static final long GRACE_MILLIS = 10_000;
-
-    /** A smaller {@code cluster-delay} would fence nodes that are only busy. */
-    private static final long MIN_DELAY_MILLIS = 30_000;
 
     private static final long CHECK_MILLIS = 1000;
 
@@ -124,7 +122,7 @@ final class MemberDeadlines {
 
     private long delayMillis() {
         return Math.max(
-                MIN_DELAY_MILLIS,
+                SettingsTable.MIN_CLUSTER_DELAY.toMillis(),
                 known.state.options().duration("cluster-delay").toMillis());
     }
 
