@@ -79,6 +79,7 @@ public final class Example implements Console, Insight {
                 false,
                 false,
                 true,
+                false,
                 List.of("it"),
                 new TreeMap<>(),
                 List.of());

@@ -143,6 +143,7 @@ public record ClusterView(
      *
      * @param state in the words of {@code crm_mon}, such as {@code online}, {@code standby}, {@code UNCLEAN (offline)}
      * @param present whether the viewing node hears it
+     * @param drained whether it is offline because it left in order
      * @param resources what is active on it, primitives only
      * @param attributes its attributes
      * @param agents the agents it offers
@@ -158,6 +159,7 @@ public record ClusterView(
             boolean pending,
             boolean coordinator,
             boolean present,
+            boolean drained,
             List<String> resources,
             SortedMap<String, String> attributes,
             List<String> agents) {

@@ -38,6 +38,9 @@ public final class CibRendering {
     /** The attribute of a node that its fence devices have still to switch on. */
     private static final String SWITCHED_ON = "being-switched-on";
 
+    /** The attribute of a node that is down because it left in order. */
+    public static final String DRAINED = "drained";
+
     private final ClusterState state;
     private final SortedSet<NodeId> beingFenced;
     private final Map<String, String> nodeIds = new TreeMap<>();
@@ -141,6 +144,8 @@ public final class CibRendering {
                 "expected",
                 expected ? "member" : "down");
         element = switchedOn ? element.with(SWITCHED_ON, "true") : element;
+        boolean drained = node.life() == Life.DOWN && node.why().equals(NodeRecord.DRAINED);
+        element = drained ? element.with(DRAINED, "true") : element;
         element = equipment(fenced ? element.with(FENCED, "true") : element, node);
         List<Element> children = new ArrayList<>();
         if (!node.attributes().isEmpty()) {

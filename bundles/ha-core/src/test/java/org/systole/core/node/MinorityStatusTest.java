@@ -25,6 +25,7 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.Incarnation;
 import org.systole.core.state.Intent;
 import org.systole.core.state.IntentId;
+import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.RenderedCib;
 
@@ -93,5 +94,16 @@ class MinorityStatusTest {
                         .get(0)
                         .role())
                 .isEqualTo("Stopped");
+    }
+
+    @Test
+    void onlyANodeThatLeftInOrderIsDrained() {
+        apply(new Entry.SetAttribute(OTHER, NodeRecord.SHUTDOWN, Optional.of("100"), 100));
+        apply(new Entry.Drained(1, OTHER, LIFE, 100));
+        apply(new Entry.Lost(1, HOST, Optional.of(LIFE), "is absent", 100));
+
+        assertThat(seenAloneBy(HOST, LIFE).nodes())
+                .extracting(NodeView::drained)
+                .containsExactly(false, true);
     }
 }

@@ -35,6 +35,7 @@ final class NodeBean implements NodeMXBean {
                         false,
                         false,
                         false,
+                        false,
                         List.of(),
                         new TreeMap<>(),
                         List.of()));

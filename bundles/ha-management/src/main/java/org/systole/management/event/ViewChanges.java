@@ -26,6 +26,7 @@ public final class ViewChanges {
             "org.systole.config.changed",
             "org.systole.node.online",
             "org.systole.node.lost",
+            "org.systole.node.left",
             "org.systole.node.changed",
             "org.systole.resource.started",
             "org.systole.resource.stopped",
@@ -108,9 +109,8 @@ public final class ViewChanges {
             if (was == null || was.state().equals(node.state())) {
                 continue;
             }
-            String type = node.online() && !was.online()
-                    ? "node.online"
-                    : was.online() && !node.online() ? "node.lost" : "node.changed";
+            String offline = node.drained() ? "node.left" : "node.lost";
+            String type = node.online() == was.online() ? "node.changed" : node.online() ? "node.online" : offline;
             add(type, node.name(), node.name() + " was " + was.state() + " and is " + node.state() + ".");
         }
     }

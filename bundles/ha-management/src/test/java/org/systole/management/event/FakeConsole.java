@@ -18,6 +18,10 @@ public final class FakeConsole implements Console {
     private volatile Reply next = new Reply(0, "done\n", "");
 
     public static NodeView node(String name, String state) {
+        return node(name, state, false);
+    }
+
+    public static NodeView node(String name, String state, boolean drained) {
         boolean online = state.equals("online") || state.equals("standby");
         return new NodeView(
                 name,
@@ -30,6 +34,7 @@ public final class FakeConsole implements Console {
                 false,
                 name.equals("node1"),
                 online,
+                drained,
                 List.of(),
                 new TreeMap<>(),
                 List.of("ocf:heartbeat:IPaddr"));

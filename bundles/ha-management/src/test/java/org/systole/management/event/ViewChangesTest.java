@@ -69,6 +69,16 @@ class ViewChangesTest {
     }
 
     @Test
+    void onlyADrainedNodeHasLeft() {
+        ClusterView here = view(List.of(node("node2", "online")), List.of());
+
+        assertThat(types(here, view(List.of(node("node2", "OFFLINE", true)), List.of())))
+                .containsExactly("org.systole.node.left");
+        assertThat(types(here, view(List.of(node("node2", "OFFLINE", false)), List.of())))
+                .containsExactly("org.systole.node.lost");
+    }
+
+    @Test
     void fencingIsFollowedToItsOutcome() {
         ClusterView none = view(List.of(node("node1", "online")), List.of());
 

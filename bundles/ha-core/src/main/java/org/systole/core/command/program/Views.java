@@ -23,6 +23,7 @@ import org.systole.core.console.ClusterView.FencingView;
 import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.ClusterView.PlanView;
 import org.systole.core.console.ClusterView.ResourceView;
+import org.systole.core.state.CibRendering;
 
 /** A snapshot as the view that other bundles see. */
 public final class Views {
@@ -93,6 +94,7 @@ public final class Views {
                 n.pending(),
                 n.coordinator(),
                 snapshot.present().contains(id),
+                !n.online() && isDrained(n.name()),
                 report.instances().stream()
                         .filter(i -> i.places().stream().anyMatch(p -> p.node().equals(n.name())))
                         .map(Instance::id)
@@ -100,6 +102,14 @@ public final class Views {
                         .toList(),
                 covered(n.attributes()),
                 List.copyOf(agents));
+    }
+
+    private boolean isDrained(String node) {
+        return snapshot.cib()
+                .childOrEmpty("status")
+                .children("node_state")
+                .anyMatch(state -> state.attribute("uname", "").equals(node)
+                        && state.attribute(CibRendering.DRAINED).isPresent());
     }
 
     /** A view is shown to whoever may see everything but secrets. */
