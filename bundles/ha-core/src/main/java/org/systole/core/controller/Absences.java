@@ -53,7 +53,7 @@ final class Absences {
         return record.life() == Life.ONLINE && said && !isPresent(record.node()) && away < BETWEEN_LIVES.toMillis();
     }
 
-    /** Whether it was given up for its absence, and is here again before anybody was told to fence it. */
+    /** Whether it was given up for its absence, and is here again before any fencing can have had an effect. */
     boolean isBack(NodeId node) {
         Incarnation now = known.view.members().get(node);
         boolean same = now != null

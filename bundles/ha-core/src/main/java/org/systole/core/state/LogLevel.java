@@ -87,6 +87,9 @@ public final class LogLevel {
     /** A node that is known to be running is not declared down just because fencing has been disabled. */
     public static final int RUNNING_NODES = 4;
 
+    /** An absent member is also taken back after fencing attempts that certainly had no effect. */
+    public static final int RETURNS_AFTER_FAILED_FENCING = 4;
+
     /** What this version knows. */
     public static final int NEWEST = 4;
 
