@@ -17,8 +17,8 @@ import org.systole.api.model.NodeId;
  * <p>A silent node is given up by the group communication after {@code deadtime}. Here it is condemned earlier if all
  * of this is true: the settings call it physical, so that nothing stops it for a moment and lets it go on; it was heard
  * regularly on two networks or more, and is silent on all of them for twice as long as any pause of the last minutes;
- * its kernel, which answered before, answers on none of them; every other member is heard; and a majority of all nodes
- * says the same.
+ * its kernel, which answered before, answers on none of them; every other member is heard, and none of them still
+ * hears it; and a majority of all nodes says the same.
  *
  * <p>In a large view most members hear only the {@link Lookouts} until there is a {@link RollCall}. Only lookouts know
  * how regular such a member was of late, so most of them must be among those who condemn it.
@@ -227,6 +227,11 @@ public final class Detector {
                             && (lookouts.contains(settings.self()) ? 1 : 0) + others(lookouts, node, now)
                                     <= lookouts.size() / 2;
         });
+        // A member that still hears the node can relay for it. In a large view only lookouts always listen.
+        Collection<NodeId> listeners = lookouts.isEmpty() ? members : lookouts;
+        condemned.removeIf(node -> listeners.stream()
+                .anyMatch(
+                        member -> peers.containsKey(member) && peers.get(member).hears(node, now)));
         return condemned;
     }
 

@@ -2,7 +2,9 @@ package org.systole.core.heartbeat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
@@ -17,6 +19,9 @@ final class Peer {
     /** Who was heard within this time is there. */
     private static final long LATELY = 300;
 
+    /** Longer than a heartbeat takes over two hops, and shorter than {@link Detector#SHORTEST}, in milliseconds. */
+    private static final long HEARD_BY_OTHER = 400;
+
     private long deadtime;
     private final List<Way> ways;
     private String home = "";
@@ -26,6 +31,9 @@ final class Peer {
     private long rested;
     private long restsSince = -1;
     private SortedSet<NodeId> gone = new TreeSet<>();
+
+    /** When it last heard each of the others on any network, in the time in which this node listened. */
+    private final SortedMap<NodeId, Long> heardOthers = new TreeMap<>();
 
     Peer(int networks, long deadtime) {
         this.deadtime = deadtime;
@@ -77,6 +85,7 @@ final class Peer {
         home = beat.home();
         gone = new TreeSet<>();
         beat.others().forEach((node, heard) -> {
+            heardOthers.merge(node, listened - heard.age(), Math::max);
             if (heard.gone()) {
                 gone.add(node);
             }
@@ -102,6 +111,11 @@ final class Peer {
     /** Whether it is there and holds that node gone. */
     boolean holdsGone(NodeId node, long listened) {
         return !rests() && isThere(listened) && gone.contains(node);
+    }
+
+    /** Whether it says that it still hears that node. */
+    boolean hears(NodeId node, long listened) {
+        return heardOthers.containsKey(node) && listened - heardOthers.get(node) <= HEARD_BY_OTHER;
     }
 
     /** Right after one of the two stood still, all networks look as if they had been lost. */

@@ -2,6 +2,7 @@ package org.systole.core.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,21 @@ class DetectorTest {
         wires.run(400);
         assertThat(wires.judged.values())
                 .allSatisfy(j -> assertThat(j.condemned()).containsExactly(N2));
+    }
+
+    @Test
+    void aNodeThatOneMemberStillHearsIsLeftToTheRelay() {
+        Wires wires = calm(5, ALL);
+        for (String other : List.of("n3", "n4", "n5")) {
+            for (int network = 0; network < Wires.NETWORKS; network++) {
+                wires.cut.addAll(List.of("n2>" + other + "/" + network, other + ">n2/" + network));
+            }
+        }
+
+        for (int step = 0; step < 100; step++) {
+            wires.run(50);
+            assertThat(wires.condemned()).isEmpty();
+        }
     }
 
     @Test
