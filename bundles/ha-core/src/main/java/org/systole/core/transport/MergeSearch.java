@@ -90,7 +90,10 @@ final class MergeSearch extends MERGE3 {
         View own = view;
         if (hosts == null || own == null || !Lookouts.isLarge(nodes) && own.size() < nodes) {
             super.sendInfo();
-            return;
+            // A node that receives nothing gets no answers, and its former members would never learn that it has left.
+            if (hosts == null || own == null || own.size() > 1) {
+                return;
+            }
         }
         Object home = addressOf(local_addr);
         hosts.get().stream().filter(host -> !host.equals(home)).forEach(this::tell);
