@@ -77,7 +77,7 @@ final class Border extends Protocol {
         }
     }
 
-    private boolean isForeign(Message message) {
+    boolean isForeign(Message message) {
         if (strangers.contains(message.getSrc())) {
             return true;
         }

@@ -46,6 +46,7 @@ public final class JoinGuard extends Protocol {
     private final NodeId self;
     private final Supplier<Collection<NodeId>> nodes;
     private final Supplier<Passport> passport;
+    private final Border border;
     private final Map<String, Long> reported = new LinkedHashMap<>();
     private volatile View view;
 
@@ -57,6 +58,7 @@ public final class JoinGuard extends Protocol {
     /** @param passport this node's, as it is now */
     public JoinGuard(NodeId self, Supplier<Collection<NodeId>> nodes, Supplier<Passport> passport) {
         this.passport = passport;
+        this.border = new Border(passport);
         this.self = self;
         this.nodes = nodes;
         setId(ID);
@@ -64,7 +66,12 @@ public final class JoinGuard extends Protocol {
 
     /** Its counterpart below discovery, which shows the passport and keeps other clusters out. */
     public Protocol border() {
-        return new Border(passport);
+        return border;
+    }
+
+    /** Whether the border keeps out the sender of this message. */
+    public boolean isForeign(Message message) {
+        return border.isForeign(message);
     }
 
     @Override

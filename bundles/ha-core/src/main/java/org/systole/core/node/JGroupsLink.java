@@ -16,6 +16,7 @@ import org.systole.core.replication.ReplicatedLog;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Incarnation;
+import org.systole.core.transport.BrokenLink;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
 
@@ -111,6 +112,7 @@ final class JGroupsLink implements ClusterLink {
                                 .map(name -> "a write to the replicated log on " + name
                                         + " has not finished for several seconds; check the disk of its var/raft"),
                         node.lostNetworks().stream().map(LostNetwork::sentence),
+                        node.brokenLinks().stream().map(BrokenLink::message),
                         node.narrowNetworks().stream(),
                         keys.problems().stream())
                 .flatMap(all -> all)

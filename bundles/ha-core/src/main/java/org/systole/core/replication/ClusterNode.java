@@ -23,6 +23,7 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.Incarnation;
 import org.systole.core.thread.EssentialThread;
+import org.systole.core.transport.BrokenLink;
 import org.systole.core.transport.ClusterChannel;
 import org.systole.core.transport.JGroupsMessenger;
 import org.systole.core.transport.LostNetwork;
@@ -122,6 +123,12 @@ public final class ClusterNode implements AutoCloseable {
     public List<LostNetwork> lostNetworks() {
         ClusterChannel now = channel;
         return now == null ? List.of() : now.lostNetworks();
+    }
+
+    /** Nodes that this one reaches only through others. */
+    public List<BrokenLink> brokenLinks() {
+        ClusterChannel now = channel;
+        return now == null ? List.of() : now.brokenLinks();
     }
 
     /** Networks that do not pass what their devices say, a sentence each. */
@@ -295,7 +302,7 @@ public final class ClusterNode implements AutoCloseable {
         NodeSettings begun = timed;
         JoinGuard guard = new JoinGuard(settings.self(), () -> belonging, () -> passport.get());
         ClusterChannel next = new ClusterChannel(begun, self, guard, replicated.protocols());
-        next.screen(guard.border());
+        next.screen(guard.border(), guard::isForeign);
         next.use(keys);
         next.nodes(belonging);
         membership.attach(next, incarnation);

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -80,7 +81,7 @@ public final class ClusterChannel implements AutoCloseable {
                 new SealedBox(
                         settings.keys(), CLUSTER, label, self.incarnation().uuid(), memory),
                 reports,
-                () -> several || design.detours().twice());
+                () -> several || design.detours().twice() || design.relay().wasUsed());
         this.detours = design.detours();
         this.lost = new LostNetworks(settings);
         this.heartbeats = heartbeats(settings, label, self, memory, design);
@@ -97,7 +98,9 @@ public final class ClusterChannel implements AutoCloseable {
                 if (seal.isMuted()) {
                     return; // it was held up, and is out of date
                 }
-                heartbeats.members(names(view.getMembers()));
+                Set<NodeId> members = names(view.getMembers());
+                heartbeats.members(members);
+                design.relay().members(members);
                 viewListeners.forEach(listener -> listener.accept(view));
             }
 
@@ -163,8 +166,13 @@ public final class ClusterChannel implements AutoCloseable {
         }
     }
 
-    /** Has everything pass this protocol, between the seal and discovery; before {@link #connect}. */
-    public void screen(Protocol border) {
+    /**
+     * Has everything pass this protocol, between the seal and discovery; before {@link #connect}.
+     *
+     * @param foreign whether the protocol would drop a message; applied to those that were relayed
+     */
+    public void screen(Protocol border, Predicate<Message> foreign) {
+        design.relay().dropIf(foreign);
         channel.getProtocolStack().insertProtocolInStack(border, seal, ProtocolStack.Position.ABOVE);
     }
 
@@ -209,6 +217,11 @@ public final class ClusterChannel implements AutoCloseable {
         return lost.now();
     }
 
+    /** Nodes that this one reaches only through others. */
+    public List<BrokenLink> brokenLinks() {
+        return design.relay().brokenLinks();
+    }
+
     /** Networks that do not pass what their devices say, a sentence each. */
     public List<String> narrowNetworks() {
         return lost.narrow();
@@ -222,6 +235,7 @@ public final class ClusterChannel implements AutoCloseable {
     /** From now on the cluster has these nodes. */
     public void nodes(Collection<NodeId> now) {
         heartbeats.nodes(now);
+        design.relay().nodes(now);
         design.nodes(now.size());
     }
 
@@ -261,7 +275,7 @@ public final class ClusterChannel implements AutoCloseable {
         }
     }
 
-    /** Stops sending and receiving for good, without waiting for any lock. The channel must still be closed. */
+    /** Permanently stops sending and receiving, without waiting for any lock. The channel must still be closed. */
     public void mute() {
         seal.mute();
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.conf.ClassConfigurator;
@@ -12,7 +13,7 @@ import org.jgroups.stack.IpAddress;
 
 /**
  * Notices by their connections that processes end. These go over the first network alone, so nobody whom only another
- * network reaches is suspected for want of one.
+ * network or a relay reaches is suspected for want of one.
  *
  * <p>Connects on a thread of its own. JGroups does it while it installs a view, for seconds with each member that is
  * silent, so that a node that is cut off would learn of it only when it has tried them all.
@@ -21,6 +22,7 @@ final class ConnectionWatch extends FD_SOCK2 {
     private static final long IDLE_SECONDS = 30;
 
     private final Detours detours;
+    private final Predicate<Address> relayed;
     private final ThreadPoolExecutor connecting = new ThreadPoolExecutor(
             0,
             1,
@@ -34,7 +36,8 @@ final class ConnectionWatch extends FD_SOCK2 {
             },
             new ThreadPoolExecutor.DiscardPolicy());
 
-    ConnectionWatch(Detours detours) {
+    ConnectionWatch(Detours detours, Predicate<Address> relayed) {
+        this.relayed = relayed;
         this.detours = detours;
         setId(ClassConfigurator.getProtocolId(FD_SOCK2.class)); // the same messages
     }
@@ -61,7 +64,7 @@ final class ConnectionWatch extends FD_SOCK2 {
     @Override
     protected void broadcastSuspectMessage(List<Address> suspects) {
         super.broadcastSuspectMessage(suspects.stream()
-                .filter(suspect -> !shutting_down && members.contains(suspect))
+                .filter(suspect -> !shutting_down && members.contains(suspect) && !relayed.test(suspect))
                 .filter(suspect ->
                         !detours.leadTo((Address) down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, suspect))))
                 .toList());

@@ -45,6 +45,7 @@ final class StackDesign {
     private final Timings timings;
     private final SilenceWatch silence;
     private final MergeSearch merging;
+    private final Relay relay;
     private final VERIFY_SUSPECT2 doubts = new VERIFY_SUSPECT2();
     private final InetAddress bind;
     private final Detours detours = new Detours();
@@ -55,6 +56,7 @@ final class StackDesign {
         this.timings = Timings.of(settings.keepalive(), settings.deadtime());
         this.silence = new SilenceWatch(timings);
         this.merging = new MergeSearch(settings.nodes().size());
+        this.relay = new Relay(settings.self(), settings.nodes(), timings);
         this.condemnation = new Condemnation(merging.leftBehind());
         this.bind = bindAddress(settings);
         waitForMerges(timings);
@@ -65,6 +67,7 @@ final class StackDesign {
         Timings next = Timings.of(keepalive, deadtime);
         doubts.setTimeout(next.verify());
         silence.use(next);
+        relay.use(next);
         waitForMerges(next);
     }
 
@@ -94,6 +97,11 @@ final class StackDesign {
         return detours;
     }
 
+    /** Routes around broken links between two nodes. */
+    Relay relay() {
+        return relay;
+    }
+
     /** Where verdicts enter that come from elsewhere. */
     Condemnation condemnation() {
         return condemnation;
@@ -108,9 +116,12 @@ final class StackDesign {
         boolean multicast = settings.transport() instanceof Transport.Multicast;
         stack.add(transport());
         stack.add(seal);
+        stack.add(relay);
         stack.add(discovery());
         stack.add(merging);
-        stack.add(new ConnectionWatch(detours).setBindAddress(bind).setOffset(Ports.BESIDE));
+        stack.add(new ConnectionWatch(detours, relay::isRelayed)
+                .setBindAddress(bind)
+                .setOffset(Ports.BESIDE));
         stack.add(silence);
         stack.add(doubts.setTimeout(timings.verify()));
         stack.add(condemnation);

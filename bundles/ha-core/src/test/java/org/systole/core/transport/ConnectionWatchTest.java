@@ -23,7 +23,7 @@ class ConnectionWatchTest {
     @Test
     void aViewIsInstalledWhileTheNeighbourHasNotAnswered() throws Exception {
         InetAddress host = InetAddress.getByName("127.0.2.1");
-        ConnectionWatch watch = new ConnectionWatch(new Detours());
+        ConnectionWatch watch = new ConnectionWatch(new Detours(), member -> false);
         watch.setBindAddress(host).setOffset(Ports.BESIDE).setPortRange(3);
         watch.setValue("connect_timeout", Integer.MAX_VALUE);
         TCP transport = new TCP().setBindAddress(host).setBindPort(9700).setPortRange(50);

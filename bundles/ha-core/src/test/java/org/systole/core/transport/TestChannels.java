@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
 import org.systole.core.TestPorts;
@@ -18,15 +19,24 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.state.Incarnation;
 
-/** Channels of nodes n1, n2, n3 in this process, each on a loopback address of its own. */
+/** Channels of nodes n1, n2, ... in this process, each on a loopback address of its own. */
 final class TestChannels {
-    private static final List<NodeId> NODES =
-            IntStream.rangeClosed(1, 3).mapToObj(i -> new NodeId("n" + i)).toList();
+    private final List<NodeId> nodes;
+    private final List<String> addresses;
     private final Path base;
     private final boolean multicast;
     private final int port = TestPorts.next();
 
     TestChannels(Path base, boolean multicast) {
+        this(base, multicast, 3);
+    }
+
+    TestChannels(Path base, boolean multicast, int size) {
+        this.nodes = IntStream.rangeClosed(1, size)
+                .mapToObj(i -> new NodeId("n" + i))
+                .toList();
+        this.addresses =
+                IntStream.rangeClosed(1, size).mapToObj(i -> "127.0.3." + i).toList();
         this.base = base;
         this.multicast = multicast;
     }
@@ -53,17 +63,21 @@ final class TestChannels {
     }
 
     End connect(int node, KeyRing keys) throws IOException {
-        NodeId self = NODES.get(node - 1);
+        return connect(node, keys, channel -> {});
+    }
+
+    End connect(int node, KeyRing keys, Consumer<ClusterChannel> beforeConnecting) throws IOException {
+        NodeId self = nodes.get(node - 1);
         NodeSettings settings = new NodeSettings(
                 self,
-                NODES,
+                nodes,
                 base.resolve(self.value()),
                 Duration.ofMillis(500),
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(10),
                 multicast
                         ? new Transport.Multicast("lo", "127.0.3." + node, "239.192.0.77", port, 1)
-                        : new Transport.Unicast("", List.of("127.0.3.1", "127.0.3.2", "127.0.3.3"), port),
+                        : new Transport.Unicast("", addresses, port),
                 keys);
         MemberAddress address = new MemberAddress(
                 self,
@@ -71,10 +85,11 @@ final class TestChannels {
                 UUID.randomUUID().toString());
         List<String> refused = new CopyOnWriteArrayList<>();
         End end = new End(
-                new ClusterChannel(settings, address, new JoinGuard(self, () -> NODES), List.of(), refused::add),
+                new ClusterChannel(settings, address, new JoinGuard(self, () -> nodes), List.of(), refused::add),
                 new CopyOnWriteArrayList<>(),
                 refused);
         end.channel().onMessage((from, bytes) -> end.heard().add(new String(bytes, StandardCharsets.UTF_8)));
+        beforeConnecting.accept(end.channel());
         end.channel().connect();
         return end;
     }

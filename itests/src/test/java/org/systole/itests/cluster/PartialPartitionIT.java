@@ -1,0 +1,146 @@
+package org.systole.itests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.systole.itests.cluster.FedCluster.Medium;
+import org.systole.testbed.Bed;
+import org.systole.testbed.story.StoryCluster;
+
+/** Links between single nodes break in the switch, while every node can still be reached through others. */
+@Tag("cluster")
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
+class PartialPartitionIT {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    /** Without a relay, a node is lost within this time. */
+    private static final Duration OBSERVED = FedCluster.DEADTIME.multipliedBy(2);
+
+    @BeforeEach
+    void needsNamespaces() {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+    }
+
+    private static String status(Bed bed, String node) {
+        return bed.exec(node, "systole", "status").output();
+    }
+
+    private static void awaitStatus(Bed bed, String node, String text) {
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(status(bed, node)).contains(text));
+    }
+
+    private static void viewsStay(FedCluster fed, List<String> views, Duration time) {
+        await().during(time).atMost(LIMIT).until(() -> fed.cluster().views().equals(views));
+    }
+
+    private static void allWriteAndFeed(FedCluster fed) {
+        fed.bed().nodes().forEach(node -> fed.cluster().ask(node, "crm_attribute -n writer -v " + node));
+        fed.allFeed();
+    }
+
+    @Test
+    @Tag("gate")
+    void aBrokenLinkCostsNoNodeWithWatchdogFencing() throws IOException {
+        try (FedCluster fed = FedCluster.start("broken-link", 3, Medium.MCAST)) {
+            fed.countOnWatchdogs();
+            List<String> views = fed.cluster().views();
+
+            new LinkCuts(fed.bed()).between("node1", "node2");
+
+            viewsStay(fed, views, OBSERVED);
+            allWriteAndFeed(fed);
+            awaitStatus(
+                    fed.bed(), "node3", "between node1 and node2 is broken; their messages are relayed through node3");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MCAST", "UCAST"})
+    void aLinkCarriesOneWayFlapsAndHeals(Medium medium) throws IOException {
+        try (FedCluster fed = FedCluster.start("flapping-link-" + medium, 3, medium)) {
+            fed.countOnWatchdogs();
+            List<String> views = fed.cluster().views();
+            LinkCuts cuts = new LinkCuts(fed.bed());
+
+            cuts.only((from, to) -> from == 1 && to == 3);
+            viewsStay(fed, views, OBSERVED);
+            allWriteAndFeed(fed);
+            for (int millis : List.of(300, 1200, 2500, 4000)) {
+                cuts.heal();
+                viewsStay(fed, views, Duration.ofMillis(millis));
+                cuts.between("node1", "node3");
+                viewsStay(fed, views, Duration.ofMillis(millis));
+            }
+            awaitStatus(fed.bed(), "node2", "between node1 and node3 is broken");
+            allWriteAndFeed(fed);
+            cuts.heal();
+
+            await().atMost(LIMIT).until(() -> !status(fed.bed(), "node2").contains("is broken"));
+            assertThat(fed.cluster().views()).isEqualTo(views);
+            assertThat(fed.bed().nodes())
+                    .allSatisfy(
+                            node -> assertThat(fed.cluster().console(node)).noneMatch(line -> line.contains("replay")));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MCAST", "UCAST"})
+    void aNodeStartsAndJoinsWhileItsLinkToTheCoordinatorIsBroken(Medium medium) throws IOException {
+        try (FedCluster fed = FedCluster.start("join-by-relay-" + medium, 3, medium)) {
+            fed.bed().killJvm("node3");
+            fed.feedTogether(List.of("node1", "node2"));
+            new LinkCuts(fed.bed()).between("node1", "node3");
+
+            fed.bed().startNode("node3");
+
+            fed.allFeed();
+            allWriteAndFeed(fed);
+        }
+    }
+
+    @Test
+    void aBridgeAndARingInterruptNoServiceAndAFailureIsStillRecovered() {
+        try (StoryCluster cluster = StoryCluster.create("ring", "cib-pvfs2.xml", StoryCluster.TWO_NETWORKS)) {
+            Bed bed = cluster.bed();
+            LinkCuts cuts = new LinkCuts(bed);
+            cluster.startAll();
+            awaitStatus(bed, "node1", "HEALTHY   online 5/5");
+            Map<Integer, String> served = await().atMost(LIMIT).until(cluster::served, all -> all.size() == 4);
+            int changes = cluster.watcher().changes().size();
+
+            cuts.only((from, to) -> (from == 1 || to == 1) && from != 2 && to != 2);
+            awaitStatus(bed, "node3", "between node1 and node5 is broken; their messages are relayed through node2");
+            cuts.only((from, to) -> List.of(2, 3).contains(Math.abs(from - to)));
+            awaitStatus(bed, "node1", "between node2 and node4 is broken");
+            await().during(OBSERVED)
+                    .atMost(LIMIT)
+                    .until(() -> cluster.watcher().changes().size() == changes);
+            assertThat(cluster.power().journal())
+                    .noneMatch(entry -> entry.text().startsWith("off"));
+
+            String victim = served.get(1);
+            bed.powerCut(victim);
+
+            await().atMost(LIMIT)
+                    .until(() -> cluster.serving(1).filter(node -> !node.equals(victim)), Optional::isPresent);
+            assertThat(cluster.power().journal())
+                    .filteredOn(entry -> entry.text().startsWith("off"))
+                    .hasSize(1);
+            await().atMost(LIMIT).until(() -> cluster.served().size() == 4);
+            assertThat(cluster.doublings()).isEmpty();
+        }
+    }
+}
