@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.itests.page.Page;
 import org.systole.testbed.Bed;
+import org.systole.testbed.NodeProcess;
 import org.systole.testbed.Programs;
 
 /** One disaster after the other befalls a cluster of three, and docs/recovery.md has the way back from each. */
@@ -132,7 +133,12 @@ class RecoveryIT {
         type("node3", "systole join " + token.group(1));
         bed.startNode("node3");
         await().atMost(SOON).until(() -> cluster.online("node1").equals(Set.of("node1", "node3")));
-        awaitSaid("node2", "node1 refuses node2: this cluster's nodes are");
+        awaitSaid("node2", "node1 has continued without node2");
+        await().atMost(SOON).until(() -> !bed.nodeProcess("node2").orElseThrow().isAlive());
+        NodeProcess again = bed.startNode("node2");
+        await().atMost(SOON).until(() -> !again.isAlive());
+        assertThat(again.exitValue()).hasValue(69);
+        assertThat(again.console()).content().contains("the cluster has continued without node2");
         assertThat(cluster.started("node1")).hasSize(1);
     }
 }

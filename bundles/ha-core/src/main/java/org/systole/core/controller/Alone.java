@@ -171,12 +171,10 @@ final class Alone {
 
     /** Whether the log has another incarnation of this node that is not older. The present one can never join then. */
     private boolean isRestored() {
-        Incarnation own = known.incarnation;
         return known.quorate()
                 && known.me()
                         .incarnation()
-                        .filter(recorded -> recorded.uuid().equals(own.uuid()) && recorded.counter() >= own.counter())
-                        .filter(recorded -> !recorded.equals(own))
+                        .filter(known.incarnation::isPassedBy)
                         .isPresent();
     }
 

@@ -1,8 +1,10 @@
 package org.systole.core.membership;
 
 import java.util.Iterator;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jgroups.Message;
@@ -37,11 +39,16 @@ final class Border extends Protocol {
     }
 
     private final Supplier<Passport> own;
+    private volatile BiConsumer<String, List<String>> givenUp = (sender, logs) -> {};
     private final Set<Address> strangers = ConcurrentHashMap.newKeySet();
 
     Border(Supplier<Passport> own) {
         this.own = own;
         setId(ID);
+    }
+
+    void onGivenUp(BiConsumer<String, List<String>> listener) {
+        givenUp = listener;
     }
 
     static Passport shownIn(Message message) {
@@ -82,6 +89,9 @@ final class Border extends Protocol {
             return true;
         }
         Passport shown = shownIn(message);
+        if (!shown.givenUp().isEmpty()) {
+            givenUp.accept(MemberAddress.nameOf(message.getSrc()), shown.givenUp());
+        }
         if (shown.cluster().isEmpty() || !shown.isForeignTo(own.get())) {
             return false;
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -67,6 +68,11 @@ public final class JoinGuard extends Protocol {
     /** Its counterpart below discovery, which shows the passport and keeps other clusters out. */
     public Protocol border() {
         return border;
+    }
+
+    /** Tells the name of a node and the IDs of the logs that it has given up, each time it shows them. */
+    public void onGivenUp(BiConsumer<String, List<String>> listener) {
+        border.onGivenUp(listener);
     }
 
     /** Whether the border keeps out the sender of this message. */

@@ -12,13 +12,28 @@ import org.systole.core.state.LogLevel;
  * @param knows the highest {@link LogLevel} that its version knows
  * @param needs the level that a node must know to go on with that log
  * @param uses why that level is needed, for people
+ * @param givenUp the IDs of the logs that this node went on without, after {@code systole give-up}
  */
-public record Passport(String cluster, int knows, int needs, String uses) {
+public record Passport(String cluster, int knows, int needs, String uses, List<String> givenUp) {
+    private static final int GIVEN_UP_LINE = 4;
+
     /** Stands for nodes of the first release, which show none. */
     static final Passport MISSING = new Passport("", LogLevel.FIRST, LogLevel.FIRST, "");
 
     /** Of a node of this version that has applied nothing yet. */
     public static final Passport WITHOUT_LOG = of(ClusterState.empty());
+
+    public Passport {
+        givenUp = List.copyOf(givenUp);
+    }
+
+    public Passport(String cluster, int knows, int needs, String uses) {
+        this(cluster, knows, needs, uses, List.of());
+    }
+
+    public Passport withGivenUp(List<String> logs) {
+        return new Passport(cluster, knows, needs, uses, logs);
+    }
 
     /** Of a node of this version whose log has come to this state. */
     public static Passport of(ClusterState state) {
@@ -33,11 +48,14 @@ public record Passport(String cluster, int knows, int needs, String uses) {
     /** Lines that a later version adds are passed over. */
     static Passport parse(String text) {
         String[] lines = text.split("\n", -1);
-        return new Passport(lines[0], Integer.parseInt(lines[1]), Integer.parseInt(lines[2]), lines[3]);
+        List<String> givenUp = lines.length > GIVEN_UP_LINE && !lines[GIVEN_UP_LINE].isEmpty()
+                ? List.of(lines[GIVEN_UP_LINE].split(","))
+                : List.of();
+        return new Passport(lines[0], Integer.parseInt(lines[1]), Integer.parseInt(lines[2]), lines[3], givenUp);
     }
 
     String text() {
-        return cluster + "\n" + knows + "\n" + needs + "\n" + uses;
+        return cluster + "\n" + knows + "\n" + needs + "\n" + uses + "\n" + String.join(",", givenUp);
     }
 
     boolean isForeignTo(Passport other) {

@@ -86,6 +86,7 @@ final class JGroupsLink implements ClusterLink {
     @Override
     public void applied(ClusterState state) {
         state.node(self).incarnation().ifPresent(recorded -> lives.recorded(recorded.counter()));
+        node.useRecorded(member -> state.node(member).incarnation());
         AtomicReference<Passport> made = new AtomicReference<>(); // when it is first shown, as most never are
         node.show(() -> made.updateAndGet(before -> before == null ? Passport.of(state) : before));
     }
@@ -111,6 +112,10 @@ final class JGroupsLink implements ClusterLink {
                         node.stalledMembers().stream()
                                 .map(name -> "a write to the replicated log on " + name
                                         + " has not finished for several seconds; check the disk of its var/raft"),
+                        node.restoredMembers().stream()
+                                .map(name -> name + " was restored from a backup or snapshot and may lack changes, so"
+                                        + " its vote does not count. Start the other nodes; if they are lost, stop "
+                                        + name + " as well and run 'systole give-up'"),
                         node.lostNetworks().stream().map(LostNetwork::sentence),
                         node.brokenLinks().stream().map(BrokenLink::message),
                         node.narrowNetworks().stream(),

@@ -6,11 +6,15 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +46,8 @@ public final class ClusterNode implements AutoCloseable {
 
     private final NodeSettings settings;
     private final LogStore store;
+    private final GivenUpLogs givenUp;
+    private final AtomicBoolean toldOfGivingUp = new AtomicBoolean();
     private final JGroupsMembership membership;
     private final JGroupsMessenger messenger = new JGroupsMessenger();
     private final RaftLog replicated;
@@ -53,11 +59,13 @@ public final class ClusterNode implements AutoCloseable {
 
     private volatile Collection<NodeId> belonging;
     private volatile Supplier<Passport> passport = () -> Passport.WITHOUT_LOG;
+    private volatile Consumer<ClusterChannel> beforeConnecting = next -> {};
     private volatile ClusterChannel channel;
     private volatile boolean closed;
     private volatile boolean failed;
 
-    private ClusterNode(NodeSettings settings, Incarnation incarnation, LogStore store) {
+    private ClusterNode(NodeSettings settings, Incarnation incarnation, LogStore store, GivenUpLogs givenUp) {
+        this.givenUp = givenUp;
         this.settings = settings;
         this.incarnation = incarnation;
         this.keys = settings.keys();
@@ -91,12 +99,23 @@ public final class ClusterNode implements AutoCloseable {
             throw new IOException("this node's name is " + settings.self() + ", but ha.cf names only "
                     + settings.nodes() + "; add a line 'node " + settings.self() + "' or correct the host name");
         }
-        return new ClusterNode(settings, incarnation, store(settings, files, limits));
+        Path directory = settings.base().resolve("var").resolve("raft");
+        GivenUpLogs givenUp = new GivenUpLogs(directory, files);
+        LogStore store = store(settings, directory, files, limits);
+        if (givenUp.ids().contains(store.disk().toString())) {
+            store.close();
+            throw new IOException("the cluster" + givenUpRemedy(settings));
+        }
+        return new ClusterNode(settings, incarnation, store, givenUp);
     }
 
-    private static LogStore store(NodeSettings settings, FileOperations files, LogStore.Limits limits)
+    private static String givenUpRemedy(NodeSettings settings) {
+        return " has continued without " + settings.self() + " ('systole give-up'), so its log is outdated. Remove "
+                + settings.base() + ", then add the machine as a new node with 'systole invite' and 'systole join'";
+    }
+
+    private static LogStore store(NodeSettings settings, Path directory, FileOperations files, LogStore.Limits limits)
             throws IOException {
-        Path directory = settings.base().resolve("var").resolve("raft");
         try {
             return LogStore.open(directory, files, limits);
         } catch (LogDamaged e) {
@@ -142,6 +161,16 @@ public final class ClusterNode implements AutoCloseable {
         return replicated.stalledNames();
     }
 
+    /** The names of the members that were restored from a backup and have no vote, while there is no leader. */
+    public List<String> restoredMembers() {
+        return replicated.restoredWithoutLeader();
+    }
+
+    /** Recognises restored members by these incarnations, which the log has recorded. */
+    public void useRecorded(Function<NodeId, Optional<Incarnation>> incarnations) {
+        replicated.useRecorded(incarnations);
+    }
+
     /** The log; starting it lets the node join. Close the node, not the log. */
     public ReplicatedLog log() {
         return replicated;
@@ -185,7 +214,33 @@ public final class ClusterNode implements AutoCloseable {
      * @throws IOException if that could not be written down
      */
     public void outlive(Collection<NodeId> left) throws IOException {
-        replicated.outlive(left.stream().map(NodeId::value).toList());
+        List<String> names = left.stream().map(NodeId::value).toList();
+        givenUp.add(replicated.logsOfOthers(names));
+        replicated.outlive(names);
+    }
+
+    /** Another node shows which logs it has given up. */
+    private void heardOfGivenUp(String survivor, List<String> logs) {
+        if (!logs.contains(store.disk().toString()) || !toldOfGivingUp.compareAndSet(false, true)) {
+            return;
+        }
+        String reason = survivor + givenUpRemedy(settings);
+        try {
+            givenUp.add(logs);
+        } catch (IOException e) {
+            reason += ". Do not start it before, as this could not be recorded: " + e.getMessage();
+        }
+        replicated.failed(reason);
+    }
+
+    /** Whether the node is in a view, if only its own. */
+    boolean hasJoined() {
+        return channel != null;
+    }
+
+    /** Lets a test add a protocol to every channel from now on. */
+    void beforeConnecting(Consumer<ClusterChannel> preparation) {
+        beforeConnecting = preparation;
     }
 
     /** Leaves and joins again as this incarnation, for instance after acting alone; returns at once. */
@@ -300,8 +355,11 @@ public final class ClusterNode implements AutoCloseable {
         MemberAddress self =
                 new MemberAddress(settings.self(), incarnation, store.disk().toString());
         NodeSettings begun = timed;
-        JoinGuard guard = new JoinGuard(settings.self(), () -> belonging, () -> passport.get());
+        JoinGuard guard = new JoinGuard(
+                settings.self(), () -> belonging, () -> passport.get().withGivenUp(givenUp.ids()));
+        guard.onGivenUp(this::heardOfGivenUp);
         ClusterChannel next = new ClusterChannel(begun, self, guard, replicated.protocols());
+        beforeConnecting.accept(next);
         next.screen(guard.border(), guard::isForeign);
         next.use(keys);
         next.nodes(belonging);

@@ -54,6 +54,7 @@ final class GuardedElection extends BaseElection {
 
     private final GuardedRaft engine;
     private final VoterListExchange voterLists;
+    private final RestoredVoters restored;
     private final StallMonitor stalls;
     private final Object lock = new Object();
     private final Map<Address, ElectionNotice> standings = new HashMap<>();
@@ -70,7 +71,8 @@ final class GuardedElection extends BaseElection {
     private volatile boolean closed;
 
     /** @param onHang called when the engine has been blocked for so long that the node must leave; must not wait */
-    GuardedElection(GuardedRaft engine, Runnable onHang) {
+    GuardedElection(GuardedRaft engine, RestoredVoters restored, Runnable onHang) {
+        this.restored = restored;
         this.engine = engine;
         this.stalls = new StallMonitor(engine, this, this::isMajority, onHang);
         this.voterLists = new VoterListExchange(engine);
@@ -124,6 +126,7 @@ final class GuardedElection extends BaseElection {
         }
         view = next;
         voterLists.retainAll(next.getMembers());
+        restored.retainAll(next.getMembers());
         if (!majorityOfNames(next)) {
             stopVotingThread();
             engine.setLeaderAndTerm(null);
@@ -352,6 +355,9 @@ final class GuardedElection extends BaseElection {
             return;
         }
         voterLists.receive(message, header);
+        if (header instanceof VoteResponse) {
+            restored.voteReceived(message);
+        }
         if (header instanceof ElectionNotice notice) {
             noticed(message, notice);
         } else if (header instanceof VoteRequest) {
@@ -411,13 +417,9 @@ final class GuardedElection extends BaseElection {
             return new VoteResponse(term, engine.termAt(last), last);
         });
         if (response != null) {
-            engine.send(
-                    this,
-                    voterLists.attach(
-                            new EmptyMessage(coordinator)
-                                    .putHeader(id, response)
-                                    .setFlag(OOB),
-                            local_addr));
+            View present = view;
+            Message vote = restored.voteMessage(coordinator, present == null ? List.of() : present.getMembers());
+            engine.send(this, voterLists.attach(vote.putHeader(id, response).setFlag(OOB), local_addr));
         }
     }
 
@@ -457,7 +459,7 @@ final class GuardedElection extends BaseElection {
     protected Address determineLeader() {
         Map<Address, VoteResponse> votes = getVotes().getResults();
         if (!founding) {
-            return voterLists.confirmWinner(votes, super.determineLeader());
+            return voterLists.confirmWinner(restored.counting(votes, engine.members()), super.determineLeader());
         }
         Map<String, String> disks = new TreeMap<>();
         votes.forEach((address, vote) -> {

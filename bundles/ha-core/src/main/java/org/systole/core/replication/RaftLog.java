@@ -3,14 +3,17 @@ package org.systole.core.replication;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import org.jgroups.View;
 import org.jgroups.stack.Protocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
+import org.systole.core.state.Incarnation;
 import org.systole.core.thread.EssentialThread;
 import org.systole.core.transport.TimeLimit;
 
@@ -29,6 +32,7 @@ final class RaftLog implements ReplicatedLog {
     private final Stay stay;
     private final ExecutorService answers =
             Executors.newSingleThreadExecutor(EssentialThread.factory("systole-log-answers"));
+    private final RestoredVoters restoredVoters = new RestoredVoters();
     private volatile Started started;
     private volatile GuardedRaft engine;
     private volatile GuardedElection currentElection;
@@ -116,7 +120,7 @@ final class RaftLog implements ReplicatedLog {
                 tell(election[0]::tellCoordinator);
             }
         });
-        election[0] = new GuardedElection(raft, stay::leaveWhileBlocked);
+        election[0] = new GuardedElection(raft, restoredVoters, stay::leaveWhileBlocked);
         currentElection = election[0];
         engine = raft;
         return List.of(election[0], raft);
@@ -147,6 +151,17 @@ final class RaftLog implements ReplicatedLog {
     List<String> stalledNames() {
         GuardedElection election = currentElection;
         return election == null ? List.of() : election.stalledNames();
+    }
+
+    void useRecorded(Function<NodeId, Optional<Incarnation>> incarnations) {
+        restoredVoters.use(incarnations);
+    }
+
+    /** The restored members, if no leader is known. With one they catch up at once. */
+    List<String> restoredWithoutLeader() {
+        GuardedElection election = currentElection;
+        View view = election == null ? null : election.currentView();
+        return view == null || leadership.leader().isPresent() ? List.of() : restoredVoters.among(view.getMembers());
     }
 
     private void tell(Runnable news) {
@@ -208,6 +223,18 @@ final class RaftLog implements ReplicatedLog {
             throw new IOException(e.getMessage(), e);
         }
         raft.hear(left, true);
+    }
+
+    /** The IDs of the logs of all voters but these, as far as this node knows them. */
+    List<String> logsOfOthers(List<String> names) {
+        GuardedRaft raft = engine;
+        return raft == null
+                ? List.of()
+                : raft.electorate().names().stream()
+                        .filter(name -> !names.contains(name))
+                        .flatMap(name -> started.machine().admitted(name).stream())
+                        .map(LogMachine.Admitted::disk)
+                        .toList();
     }
 
     @Override

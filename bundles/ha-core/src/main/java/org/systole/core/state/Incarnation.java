@@ -20,6 +20,11 @@ public record Incarnation(String uuid, String boot, long counter) {
         return uuid.equals(other.uuid) && boot.equals(other.boot);
     }
 
+    /** Whether the recorded one is another incarnation of this node that is not older, as after a restore. */
+    public boolean isPassedBy(Incarnation recorded) {
+        return recorded.uuid.equals(uuid) && recorded.counter >= counter && !recorded.equals(this);
+    }
+
     /** Reads what {@link #toString} wrote. */
     public static Incarnation parse(String text) {
         String[] parts = text.split("/", -1);

@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.systole.api.model.NodeId;
 import org.systole.core.TestPorts;
 import org.systole.core.membership.IncarnationSource;
@@ -24,6 +25,7 @@ import org.systole.core.membership.Passport;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
+import org.systole.core.state.Incarnation;
 
 /** Nodes in this process, each on a loopback address of its own. */
 final class TestCluster implements AutoCloseable {
@@ -33,6 +35,7 @@ final class TestCluster implements AutoCloseable {
     private final int port = TestPorts.next();
     private final Map<NodeId, Member> members = new TreeMap<>();
     private final LogStore.Limits limits;
+    private Function<NodeId, Optional<Incarnation>> recorded = node -> Optional.empty();
     private Optional<Passport> passport = Optional.empty();
 
     TestCluster(Path base, int size, LogStore.Limits limits) {
@@ -97,6 +100,11 @@ final class TestCluster implements AutoCloseable {
         passport = Optional.of(shown);
     }
 
+    /** What the logs of the nodes that are started from now on have recorded of the members. */
+    void startWith(Function<NodeId, Optional<Incarnation>> incarnations) {
+        recorded = incarnations;
+    }
+
     Member start(int number) {
         return start(number, FileOperations.REAL);
     }
@@ -120,6 +128,7 @@ final class TestCluster implements AutoCloseable {
             ClusterNode node = ClusterNode.open(
                     settings, new IncarnationSource(settings.base().resolve("var")).next(), files, limits);
             passport.ifPresent(shown -> node.show(() -> shown));
+            node.useRecorded(recorded);
             Member member = new Member(node);
             members.put(name, member);
             return member;
@@ -151,6 +160,13 @@ final class TestCluster implements AutoCloseable {
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> members.values().stream().filter(Member::leads).findFirst(), Optional::isPresent)
                 .orElseThrow();
+    }
+
+    /** Waits until every member knows that the logs of all nodes vote. */
+    void awaitAllAdmitted() {
+        await().atMost(Duration.ofSeconds(60)).until(() -> members().stream()
+                .allMatch(member ->
+                        ((RaftLog) member.node.log()).logsOfOthers(List.of()).size() == names.size()));
     }
 
     /** Proposes until it is committed. */
