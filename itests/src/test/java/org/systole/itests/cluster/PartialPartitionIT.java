@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.systole.itests.cluster.FedCluster.Medium;
 import org.systole.testbed.Bed;
 import org.systole.testbed.story.StoryCluster;
+import org.systole.testbed.watch.Watcher;
 
 /** Links between single nodes break in the switch, while every node can still be reached through others. */
 @Tag("cluster")
@@ -119,7 +120,10 @@ class PartialPartitionIT {
             cluster.startAll();
             awaitStatus(bed, "node1", "HEALTHY   online 5/5");
             Map<Integer, String> served = await().atMost(LIMIT).until(cluster::served, all -> all.size() == 4);
-            int changes = cluster.watcher().changes().size();
+            await().atMost(LIMIT).until(() -> served.keySet().stream()
+                    .allMatch(group ->
+                            cluster.watcher().holder(cluster.daemon(group)).isPresent()));
+            List<Watcher.Change> changes = cluster.watcher().changes();
 
             cuts.only((from, to) -> (from == 1 || to == 1) && from != 2 && to != 2);
             awaitStatus(bed, "node3", "between node1 and node5 is broken; their messages are relayed through node2");
@@ -127,7 +131,7 @@ class PartialPartitionIT {
             awaitStatus(bed, "node1", "between node2 and node4 is broken");
             await().during(OBSERVED)
                     .atMost(LIMIT)
-                    .until(() -> cluster.watcher().changes().size() == changes);
+                    .untilAsserted(() -> assertThat(cluster.watcher().changes()).isEqualTo(changes));
             assertThat(cluster.power().journal())
                     .noneMatch(entry -> entry.text().startsWith("off"));
 
