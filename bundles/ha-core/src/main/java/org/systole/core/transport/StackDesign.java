@@ -125,6 +125,7 @@ final class StackDesign {
         stack.add(silence);
         stack.add(doubts.setTimeout(timings.verify()));
         stack.add(condemnation);
+        stack.add(new MergeGuard());
         // TCP seldom loses anything, and what is sent again to many busy members only makes them busier.
         long again = Math.round(SEND_AGAIN_MILLIS
                 * (multicast ? 1 : Timings.crowd(settings.nodes().size())));

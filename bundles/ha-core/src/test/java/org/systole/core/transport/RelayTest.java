@@ -154,6 +154,23 @@ class RelayTest {
     }
 
     @Test
+    void aReturningNodeThatDoesNotReachTheCoordinatorDisplacesNoMember() throws IOException {
+        start(3, 1, 2, 3);
+        cut(1, 3);
+        cut(2, 3);
+        await().atMost(LIMIT)
+                .until(() -> views().stream().map(View::size).toList().equals(List.of(2, 2, 1)));
+        List<View> before = views();
+        foreign.addAll(List.of("n1>n3", "n3>n1"));
+
+        cuts.removeAll(List.of("n2>n3", "n3>n2"));
+
+        await().during(Duration.ofSeconds(5)).atMost(Duration.ofSeconds(20)).until(() -> views().equals(before));
+        foreign.clear();
+        awaitView(3);
+    }
+
+    @Test
     void aRingOfFiveSurvivesTheLossOfARelay() throws IOException {
         start(5, 1, 2, 3, 4, 5);
         List<View> before = views();
