@@ -27,8 +27,12 @@ final class LinkCuts {
 
     /** Atomically replaces all cuts. The predicate gets the numbers of the sender and the receiver. */
     void only(BiPredicate<Integer, Integer> cut) {
-        StringBuilder rules = new StringBuilder("add table bridge cuts\nflush table bridge cuts\n"
-                + "add chain bridge cuts links { type filter hook forward priority 0; }\n");
+        StringBuilder rules = new StringBuilder(
+                """
+                add table bridge cuts
+                flush table bridge cuts
+                add chain bridge cuts links { type filter hook forward priority 0; }
+                """);
         for (int from = 1; from <= bed.nodes().size(); from++) {
             for (int to = 1; to <= bed.nodes().size(); to++) {
                 if (from != to && cut.test(from, to)) {
