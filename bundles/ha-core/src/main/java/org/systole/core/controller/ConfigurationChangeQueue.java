@@ -3,9 +3,11 @@ package org.systole.core.controller;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
+import org.systole.cib.change.NodeRetention;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.command.Caller;
@@ -71,9 +73,14 @@ final class ConfigurationChangeQueue {
             known.effect(new Effect.Reply(change.ticket(), forbidden.get()));
             return;
         }
-        CibRequest request = change.verb().request();
-        Brain.Edited edited =
-                NodeRetention.applyTo(known.brain.edit(before, request), request.operation(), known.state);
+        NodeRetention retention = new NodeRetention(
+                before,
+                change.verb().request(),
+                known.state.nodes().keySet().stream().map(NodeId::value).toList());
+        Brain.Edited edited = retention
+                .refusal()
+                .map(why -> new Brain.Edited(Outcome.INVALID, before, why))
+                .orElseGet(() -> known.brain.edit(before, retention.request()));
         if (edited.code() != 0) {
             known.effect(NodeController.refuse(change.ticket(), edited.code(), edited.sentence()));
             return;

@@ -51,4 +51,10 @@ class NodeRetentionTest {
         assertThat(answer).isInstanceOf(Answer.Refused.class).asString().contains("systole remove node2");
         assertThat(nodes()).hasSize(3);
     }
+
+    @Test
+    void theAnswerDoesNotCallAKeptNodeRemoved() {
+        assertThat(cluster.replace("<nodes/>")).asString().doesNotContain("removed");
+        assertThat(nodes()).hasSize(3);
+    }
 }

@@ -13,6 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
+import org.systole.cib.change.NodeRetention;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.command.ClusterAccess.Snapshot;
@@ -222,7 +223,15 @@ public final class PlanForecast implements Session.Forecast {
     }
 
     private static Change configuration(Element cib, Verb.ChangeConfiguration change) throws Refusal {
-        Outcome outcome = CibChanges.apply(cib, change.request());
+        List<String> members = cib.childOrEmpty("status")
+                .children("node_state")
+                .map(node -> node.attribute("uname", ""))
+                .toList();
+        NodeRetention retention = new NodeRetention(cib, change.request(), members);
+        Outcome outcome = retention
+                .refusal()
+                .<Outcome>map(why -> new Outcome.Refused(Outcome.INVALID, why))
+                .orElseGet(() -> CibChanges.apply(cib, retention.request()));
         if (outcome instanceof Outcome.Refused refused) {
             throw new Refusal(ExitCode.of(refused.exitCode()).orElse(ExitCode.ERROR), refused.sentence());
         }

@@ -103,4 +103,13 @@ class PlanForecastTest {
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("nobody");
     }
+
+    @Test
+    void nodesThatAReplacementLeavesOutAreKept() throws Refusal {
+        CibRequest request = new CibRequest(
+                CibRequest.Operation.REPLACE, "", Optional.of(Element.of("nodes")), "ana", "cibadmin", "");
+
+        assertThat(forecast(new Verb.ChangeConfiguration(request, "ana cibadmin")))
+                .contains("Nothing would change");
+    }
 }
