@@ -132,6 +132,7 @@ class PartialPartitionIT {
             await().during(OBSERVED)
                     .atMost(LIMIT)
                     .untilAsserted(() -> assertThat(cluster.watcher().changes()).isEqualTo(changes));
+            assertThat(status(bed, "node1")).doesNotContain("another network");
             assertThat(cluster.power().journal())
                     .noneMatch(entry -> entry.text().startsWith("off"));
 

@@ -7,22 +7,27 @@ import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 
 /**
- * A network that does not connect this node with all members, while another network does.
+ * A network that does not connect this node with all members, although they are still members.
  *
  * @param self this node
  * @param name what the network is called here
  * @param first whether it is the one that carries everything when all is well
  * @param nodes whom it does not connect with this node
+ * @param covered whether another network connects this node with each of them
  */
-public record LostNetwork(NodeId self, String name, boolean first, SortedSet<NodeId> nodes) {
+public record LostNetwork(NodeId self, String name, boolean first, SortedSet<NodeId> nodes, boolean covered) {
     public LostNetwork {
         nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
     }
 
     /** What an operator has to know. */
     public String sentence() {
-        return name + " does not connect " + self + " with "
-                + nodes.stream().map(NodeId::value).collect(Collectors.joining(", "))
+        String loss = name + " does not connect " + self + " with "
+                + nodes.stream().map(NodeId::value).collect(Collectors.joining(", "));
+        if (!covered) {
+            return loss + ". Check its cables and its switch";
+        }
+        return loss
                 + (first ? "; messages go over another network" : "; another network does")
                 + ". See to its cables and its switch, because nothing stands in when that one fails as well";
     }

@@ -73,7 +73,12 @@ final class LostNetworks {
                 }
             }
             if (!nodes.isEmpty()) {
-                next.add(new LostNetwork(self, names.get(network), network == 0, nodes));
+                boolean covered = nodes.stream()
+                        .allMatch(node -> losses.stream()
+                                        .filter(loss -> loss.node().equals(node))
+                                        .count()
+                                < names.size());
+                next.add(new LostNetwork(self, names.get(network), network == 0, nodes, covered));
             }
         }
         List<LostNetwork> before = now;

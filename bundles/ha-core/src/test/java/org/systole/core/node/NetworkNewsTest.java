@@ -43,7 +43,7 @@ class NetworkNewsTest {
 
     private void look(String... nodes) {
         TreeSet<NodeId> to = new TreeSet<>(Arrays.stream(nodes).map(NodeId::new).toList());
-        lost = to.isEmpty() ? List.of() : List.of(new LostNetwork(SELF, "eth1", false, to));
+        lost = to.isEmpty() ? List.of() : List.of(new LostNetwork(SELF, "eth1", false, to, true));
         news.look();
     }
 
