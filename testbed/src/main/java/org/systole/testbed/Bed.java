@@ -210,9 +210,14 @@ public final class Bed implements AutoCloseable {
 
     /** Starts {@code systole node --base /var/lib/systole} in the node, which is switched on first if needed. */
     public NodeProcess startNode(String node) {
+        return startNode(node, Map.of());
+    }
+
+    /** Starts the node with additional environment variables. */
+    public NodeProcess startNode(String node, Map<String, String> environment) {
         Machine machine = machine(node);
         machine.boot();
-        NodeProcess process = NodeProcess.start(machine);
+        NodeProcess process = NodeProcess.start(machine, environment);
         processes.put(node, process);
         return process;
     }

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /**
@@ -23,12 +25,15 @@ public final class NodeProcess {
         this.boot = boot;
     }
 
-    static NodeProcess start(Machine machine) {
+    static NodeProcess start(Machine machine, Map<String, String> environment) {
         long boot = machine.pid1().orElseThrow(() -> new BedException(machine.name() + " is switched off"));
         String script =
                 "rm -f " + EXIT + "; setsid bash -c '/opt/systole/bin/systole node --base /var/lib/systole; echo $? > "
                         + EXIT + "' < /dev/null >> " + CONSOLE + " 2>&1 &";
-        Programs.require(machine.inside(List.of("bash", "-c", script)));
+        List<String> command = new ArrayList<>(List.of("env"));
+        environment.forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(List.of("bash", "-c", script));
+        Programs.require(machine.inside(command));
         return new NodeProcess(machine, boot);
     }
 

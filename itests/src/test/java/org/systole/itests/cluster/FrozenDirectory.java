@@ -7,20 +7,26 @@ import java.util.List;
 import org.systole.testbed.Bed;
 
 /** Makes the kernel block every write to one directory of a node, as a hanging disk does. */
-final class FrozenDirectory implements AutoCloseable {
-    /** A node has no free loop devices, so the host attaches one, which goes away with the mount. */
+public final class FrozenDirectory implements AutoCloseable {
+    /**
+     * A node has no free loop devices, so the host attaches one, which goes away with the mount. That of the last boot
+     * must be gone first.
+     */
     private static final String MOUNT =
             """
             set -e
-            truncate -s 64M "$2"
-            mkfs.ext4 -qF "$2"
+            if [ ! -e "$2" ]; then
+                truncate -s 256M "$2"
+                mkfs.ext4 -qF "$2"
+            fi
+            timeout 60 sh -c 'while losetup -j "$0" | grep -q .; do sleep 0.1; done' "$2"
             loop=$(losetup -f --show "$2")
             trap 'losetup -d "$loop"' EXIT
             nsenter -t "$1" -m -p -r sh -ec '
                 mknod /dev/freezable b 7 "$1"
                 mkdir -p "$0"
                 mount /dev/freezable "$0"
-                rmdir "$0/lost+found"' "$0" "$((0x$(stat -c %T "$loop")))"
+                rm -df "$0/lost+found"' "$0" "$((0x$(stat -c %T "$loop")))"
             """;
 
     /** Holds the directory open, so it can thaw it after the node has lost power, or the test has died. */
@@ -41,8 +47,8 @@ final class FrozenDirectory implements AutoCloseable {
         this.holder = holder;
     }
 
-    /** Gives the directory a file system of its own, until the node reboots. */
-    static void prepare(Bed bed, String node, String directory) throws IOException {
+    /** Gives the directory a file system of its own, which must be mounted this way again after each boot. */
+    public static void prepare(Bed bed, String node, String directory) throws IOException {
         bed.boot(node);
         String pid1 = String.valueOf(bed.pid1(node).orElseThrow());
         String image = bed.inside(node, "/var/tmp/freezable").toString();
@@ -53,7 +59,7 @@ final class FrozenDirectory implements AutoCloseable {
         assertThat(mount.onExit().join().exitValue()).as("%s", output).isZero();
     }
 
-    static FrozenDirectory freeze(Bed bed, String node, String directory) throws IOException {
+    public static FrozenDirectory freeze(Bed bed, String node, String directory) throws IOException {
         String path = "/proc/" + bed.pid1(node).orElseThrow() + "/root" + directory;
         Process holder = new ProcessBuilder("bash", "-c", FREEZE, path)
                 .redirectErrorStream(true)

@@ -8,10 +8,10 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
 /** Drops the frames between single nodes in the switch, on both networks. Clients and the power strip reach all. */
-final class LinkCuts {
+public final class LinkCuts {
     private final Bed bed;
 
-    LinkCuts(Bed bed) {
+    public LinkCuts(Bed bed) {
         this.bed = bed;
     }
 
@@ -26,19 +26,29 @@ final class LinkCuts {
     }
 
     /** Atomically replaces all cuts. The predicate gets the numbers of the sender and the receiver. */
-    void only(BiPredicate<Integer, Integer> cut) {
+    public void only(BiPredicate<Integer, Integer> cut) {
+        replace("links", cut, "");
+    }
+
+    /** Like {@link #only}, but independent of it, and only for packets of more than so many bytes. */
+    public void largerThan(int bytes, BiPredicate<Integer, Integer> cut) {
+        replace("sizes", cut, "meta length > " + bytes);
+    }
+
+    private void replace(String chain, BiPredicate<Integer, Integer> cut, String condition) {
         StringBuilder rules = new StringBuilder(
                 """
                 add table bridge cuts
-                flush table bridge cuts
-                add chain bridge cuts links { type filter hook forward priority 0; }
-                """);
+                add chain bridge cuts %1$s { type filter hook forward priority 0; }
+                flush chain bridge cuts %1$s
+                """
+                        .formatted(chain));
         for (int from = 1; from <= bed.nodes().size(); from++) {
             for (int to = 1; to <= bed.nodes().size(); to++) {
                 if (from != to && cut.test(from, to)) {
                     for (String port : List.of("p", "m")) {
-                        rules.append("add rule bridge cuts links iifname %s%d oifname %s%d drop\n"
-                                .formatted(port, from, port, to));
+                        rules.append("add rule bridge cuts %s iifname %s%d oifname %s%d %s drop\n"
+                                .formatted(chain, port, from, port, to, condition));
                     }
                 }
             }

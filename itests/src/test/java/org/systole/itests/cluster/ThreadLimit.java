@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A control group in which one process cannot start any more threads. */
-final class ThreadLimit implements AutoCloseable {
+public final class ThreadLimit implements AutoCloseable {
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
 
     private final Path group;
 
-    ThreadLimit(long pid) throws IOException {
+    public ThreadLimit(long pid) throws IOException {
         group = Files.createDirectory(parent().resolve("systole-test-" + pid));
         Files.writeString(group.resolve("pids.max"), "1");
         Files.writeString(group.resolve("cgroup.procs"), String.valueOf(pid));

@@ -14,7 +14,7 @@ import org.systole.testbed.Programs;
  * Stands in for a machine's watchdog: a pipe that the node writes to, and a thread that resets the machine when nothing
  * came in time. As with the real one, closing it without a V does not stop it.
  */
-final class WatchdogDevice implements AutoCloseable {
+public final class WatchdogDevice implements AutoCloseable {
     private final Path pipe;
     private final Runnable reset;
     private final Duration timeout;
@@ -28,7 +28,7 @@ final class WatchdogDevice implements AutoCloseable {
         this.reset = reset;
     }
 
-    static WatchdogDevice install(Path pipe, Duration timeout, Runnable reset) {
+    public static WatchdogDevice install(Path pipe, Duration timeout, Runnable reset) {
         Programs.Ended made = Programs.run(List.of("mkfifo", pipe.toString()));
         if (made.exit() != 0) {
             throw new IllegalStateException(made.text());
@@ -71,8 +71,13 @@ final class WatchdogDevice implements AutoCloseable {
         }
     }
 
+    /** Stops the timer, as a loss of power does. */
+    public void stop() {
+        runs = false;
+    }
+
     /** Whether the node has started it. */
-    boolean runs() {
+    public boolean runs() {
         return runs;
     }
 

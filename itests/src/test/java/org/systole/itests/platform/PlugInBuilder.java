@@ -34,6 +34,16 @@ public final class PlugInBuilder {
         }
     }
 
+    /** The demo agent {@code ocf:demo:Flag}. */
+    public Path flag() {
+        try (InputStream source = PlugInBuilder.class.getResourceAsStream("/demo/FlagAgent.java")) {
+            String text = new String(source.readAllBytes(), StandardCharsets.UTF_8);
+            return build("demo.flag", "1.0.0", "demo/FlagAgent.java", text, "");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** A bundle of one class. */
     Path build(String name, String version, String file, String source, String imports) {
         Path work = directory.resolve(name + "-" + version);

@@ -72,18 +72,23 @@ public final class StoryCluster implements AutoCloseable {
      * @param settings lines for ha.cf that replace those of the same first word
      */
     public static StoryCluster create(String name, String example, List<String> settings) {
-        return create(name, example, settings, false);
+        return create(name, 5, example, settings, false);
+    }
+
+    /** The modern example on this many nodes. The caller adapts each node's cib.xml, which names five. */
+    public static StoryCluster create(String name, int nodes, List<String> settings) {
+        return create(name, nodes, "cib-pvfs2.xml", settings, false);
     }
 
     /** The modern example with the PVFS2 server that is installed on this machine. */
     static StoryCluster createReal(String name) {
-        return create(name, "cib-pvfs2.xml", TWO_NETWORKS, true);
+        return create(name, 5, "cib-pvfs2.xml", TWO_NETWORKS, true);
     }
 
-    private static StoryCluster create(String name, String example, List<String> settings, boolean real) {
+    private static StoryCluster create(String name, int nodes, String example, List<String> settings, boolean real) {
         Workspace workspace = Workspace.find();
         BedOptions options = new BedOptions(
-                5,
+                nodes,
                 Preparation.GROUPS,
                 workspace
                         .distribution()

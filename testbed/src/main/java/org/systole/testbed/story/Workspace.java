@@ -26,8 +26,12 @@ public record Workspace(Path root) {
                 "neither " + Path.of("").toAbsolutePath() + " nor a directory above it is a checkout of Systole");
     }
 
-    /** The unpacked distribution; empty until it is built. */
+    /** The unpacked distribution, or the one that the property testbed.distribution names; empty until it is built. */
     public Optional<Path> distribution() {
+        String other = System.getProperty("testbed.distribution", "");
+        if (!other.isEmpty()) {
+            return Optional.of(Path.of(other));
+        }
         Path target = root.resolve("distribution/target");
         if (!Files.isDirectory(target)) {
             return Optional.empty();

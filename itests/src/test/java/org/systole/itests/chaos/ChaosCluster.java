@@ -1,0 +1,170 @@
+package org.systole.itests.chaos;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.systole.itests.chaos.ChaosSettings.Fencing;
+import org.systole.itests.chaos.ChaosSettings.Network;
+import org.systole.testbed.Bed;
+import org.systole.testbed.Programs;
+import org.systole.testbed.story.PowerUnit;
+import org.systole.testbed.story.StoryCluster;
+
+/** The example's four server groups and a flag resource, on machines that start Systole whenever they boot. */
+final class ChaosCluster implements AutoCloseable {
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration COMMAND_LIMIT = Duration.ofSeconds(20);
+
+    private final ChaosSettings settings;
+    private final StoryCluster story;
+    private final Bed bed;
+    private final LogDisks disks;
+    private final FlagResource flag;
+    private final SortedMap<String, NodeMachine> machines = new TreeMap<>();
+    private final BackgroundTasks tasks = new BackgroundTasks();
+    private int journalRead;
+
+    private ChaosCluster(ChaosSettings settings, StoryCluster story) {
+        this.settings = settings;
+        this.story = story;
+        this.bed = story.bed();
+        this.disks = new LogDisks(bed);
+        this.flag = new FlagResource(bed);
+    }
+
+    /** Returns while the nodes start. */
+    static ChaosCluster start(String name, ChaosSettings settings) throws IOException {
+        List<String> watchdog =
+                List.of("watchdog " + NodeMachine.WATCHDOG + " " + NodeMachine.WATCHDOG_TIMEOUT.toSeconds());
+        StoryCluster story = StoryCluster.create(
+                name + "-" + settings, settings.nodes(), settings.fencing() == Fencing.WATCHDOG ? watchdog : List.of());
+        try {
+            ChaosCluster cluster = new ChaosCluster(settings, story);
+            cluster.boot();
+            return cluster;
+        } catch (IOException | RuntimeException | AssertionError e) {
+            story.close();
+            throw e;
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the tasks end with the cluster
+    private void boot() throws IOException {
+        for (String node : bed.nodes()) {
+            Path cib = bed.inside(node, "/var/lib/systole/cib.xml");
+            Files.writeString(cib, configuration(Files.readString(cib)));
+            if (settings.network() == Network.UCAST) {
+                useUnicast(bed.inside(node, "/var/lib/systole/ha.cf"));
+            }
+            flag.deploy(node);
+            machines.put(node, new NodeMachine(bed, node, disks));
+        }
+        machines.values().forEach(machine -> tasks.repeat(POLL, machine::initialize));
+        tasks.repeat(POLL, this::thawSwitchedOff);
+    }
+
+    private String configuration(String example) {
+        String cib = example;
+        for (int absent = settings.nodes() + 1; absent <= 5; absent++) {
+            cib = cib.replace("<node id=\"%1$d\" uname=\"node%1$d\"/>".formatted(absent), "")
+                    .replace(";node%1$d:%1$d".formatted(absent), "")
+                    .replace("value=\"node" + absent + "\"", "value=\"node1\"");
+        }
+        String options = option("cluster-delay", "30s");
+        if (settings.fencing() == Fencing.WATCHDOG) {
+            cib = cib.replaceFirst("(?s)<primitive id=\"power_strip\".*?</primitive>", "");
+            options += option("stonith-watchdog-timeout", "-1");
+        }
+        String attributes = "<instance_attributes id=\"a\">" + RegisterClients.ATTRIBUTE + "</instance_attributes>";
+        return cib.replace("</cluster_property_set>", options + "</cluster_property_set>")
+                .replace("uname=\"node1\"/>", "uname=\"node1\">" + attributes + "</node>")
+                .replace("</resources>", FlagResource.XML + "</resources>");
+    }
+
+    private static String option(String name, String value) {
+        return "<nvpair id=\"%1$s\" name=\"%1$s\" value=\"%2$s\"/>".formatted(name, value);
+    }
+
+    private void useUnicast(Path haCf) throws IOException {
+        StringBuilder text = new StringBuilder(Files.readString(haCf).replaceAll("(?m)^mcast .*\n", ""));
+        bed.nodes().forEach(node -> text.append("ucast eth0 " + bed.addresses().node(bed.number(node)) + "\n"));
+        Files.writeString(haCf, text);
+    }
+
+    /** The kernel cannot kill a process that waits for a frozen file system, so the outlet would never report off. */
+    private void thawSwitchedOff() {
+        List<PowerUnit.Entry> journal = story.power().journal();
+        for (PowerUnit.Entry entry : journal.subList(journalRead, journal.size())) {
+            bed.nodes().stream()
+                    .filter(node -> entry.text().startsWith("set " + bed.number(node) + " OFF"))
+                    .forEach(disks::thaw);
+        }
+        journalRead = journal.size();
+    }
+
+    ChaosSettings settings() {
+        return settings;
+    }
+
+    StoryCluster story() {
+        return story;
+    }
+
+    Bed bed() {
+        return bed;
+    }
+
+    LogDisks disks() {
+        return disks;
+    }
+
+    FlagResource flag() {
+        return flag;
+    }
+
+    BackgroundTasks tasks() {
+        return tasks;
+    }
+
+    NodeMachine machine(String node) {
+        return machines.get(node);
+    }
+
+    /** Runs a command line without quoting on a node. */
+    Programs.Ended command(String node, String line) {
+        return bed.command(COMMAND_LIMIT, node, List.of(line.split(" ")));
+    }
+
+    String status(String node) {
+        return command(node, "systole status").text();
+    }
+
+    /** The status on every node, for a failure message. */
+    String statuses() {
+        return bed.nodes().parallelStream()
+                .map(node -> "--- " + node + "\n" + status(node))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** How often the node was switched off by the power strip or reset by its watchdog. */
+    long fencings(String node) {
+        return machine(node).resets()
+                + bed.powerEvents().stream()
+                        .filter(event -> !event.on() && event.node().equals(node))
+                        .count();
+    }
+
+    @Override
+    public void close() {
+        try (story;
+                disks;
+                tasks) {
+            machines.values().forEach(NodeMachine::close);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package org.systole.itests.chaos;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.systole.itests.chaos.ChaosSettings.Fencing;
+import org.systole.itests.chaos.ChaosSettings.Network;
+import org.systole.testbed.Bed;
+
+/** Random faults on real nodes, judged from outside. {@code benchmarks/chaos} runs it for longer. */
+@Tag("cluster")
+@Tag("soak")
+@Timeout(value = 7, unit = TimeUnit.DAYS)
+class ChaosIT {
+    private static final long SEED = Long.getLong("faults.seed", 1);
+    private static final Duration TOTAL = Duration.ofMinutes(Long.getLong("chaos.minutes", 2));
+
+    private static Stream<String> words(String property, String otherwise) {
+        String text = System.getProperty(property, "").strip();
+        return Stream.of((text.isEmpty() ? otherwise : text)
+                        .toUpperCase(Locale.ROOT)
+                        .split("[ ,]+"))
+                .filter(word -> !word.isEmpty());
+    }
+
+    static List<ChaosSettings> clusters() {
+        return words("chaos.nodes", "3")
+                .flatMap(nodes -> words("chaos.fencing", "power").flatMap(fencing -> words("chaos.network", "mcast")
+                        .map(network -> new ChaosSettings(
+                                Integer.parseInt(nodes), Fencing.valueOf(fencing), Network.valueOf(network)))))
+                .toList();
+    }
+
+    private static Set<FaultKind> faults() {
+        List<FaultKind> named =
+                words("chaos.faults", "").map(FaultKind::valueOf).toList();
+        return named.isEmpty() ? EnumSet.allOf(FaultKind.class) : EnumSet.copyOf(named);
+    }
+
+    @ParameterizedTest
+    @MethodSource("clusters")
+    void nothingIsViolated(ChaosSettings settings) throws Exception {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        long seed = (SEED * 31 + settings.toString().hashCode()) * 0x9E3779B97F4A7C15L;
+        RoundPlanner planner = new RoundPlanner(settings.nodes(), faults(), seed);
+        System.out.println(settings + ", seed " + SEED);
+        try (ChaosCluster cluster = ChaosCluster.start("chaos", settings);
+                ChaosRun run = new ChaosRun(cluster, seed)) {
+            run.begin();
+            long end = System.nanoTime() + TOTAL.dividedBy(clusters().size()).toNanos();
+            do {
+                run.play(planner.next());
+            } while (System.nanoTime() < end);
+            run.finish();
+        }
+    }
+}

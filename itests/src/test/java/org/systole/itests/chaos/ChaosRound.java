@@ -1,0 +1,156 @@
+package org.systole.itests.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.systole.itests.chaos.ChaosSettings.Fencing;
+import org.systole.itests.chaos.FaultInjector.Repair;
+import org.systole.itests.chaos.FaultKind.Scope;
+import org.systole.testbed.Bed;
+import org.systole.testbed.BedException;
+import org.systole.testbed.story.StoryCluster;
+
+/** Injects faults, breaks a server, requires recovery while the faults last, and repairs them. */
+final class ChaosRound {
+    /** For the monitor interval, the detection of a dead node, its fencing, and the start of a group. */
+    private static final Duration BOUND = Duration.ofSeconds(45);
+
+    /** For the reset of a node that stops feeding, and the wait that proves it. */
+    private static final Duration WATCHDOG_ALLOWANCE = Duration.ofSeconds(40);
+
+    /** For nodes to boot when the majority returns. */
+    private static final Duration BOOT_ALLOWANCE = Duration.ofSeconds(45);
+
+    /** Long enough for a wrong verdict about a node. */
+    private static final Duration SHORTEST = Duration.ofSeconds(12);
+
+    private final ChaosCluster cluster;
+    private final StoryCluster story;
+    private final Bed bed;
+    private final List<Fault> faults;
+    private final List<Repair> repairs = new ArrayList<>();
+    private final List<Future<?>> timedRepairs = new ArrayList<>();
+
+    /** The boot of each node whose fault lasts. What that boot still serves has not been recovered. */
+    private final Map<String, OptionalLong> faultyBoots = new TreeMap<>();
+
+    ChaosRound(ChaosCluster cluster, List<Fault> faults) {
+        this.cluster = cluster;
+        this.story = cluster.story();
+        this.bed = cluster.bed();
+        this.faults = faults;
+    }
+
+    /** Whether a fencing of the node has a cause. */
+    boolean mayFence(String node) {
+        return losesQuorum()
+                || faults.stream()
+                        .anyMatch(fault -> fault.kind().scope() == Scope.NODE
+                                && fault.nodeName().equals(node));
+    }
+
+    private boolean losesQuorum() {
+        return faults.stream().anyMatch(fault -> fault.kind().scope() == Scope.CLUSTER);
+    }
+
+    Duration bound() {
+        Duration detection = faults.stream()
+                .map(fault -> fault.kind().detection())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        return BOUND.plus(detection)
+                .plus(cluster.settings().fencing() == Fencing.WATCHDOG ? WATCHDOG_ALLOWANCE : Duration.ZERO)
+                .plus(losesQuorum() ? BOOT_ALLOWANCE : Duration.ZERO);
+    }
+
+    /** Returns the time from the last fault, or from the return of the majority, until all servers answered. */
+    Duration play(FaultInjector injector, Random random) throws IOException, InterruptedException, ExecutionException {
+        for (Fault fault : faults) {
+            inject(injector, fault);
+            if (fault.kind() == FaultKind.DISK_STALL || losesQuorum()) {
+                awaitTimedRepairs();
+            }
+            TimeUnit.MILLISECONDS.sleep(random.nextInt(2000)); // the spacing of the faults
+        }
+        breakServer(random.nextInt(story.groups()), random.nextBoolean());
+        long broken = System.nanoTime();
+        boolean recovered = StoryCluster.await(bound(), Duration.ofMillis(100), () -> isRecovered(broken));
+        Duration recovery = Duration.ofNanos(System.nanoTime() - broken);
+        assertThat(recovered)
+                .withFailMessage(() -> "not recovered within %d s; served: %s, flag on %s%n%s"
+                        .formatted(
+                                bound().toSeconds(),
+                                story.served(),
+                                cluster.flag().holders(),
+                                cluster.statuses()))
+                .isTrue();
+        TimeUnit.MILLISECONDS.sleep(SHORTEST.minus(recovery).toMillis());
+        awaitTimedRepairs();
+        for (Repair repair : repairs) {
+            repair.run();
+        }
+        return recovery;
+    }
+
+    private void inject(FaultInjector injector, Fault fault) throws IOException {
+        if (fault.kind().scope() == Scope.NODE && fault.length().isEmpty()) {
+            faultyBoots.put(fault.nodeName(), bed.pid1(fault.nodeName()));
+        }
+        Repair repair = injector.inject(fault);
+        fault.length()
+                .ifPresentOrElse(
+                        length -> timedRepairs.add(cluster.tasks().after(length, () -> {
+                            repair.run();
+                            return fault;
+                        })),
+                        () -> repairs.add(repair));
+    }
+
+    private void awaitTimedRepairs() throws InterruptedException, ExecutionException {
+        for (Future<?> repair : timedRepairs) {
+            repair.get();
+        }
+    }
+
+    private void breakServer(int group, boolean killDaemon) {
+        String script = killDaemon
+                ? "kill -9 $(cat /run/virtual" + (group + 1) + ".pvfs2.pid)"
+                : "ip address flush to " + story.address(group) + "/32";
+        story.watcher().holder(story.address(group)).ifPresent(node -> {
+            try {
+                bed.exec(node, "sh", "-c", script);
+            } catch (BedException e) {
+                assertThat(bed.pid1(node)).as(e.getMessage()).isEmpty();
+            }
+        });
+    }
+
+    private boolean isRecovered(long since) {
+        List<String> flag = cluster.flag().holders();
+        return flag.size() == 1
+                && isSound(flag.get(0))
+                && IntStream.range(0, story.groups())
+                        .allMatch(group ->
+                                story.serving(group).filter(this::isSound).isPresent()
+                                        && story.client()
+                                                .latest(story.address(group))
+                                                .filter(answer -> answer.asked() > since)
+                                                .isPresent());
+    }
+
+    private boolean isSound(String node) {
+        return !bed.pid1(node).equals(faultyBoots.get(node));
+    }
+}

@@ -1,0 +1,135 @@
+package org.systole.itests.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.systole.itests.chaos.ChaosSettings.Fencing;
+import org.systole.itests.chaos.RegisterOperation.Type;
+import org.systole.testbed.story.StoryCluster;
+
+/** Plays rounds of faults on one cluster under load, and fails at the first violation. */
+final class ChaosRun implements AutoCloseable {
+    /** Covers a boot, and the two minutes after which TCP retries a link that was broken for long. */
+    private static final Duration SETTLING = Duration.ofMinutes(4);
+
+    private final ChaosCluster cluster;
+    private final List<String> nodes;
+    private final Random random;
+    private final FaultInjector injector;
+    private final RegisterClients clients;
+    private final StatusMonitor monitor;
+    private final BackgroundTasks load = new BackgroundTasks();
+    private final Map<String, Long> fencings = new TreeMap<>();
+    private int rounds;
+
+    ChaosRun(ChaosCluster cluster, long seed) {
+        this.cluster = cluster;
+        this.nodes = cluster.bed().nodes();
+        this.random = new Random(seed);
+        this.injector = new FaultInjector(cluster, seed);
+        this.clients = new RegisterClients(cluster.bed());
+        this.monitor = new StatusMonitor(cluster.story());
+    }
+
+    /** Waits for a healthy cluster and starts the clients. */
+    void begin() throws IOException, InterruptedException, ExecutionException {
+        awaitHealthy();
+        for (String node : nodes) {
+            cluster.disks().snapshot(node);
+            fencings.put(node, 0L);
+        }
+        clients.start(load, random.nextInt());
+        monitor.start(load);
+    }
+
+    void play(List<Fault> faults) throws IOException, InterruptedException, ExecutionException {
+        report("round " + ++rounds + ": " + faults);
+        ChaosRound round = new ChaosRound(cluster, faults);
+        Duration recovery = round.play(injector, random);
+        checkSafety();
+        awaitHealthy();
+        clients.readEverywhere();
+        List<String> fenced = nodes.stream()
+                .filter(node -> cluster.fencings(node) > fencings.get(node))
+                .toList();
+        nodes.forEach(node -> fencings.put(node, cluster.fencings(node)));
+        report("  recovered after %.1f s of %d allowed; fenced %s"
+                .formatted(recovery.toMillis() / 1000.0, round.bound().toSeconds(), fenced));
+        assertThat(fenced).as("every fencing has a cause").allMatch(round::mayFence);
+        checkSafety();
+        cluster.disks().snapshot(nodes.get(random.nextInt(nodes.size())));
+    }
+
+    private void checkSafety() throws InterruptedException, ExecutionException {
+        assertThat(cluster.story().doublings()).as("held by two nodes").isEmpty();
+        assertThat(monitor.violations().stream().findFirst()).isEmpty();
+        load.check();
+        cluster.tasks().check();
+    }
+
+    /** Only what an operator does after an incident: start nodes, clear old failures, and release the brake. */
+    private void awaitHealthy() throws InterruptedException, ExecutionException {
+        StoryCluster story = cluster.story();
+        String allOnline = "online " + nodes.size() + "/";
+        await("all nodes are online and all servers answer", () -> {
+            nodes.forEach(node -> cluster.machine(node).ensureRunning());
+            return story.served().size() == story.groups()
+                    && nodes.stream().allMatch(node -> cluster.status(node).contains(allOnline));
+        });
+        await(
+                "the failures are cleared",
+                () -> cluster.command("node1", "crm_resource --cleanup").exit() == 0);
+        cluster.command("node1", "stonith_admin --release-brake --reason repaired");
+        await(
+                "all nodes report HEALTHY",
+                () -> story.served().size() == story.groups()
+                        && cluster.flag().holders().size() == 1
+                        && nodes.stream().allMatch(this::isHealthy));
+    }
+
+    private boolean isHealthy(String node) {
+        return StatusMonitor.isHealthy(cluster.status(node))
+                && (cluster.settings().fencing() == Fencing.POWER
+                        || cluster.machine(node).isWatchdogRunning());
+    }
+
+    private void await(String what, BooleanSupplier condition) throws InterruptedException, ExecutionException {
+        boolean reached = StoryCluster.await(SETTLING, Duration.ofMillis(500), condition);
+        cluster.tasks().check();
+        assertThat(reached)
+                .withFailMessage(() -> "waited in vain until " + what + "\n" + cluster.statuses())
+                .isTrue();
+    }
+
+    /** Stops the clients and checks their history. */
+    void finish() throws InterruptedException, ExecutionException {
+        load.close();
+        checkSafety();
+        clients.readEverywhere();
+        List<RegisterOperation> history = clients.history();
+        Map<Type, Long> counts = history.stream()
+                .collect(Collectors.groupingBy(RegisterOperation::type, TreeMap::new, Collectors.counting()));
+        long total = fencings.values().stream().mapToLong(Long::longValue).sum();
+        report("%d rounds, %d fencings, %s, register %s".formatted(rounds, total, monitor.summary(), counts));
+        assertThat(LinearizabilityChecker.violation(RegisterClients.INITIAL, history))
+                .isEmpty();
+        assertThat(counts).as("the clients got through").containsKeys(Type.READ, Type.WRITE);
+    }
+
+    private void report(String text) {
+        System.out.printf("%tT %s %s%n", System.currentTimeMillis(), cluster.settings(), text);
+    }
+
+    @Override
+    public void close() {
+        load.close();
+    }
+}

@@ -1,0 +1,122 @@
+package org.systole.itests.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.systole.itests.cluster.ThreadLimit;
+import org.systole.testbed.Bed;
+
+/** Applies faults to a running cluster. */
+final class FaultInjector {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final List<Long> CLOCK_OFFSETS = List.of(-172_800L, -3600L, -20L, 20L, 3600L, 172_800L);
+
+    private final ChaosCluster cluster;
+    private final Bed bed;
+    private final NetworkFaults network;
+    private final Random random;
+
+    /** Ends a fault. */
+    interface Repair {
+        void run() throws IOException;
+    }
+
+    FaultInjector(ChaosCluster cluster, long seed) {
+        this.cluster = cluster;
+        this.bed = cluster.bed();
+        this.network = new NetworkFaults(bed);
+        this.random = new Random(seed);
+    }
+
+    Repair inject(Fault fault) throws IOException {
+        String node = fault.nodeName();
+        NodeMachine machine = cluster.machine(node);
+        return switch (fault.kind()) {
+            case POWER_CUT, RESTORE -> {
+                machine.powerCut(fault.kind() == FaultKind.RESTORE);
+                yield machine::ensureRunning;
+            }
+            case CRASH -> {
+                bed.killJvm(node);
+                yield machine::ensureRunning;
+            }
+            case PAUSE -> {
+                bed.pause(node);
+                yield () -> bed.resume(node);
+            }
+            case NO_THREADS -> limitThreads(node)::close;
+            case DISK_HANG -> freeze(List.of(node));
+            case DISK_STALL -> freeze(bed.nodes());
+            case ISOLATION, LARGE_PACKET_LOSS, LINK, ONE_WAY_LINK, BRIDGE, RING -> {
+                network.add(fault);
+                yield () -> network.remove(fault);
+            }
+            case FLAPPING_LINK -> flap(fault);
+            case CLOCK_JUMP -> {
+                machine.setClockOffset(CLOCK_OFFSETS.get(random.nextInt(CLOCK_OFFSETS.size())));
+                yield () -> machine.setClockOffset(0);
+            }
+            case ESCAPE_SEQUENCE -> {
+                cluster.flag().fail("\033[31mERROR\033[0m the database is down\0");
+                yield () -> {};
+            }
+            case MISSING_AGENT -> removeAgent(fault);
+            case QUORUM_LOSS -> cutMajority(fault);
+        };
+    }
+
+    private ThreadLimit limitThreads(String node) throws IOException {
+        return new ThreadLimit(bed.processesOf(node).stream()
+                .filter(process -> process.info().command().orElse("").endsWith("/java"))
+                .findFirst()
+                .orElseThrow()
+                .pid());
+    }
+
+    private Repair freeze(List<String> nodes) throws IOException {
+        for (String node : nodes) {
+            cluster.disks().freeze(node);
+        }
+        return () -> nodes.forEach(cluster.disks()::thaw);
+    }
+
+    private Repair flap(Fault fault) {
+        network.add(fault);
+        Future<?> flapping = cluster.tasks().repeat(Duration.ofMillis(200 + random.nextInt(4000)), network::flap);
+        return () -> {
+            flapping.cancel(false);
+            network.remove(fault);
+        };
+    }
+
+    private Repair removeAgent(Fault fault) throws IOException {
+        FlagResource flag = cluster.flag();
+        String node = flag.holders().contains(fault.nodeName()) ? "node" + fault.peer() : fault.nodeName();
+        flag.undeploy(node);
+        await().atMost(LIMIT).until(() -> !cluster.command(node, "crm_resource --list-agents ocf:demo")
+                .output()
+                .contains("Flag"));
+        assertThat(cluster.command(node, "crm_resource --refresh -r flag -N " + node)
+                        .exit())
+                .isZero();
+        // The failed probe expires in this time, which shows nowhere.
+        await().pollDelay(Duration.ofSeconds(8)).forever().until(() -> true);
+        flag.fail("failed on purpose");
+        return () -> flag.deploy(node);
+    }
+
+    private Repair cutMajority(Fault fault) {
+        int nodes = bed.nodes().size();
+        List<NodeMachine> majority = IntStream.rangeClosed(0, nodes / 2)
+                .mapToObj(offset -> cluster.machine(bed.nodes().get((fault.node() - 1 + offset) % nodes)))
+                .toList();
+        majority.parallelStream().forEach(machine -> machine.powerCut(false));
+        return () -> majority.forEach(NodeMachine::ensureRunning);
+    }
+}

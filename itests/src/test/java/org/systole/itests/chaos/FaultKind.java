@@ -1,0 +1,66 @@
+package org.systole.itests.chaos;
+
+import java.time.Duration;
+
+/** The faults that a chaos run injects. */
+enum FaultKind {
+    POWER_CUT(Scope.NODE),
+    CRASH(Scope.NODE),
+    PAUSE(Scope.NODE),
+    ISOLATION(Scope.NODE),
+    NO_THREADS(Scope.NODE),
+    /** A power cut, after which the node starts from an earlier copy of its state. */
+    RESTORE(Scope.NODE),
+    DISK_HANG(Scope.NODE, 35),
+    /** Heartbeats reach the node, but larger packets do not, so it stays in the view without following the log. */
+    LARGE_PACKET_LOSS(Scope.NODE, 50),
+
+    /** The node loses its link to one other. */
+    LINK(Scope.LINKS),
+    ONE_WAY_LINK(Scope.LINKS),
+    FLAPPING_LINK(Scope.LINKS),
+    /** The node keeps only its link to one other. */
+    BRIDGE(Scope.LINKS),
+    /** Each node reaches only its two neighbours. */
+    RING(Scope.LINKS),
+
+    CLOCK_JUMP(Scope.HARMLESS),
+    /** The disks of all nodes hang for five seconds. */
+    DISK_STALL(Scope.HARMLESS),
+    /** A Java agent fails with escape sequences in its message. */
+    ESCAPE_SEQUENCE(Scope.HARMLESS),
+    /** A resource fails after the failed probe on a node without its agent has expired. */
+    MISSING_AGENT(Scope.HARMLESS),
+
+    /** A majority of the nodes loses power. */
+    QUORUM_LOSS(Scope.CLUSTER);
+
+    /** Which nodes a fault can cost. */
+    enum Scope {
+        NODE,
+        LINKS,
+        HARMLESS,
+        CLUSTER
+    }
+
+    private final Scope scope;
+    private final int detectionSeconds;
+
+    FaultKind(Scope scope) {
+        this(scope, 0);
+    }
+
+    FaultKind(Scope scope, int detectionSeconds) {
+        this.scope = scope;
+        this.detectionSeconds = detectionSeconds;
+    }
+
+    Scope scope() {
+        return scope;
+    }
+
+    /** How much longer than a power cut the fault may take to be detected. */
+    Duration detection() {
+        return Duration.ofSeconds(detectionSeconds);
+    }
+}

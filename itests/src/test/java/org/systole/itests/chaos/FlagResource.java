@@ -1,0 +1,65 @@
+package org.systole.itests.chaos;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import org.systole.itests.platform.PlugInBuilder;
+import org.systole.testbed.Bed;
+
+/** A resource of the Java agent {@code ocf:demo:Flag}, which each node has in its own deploy directory. */
+final class FlagResource {
+    static final String XML =
+            """
+            <primitive id="flag" class="ocf" provider="demo" type="Flag">
+              <meta_attributes id="flag-m"><nvpair id="flag-m-t" name="failure-timeout" value="5s"/></meta_attributes>
+              <operations><op id="flag-o" name="monitor" interval="1s" timeout="20s"/></operations>
+            </primitive>
+            """;
+
+    private static final String DEPLOYED = "/var/lib/systole/deploy/flag.jar";
+
+    private final Bed bed;
+    private final Path jar;
+
+    FlagResource(Bed bed) {
+        this.bed = bed;
+        this.jar = new PlugInBuilder(bed.directory().resolve("flag")).flag();
+    }
+
+    void deploy(String node) throws IOException {
+        Path target = bed.inside(node, DEPLOYED);
+        Files.createDirectories(target.getParent());
+        Files.move(Files.copy(jar, target.resolveSibling(".flag.jar")), target, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    void undeploy(String node) throws IOException {
+        Files.delete(bed.inside(node, DEPLOYED));
+    }
+
+    /** The nodes on which it runs and has not failed. */
+    List<String> holders() {
+        return bed.nodes().stream()
+                .filter(node -> file(node)
+                        .map(Path::toFile)
+                        .filter(file -> file.length() == 0 && file.exists())
+                        .isPresent())
+                .toList();
+    }
+
+    /** Makes its monitor fail with this message until it is restarted. */
+    void fail(String message) throws IOException {
+        for (String node : holders()) {
+            Files.writeString(file(node).orElseThrow(), message, StandardOpenOption.WRITE);
+        }
+    }
+
+    private Optional<Path> file(String node) {
+        return bed.pid1(node).stream()
+                .mapToObj(pid -> Path.of("/proc/" + pid + "/root/run/flag"))
+                .findFirst();
+    }
+}

@@ -1,0 +1,72 @@
+package org.systole.itests.chaos;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Map;
+import org.systole.itests.cluster.FrozenDirectory;
+import org.systole.testbed.Bed;
+import org.systole.testbed.BedException;
+import org.systole.testbed.Programs;
+
+/** The disk of each node's replicated log, and a snapshot of each node's state. Thread-safe. */
+final class LogDisks implements AutoCloseable {
+    private static final String STATE = "/var/lib/systole/var";
+    private static final String LOG = STATE + "/raft";
+    private static final String SNAPSHOT = "/var/tmp/snapshot";
+
+    private final Bed bed;
+    private final Map<String, FrozenDirectory> frozen = new HashMap<>();
+
+    LogDisks(Bed bed) {
+        this.bed = bed;
+    }
+
+    void mount(String node) throws IOException {
+        FrozenDirectory.prepare(bed, node, LOG);
+    }
+
+    synchronized void freeze(String node) throws IOException {
+        if (!frozen.containsKey(node)) {
+            frozen.put(node, FrozenDirectory.freeze(bed, node, LOG));
+        }
+    }
+
+    synchronized void thaw(String node) {
+        FrozenDirectory directory = frozen.remove(node);
+        if (directory != null) {
+            try {
+                directory.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /** Copies the state of a running node, consistent as after a crash. */
+    void snapshot(String node) throws IOException {
+        freeze(node);
+        try {
+            run(node, "rm -rf %2$s && cp -a %1$s %2$s".formatted(STATE, SNAPSHOT));
+        } finally {
+            thaw(node);
+        }
+    }
+
+    /** Replaces the state of a node on which Systole does not run. */
+    void restore(String node) {
+        run(node, "find %1$s -mindepth 1 ! -path %2$s -delete && cp -a %3$s/. %1$s".formatted(STATE, LOG, SNAPSHOT));
+    }
+
+    private void run(String node, String script) {
+        Programs.Ended ended = bed.exec(node, "sh", "-c", script);
+        if (ended.exit() != 0) {
+            throw new BedException(script + " on " + node + ": " + ended.text());
+        }
+    }
+
+    @Override
+    public void close() {
+        bed.nodes().forEach(this::thaw);
+    }
+}

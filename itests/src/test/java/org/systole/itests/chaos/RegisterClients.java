@@ -1,0 +1,95 @@
+package org.systole.itests.chaos;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.systole.itests.chaos.RegisterOperation.Type;
+import org.systole.testbed.Bed;
+import org.systole.testbed.Programs;
+
+/**
+ * Clients that use a node attribute as a register, each time through a random node. A compare-and-set is {@code
+ * cibadmin -Q} followed by {@code cibadmin -R}, which refuses an outdated epoch. A query is answered from the node's
+ * own copy, so it counts as a linearizable read only after a write through the same node.
+ */
+final class RegisterClients {
+    static final String INITIAL = "v0";
+    static final String ATTRIBUTE = "<nvpair id=\"register\" name=\"register\" value=\"" + INITIAL + "\"/>";
+
+    private static final int CLIENTS = 3;
+    private static final int OUTDATED = 103;
+    private static final Duration LIMIT = Duration.ofSeconds(4);
+    private static final Pattern VALUE = Pattern.compile("(name=\"register\" value=\")([^\"]*)");
+
+    private final Bed bed;
+    private final AtomicLong sequence = new AtomicLong();
+    private final List<RegisterOperation> history = Collections.synchronizedList(new ArrayList<>());
+
+    private record Document(String xml, String value) {}
+
+    RegisterClients(Bed bed) {
+        this.bed = bed;
+    }
+
+    void start(BackgroundTasks tasks, long seed) {
+        for (int client = 0; client < CLIENTS; client++) {
+            Random random = new Random(seed * CLIENTS + client);
+            tasks.repeat(Duration.ofMillis(900 + 170L * client), () -> read(anyNode(random), random.nextBoolean())
+                    .ifPresent(document -> compareAndSet(anyNode(random), document)));
+        }
+    }
+
+    private String anyNode(Random random) {
+        return bed.nodes().get(random.nextInt(bed.nodes().size()));
+    }
+
+    /** Reads through every node, so that a lost write shows. */
+    void readEverywhere() {
+        bed.nodes().forEach(node -> read(node, true));
+    }
+
+    private Optional<Document> read(String node, boolean writeFirst) {
+        long start = System.nanoTime();
+        Object process = bed.nodeProcess(node);
+        String barrier = "crm_attribute -l reboot -n barrier -N " + node + " -v " + sequence.incrementAndGet();
+        boolean current = writeFirst && run(node, barrier.split(" ")).exit() == 0;
+        Programs.Ended query = run(node, "cibadmin", "-Q");
+        Matcher found = VALUE.matcher(query.output());
+        if (query.exit() != 0 || !found.find()) {
+            return Optional.empty();
+        }
+        Type type = current && process.equals(bed.nodeProcess(node)) ? Type.READ : Type.LOCAL_READ;
+        history.add(new RegisterOperation(type, start, System.nanoTime(), "", found.group(2)));
+        return Optional.of(new Document(query.output(), found.group(2)));
+    }
+
+    private void compareAndSet(String node, Document read) {
+        String value = "v" + sequence.incrementAndGet();
+        String xml = VALUE.matcher(read.xml())
+                .replaceFirst("$1" + value)
+                .replaceFirst("(?s)<status.*</status>", "<status/>");
+        long start = System.nanoTime();
+        Type type =
+                switch (run(node, "cibadmin", "-R", "-X", xml).exit()) {
+                    case 0 -> Type.WRITE;
+                    case OUTDATED -> Type.REFUSED_WRITE;
+                    default -> Type.UNKNOWN_WRITE;
+                };
+        history.add(new RegisterOperation(type, start, System.nanoTime(), read.value(), value));
+    }
+
+    private Programs.Ended run(String node, String... words) {
+        return bed.command(LIMIT, node, List.of(words));
+    }
+
+    /** Complete only after the clients have stopped: a read can be recorded before the write that it saw. */
+    List<RegisterOperation> history() {
+        return List.copyOf(history);
+    }
+}

@@ -1,0 +1,71 @@
+package org.systole.itests.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.systole.itests.chaos.ChaosSettings.Fencing;
+import org.systole.itests.chaos.ChaosSettings.Network;
+import org.systole.testbed.Bed;
+
+/** One chosen fault, under the load and the checks of a chaos run. */
+@Tag("cluster")
+@Timeout(value = 12, unit = TimeUnit.MINUTES)
+class SingleFaultIT {
+    @BeforeEach
+    void needsNamespaces() {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+    }
+
+    private static ChaosCluster start(String name, Fencing fencing) throws Exception {
+        return ChaosCluster.start(name, new ChaosSettings(3, fencing, Network.MCAST));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ESCAPE_SEQUENCE", "MISSING_AGENT"})
+    void aFailedResourceIsRestarted(FaultKind kind) throws Exception {
+        try (ChaosCluster cluster = start(kind.name(), Fencing.POWER);
+                ChaosRun run = new ChaosRun(cluster, 1)) {
+            run.begin();
+            run.play(List.of(new Fault(kind, 1, 2, Optional.empty())));
+            run.finish();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMemberThatDoesNotFollowTheLogIsFenced(Fencing fencing) throws Exception {
+        try (ChaosCluster cluster = start("lagging-member", fencing);
+                ChaosRun run = new ChaosRun(cluster, 1)) {
+            run.begin();
+            int follower = cluster.story().coordinator("node1").equals(Optional.of("node3")) ? 2 : 3;
+
+            run.play(List.of(new Fault(FaultKind.LARGE_PACKET_LOSS, follower, 1, Optional.empty())));
+
+            run.finish();
+            assertThat(cluster.fencings("node" + follower)).isPositive();
+            assertThat(cluster.command("node1", "stonith_admin --history node" + follower + " --verbose")
+                            .output())
+                    .contains("keep up");
+        }
+    }
+
+    @Test
+    void aRingOfFiveOverUnicastCostsNoNode() throws Exception {
+        try (ChaosCluster cluster = ChaosCluster.start("ring", new ChaosSettings(5, Fencing.WATCHDOG, Network.UCAST));
+                ChaosRun run = new ChaosRun(cluster, 1)) {
+            run.begin();
+            run.play(List.of(new Fault(FaultKind.BRIDGE, 1, 2, Optional.empty())));
+            run.play(List.of(new Fault(FaultKind.RING, 1, 2, Optional.empty())));
+            run.finish();
+        }
+    }
+}
