@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.FaultInjector.Repair;
@@ -85,9 +86,26 @@ final class ChaosRound {
             TimeUnit.MILLISECONDS.sleep(random.nextInt(2000)); // the spacing of the faults
         }
         breakServer(random.nextInt(story.groups()), random.nextBoolean());
-        long broken = System.nanoTime();
-        boolean recovered = StoryCluster.await(bound(), Duration.ofMillis(100), () -> isRecovered(broken));
-        Duration recovery = Duration.ofNanos(System.nanoTime() - broken);
+        Duration recovery = awaitRecovery();
+        awaitTimedRepairs();
+        for (Repair repair : repairs) {
+            repair.run();
+        }
+        return recovery;
+    }
+
+    /** A short fault can strike after the first recovery, so the last moment without one counts. */
+    private Duration awaitRecovery() throws InterruptedException {
+        long start = System.nanoTime();
+        AtomicLong lastOutage = new AtomicLong(start);
+        boolean recovered = StoryCluster.await(bound(), Duration.ofMillis(100), () -> {
+            long now = System.nanoTime();
+            if (!isRecovered(start)) {
+                lastOutage.set(now);
+                return false;
+            }
+            return now - start > SHORTEST.toNanos();
+        });
         assertThat(recovered)
                 .withFailMessage(() -> "not recovered within %d s; served: %s, flag on %s%n%s"
                         .formatted(
@@ -96,12 +114,7 @@ final class ChaosRound {
                                 cluster.flag().holders(),
                                 cluster.statuses()))
                 .isTrue();
-        TimeUnit.MILLISECONDS.sleep(SHORTEST.minus(recovery).toMillis());
-        awaitTimedRepairs();
-        for (Repair repair : repairs) {
-            repair.run();
-        }
-        return recovery;
+        return Duration.ofNanos(lastOutage.get() - start);
     }
 
     private void inject(FaultInjector injector, Fault fault) throws IOException {

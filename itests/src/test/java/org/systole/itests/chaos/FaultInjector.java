@@ -14,7 +14,6 @@ import org.systole.testbed.Bed;
 
 /** Applies faults to a running cluster. */
 final class FaultInjector {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final List<Long> CLOCK_OFFSETS = List.of(-172_800L, -3600L, -20L, 20L, 3600L, 172_800L);
 
     private final ChaosCluster cluster;
@@ -99,9 +98,6 @@ final class FaultInjector {
         FlagResource flag = cluster.flag();
         String node = flag.holders().contains(fault.nodeName()) ? "node" + fault.peer() : fault.nodeName();
         flag.undeploy(node);
-        await().atMost(LIMIT).until(() -> !cluster.command(node, "crm_resource --list-agents ocf:demo")
-                .output()
-                .contains("Flag"));
         assertThat(cluster.command(node, "crm_resource --refresh -r flag -N " + node)
                         .exit())
                 .isZero();

@@ -1,10 +1,13 @@
 package org.systole.itests.chaos;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.systole.itests.platform.PlugInBuilder;
@@ -36,8 +39,13 @@ final class FlagResource {
         Files.move(Files.copy(jar, target.resolveSibling(".flag.jar")), target, StandardCopyOption.ATOMIC_MOVE);
     }
 
+    /** Returns when the node has logged that the agent is gone. */
     void undeploy(String node) throws IOException {
+        Path console = bed.nodeProcess(node).orElseThrow().console();
+        int before = Files.readString(console).length();
         Files.delete(bed.inside(node, DEPLOYED));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Files.readString(console).indexOf("Agent ocf:demo:Flag", before) >= 0);
     }
 
     /** The nodes on which it runs and has not failed. */

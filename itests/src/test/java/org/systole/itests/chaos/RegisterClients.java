@@ -15,7 +15,7 @@ import org.systole.testbed.Programs;
 
 /**
  * Clients that use a node attribute as a register, each time through a random node. A compare-and-set is {@code
- * cibadmin -Q} followed by {@code cibadmin -R}, which refuses an outdated epoch. A query is answered from the node's
+ * cibadmin -Q} followed by {@code cibadmin -M}, which refuses an outdated epoch. A query is answered from the node's
  * own copy, so it counts as a linearizable read only after a write through the same node.
  */
 final class RegisterClients {
@@ -25,13 +25,17 @@ final class RegisterClients {
     private static final int CLIENTS = 3;
     private static final int OUTDATED = 103;
     private static final Duration LIMIT = Duration.ofSeconds(4);
-    private static final Pattern VALUE = Pattern.compile("(name=\"register\" value=\")([^\"]*)");
+    private static final Pattern REGISTER =
+            Pattern.compile("(?s) epoch=\"(\\d+)\".*? name=\"register\" value=\"([^\"]*)");
+    private static final String CHANGE = "<cib admin_epoch='0' epoch='%s'><configuration><nodes><node id='1'>"
+            + "<instance_attributes id='a'><nvpair id='register' value='%s'/></instance_attributes>"
+            + "</node></nodes></configuration></cib>";
 
     private final Bed bed;
     private final AtomicLong sequence = new AtomicLong();
     private final List<RegisterOperation> history = Collections.synchronizedList(new ArrayList<>());
 
-    private record Document(String xml, String value) {}
+    private record Document(String epoch, String value) {}
 
     RegisterClients(Bed bed) {
         this.bed = bed;
@@ -60,23 +64,21 @@ final class RegisterClients {
         String barrier = "crm_attribute -l reboot -n barrier -N " + node + " -v " + sequence.incrementAndGet();
         boolean current = writeFirst && run(node, barrier.split(" ")).exit() == 0;
         Programs.Ended query = run(node, "cibadmin", "-Q");
-        Matcher found = VALUE.matcher(query.output());
+        Matcher found = REGISTER.matcher(query.output());
         if (query.exit() != 0 || !found.find()) {
             return Optional.empty();
         }
         Type type = current && process.equals(bed.nodeProcess(node)) ? Type.READ : Type.LOCAL_READ;
         history.add(new RegisterOperation(type, start, System.nanoTime(), "", found.group(2)));
-        return Optional.of(new Document(query.output(), found.group(2)));
+        return Optional.of(new Document(found.group(1), found.group(2)));
     }
 
     private void compareAndSet(String node, Document read) {
         String value = "v" + sequence.incrementAndGet();
-        String xml = VALUE.matcher(read.xml())
-                .replaceFirst("$1" + value)
-                .replaceFirst("(?s)<status.*</status>", "<status/>");
+        String xml = CHANGE.formatted(read.epoch(), value);
         long start = System.nanoTime();
         Type type =
-                switch (run(node, "cibadmin", "-R", "-X", xml).exit()) {
+                switch (run(node, "cibadmin", "-M", "-X", xml).exit()) {
                     case 0 -> Type.WRITE;
                     case OUTDATED -> Type.REFUSED_WRITE;
                     default -> Type.UNKNOWN_WRITE;

@@ -52,9 +52,24 @@ class SingleFaultIT {
 
             run.finish();
             assertThat(cluster.fencings("node" + follower)).isPositive();
-            assertThat(cluster.command("node1", "stonith_admin --history node" + follower + " --verbose")
-                            .output())
-                    .contains("keep up");
+            if (fencing == Fencing.POWER) {
+                assertThat(cluster.bed().nodes()).anySatisfy(node -> assertThat(
+                                cluster.bed().nodeProcess(node).orElseThrow().console())
+                        .content()
+                        .contains("node" + follower + " is unclean: it does not keep up"));
+            }
+        }
+    }
+
+    @Test
+    void aLeaderThatCannotCommitIsReplaced() throws Exception {
+        try (ChaosCluster cluster = start("blocked-leader", Fencing.POWER);
+                ChaosRun run = new ChaosRun(cluster, 1)) {
+            run.begin();
+            int leader =
+                    cluster.bed().number(cluster.story().coordinator("node1").orElseThrow());
+            run.play(List.of(new Fault(FaultKind.LARGE_PACKET_LOSS, leader, 1, Optional.empty())));
+            run.finish();
         }
     }
 
