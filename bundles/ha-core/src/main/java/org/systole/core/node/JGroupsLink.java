@@ -111,7 +111,8 @@ final class JGroupsLink implements ClusterLink {
         return Stream.of(
                         node.stalledMembers().stream()
                                 .map(name -> "a write to the replicated log on " + name
-                                        + " has not finished for several seconds; check the disk of its var/raft"),
+                                        + " has not finished for several seconds; check the disk of its var/raft,"
+                                        + " and its network"),
                         node.restoredMembers().stream()
                                 .map(name -> name + " was restored from a backup or snapshot and may lack changes, so"
                                         + " its vote does not count. Start the other nodes; if they are lost, stop "

@@ -1,6 +1,7 @@
 package org.systole.core.replication;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -12,13 +13,16 @@ import org.jgroups.Message;
 import org.jgroups.View;
 import org.jgroups.protocols.raft.RaftHeader;
 import org.jgroups.util.TimeScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.systole.core.replication.ElectionNotice.Kind;
 import org.systole.core.replication.ElectionNotice.Standing;
 import org.systole.core.transport.MemberAddress;
 
 /**
  * Detects that the Raft engine is blocked in one step, usually by a hanging disk. The node first announces it, so that
- * the others elect a leader without it, and later leaves the cluster. Nothing here takes the engine's lock.
+ * the others elect a leader without it, and later leaves the cluster. A leader that misses its {@link CommitDeadline}
+ * makes the same announcement for a moment. Nothing here takes the engine's lock.
  */
 final class StallMonitor {
     /** Replacing a leader costs little. A stall of five seconds stays below this limit. */
@@ -27,6 +31,7 @@ final class StallMonitor {
     /** Leaving costs a fencing. */
     static final Duration LEAVE_AFTER = Duration.ofSeconds(30);
 
+    private static final Logger LOG = LoggerFactory.getLogger(StallMonitor.class);
     private static final long SAMPLE_MILLIS = 500;
 
     /** An announcement is an answer to a survey that no node has begun, which earlier versions ignore. */
@@ -37,6 +42,7 @@ final class StallMonitor {
     private final Predicate<List<Address>> isMajority;
     private final Runnable leave;
     private final StallTimer timer = new StallTimer();
+    private final CommitDeadline commitDeadline = new CommitDeadline();
     private final StalledMembers stalledMembers = new StalledMembers();
     private volatile Future<?> sampling = CompletableFuture.completedFuture(null);
     private volatile boolean stalled;
@@ -61,7 +67,7 @@ final class StallMonitor {
         stalled = false;
     }
 
-    /** Whether this node's engine has been blocked for {@link #ANNOUNCE_AFTER}. */
+    /** Whether this node's engine has been blocked for {@link #ANNOUNCE_AFTER}, or it is stepping down. */
     boolean isStalled() {
         return stalled;
     }
@@ -90,8 +96,12 @@ final class StallMonitor {
 
     private void sample() {
         Duration blocked = timer.sample(engine.currentStep(), System.nanoTime());
-        stalled = blocked.compareTo(ANNOUNCE_AFTER) >= 0;
         View view = election.currentView();
+        boolean stepsDown = commitDeadline.sample(engine.commitIndex(), awaitsCommit(view), System.nanoTime());
+        if (stepsDown && !stalled) {
+            LOG.warn("SY-1220 This node has committed nothing as the leader for several seconds, and steps down.");
+        }
+        stalled = stepsDown || blocked.compareTo(ANNOUNCE_AFTER) >= 0;
         if (!stalled || view == null) {
             return;
         }
@@ -101,6 +111,17 @@ final class StallMonitor {
             left = true;
             leave.run();
         }
+    }
+
+    /** Whether this node leads and has uncommitted entries, and the others could do without it. */
+    private boolean awaitsCommit(View view) {
+        if (view == null || !engine.isLeader() || engine.lastAppended() <= engine.commitIndex()) {
+            return false;
+        }
+        List<Address> others = new ArrayList<>(view.getMembers());
+        others.remove(election.getAddress());
+        others.removeAll(stalledMembers.current(System.nanoTime()));
+        return isMajority.test(others);
     }
 
     private void announce() {

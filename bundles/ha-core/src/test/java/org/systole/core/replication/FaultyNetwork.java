@@ -12,11 +12,14 @@ import org.systole.core.transport.MemberAddress;
 
 /** Loses, delays and duplicates what the nodes {@code n1}, {@code n2}, ... receive from each other. */
 final class FaultyNetwork implements AutoCloseable {
+    static final int LARGE = 2000;
+
     private static final int MAX_DELAY_MILLIS = 150;
 
     private final Random random;
     private final ScheduledExecutorService later = Executors.newScheduledThreadPool(4);
     private volatile BiPredicate<Integer, Integer> cut = (from, to) -> false;
+    private volatile int withoutLargeMessages;
     private volatile double loss;
     private volatile double disorder;
 
@@ -35,7 +38,13 @@ final class FaultyNetwork implements AutoCloseable {
         disorder = late;
     }
 
+    /** The node receives no message of more than {@link #LARGE} bytes. */
+    void loseLargeMessagesTo(int node) {
+        withoutLargeMessages = node;
+    }
+
     void heal() {
+        loseLargeMessagesTo(0);
         cut((from, to) -> false);
         degrade(0, 0);
     }
@@ -82,7 +91,8 @@ final class FaultyNetwork implements AutoCloseable {
             if (from == node) {
                 return true;
             }
-            if (unplugged || cut.test(from, node) || random.nextDouble() < loss) {
+            boolean tooLarge = node == withoutLargeMessages && message.getLength() > LARGE;
+            if (unplugged || tooLarge || cut.test(from, node) || random.nextDouble() < loss) {
                 return false;
             }
             if (random.nextDouble() >= disorder) {

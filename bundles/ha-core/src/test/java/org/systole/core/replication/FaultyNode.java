@@ -2,8 +2,10 @@ package org.systole.core.replication;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.systole.api.model.NodeId;
 import org.systole.core.membership.IncarnationSource;
 import org.systole.core.replication.ReplicatedLog.Leadership;
 import org.systole.core.replication.ReplicatedLog.NotAccepted;
@@ -86,6 +88,11 @@ final class FaultyNode {
 
     List<String> entries() {
         return machine.entries();
+    }
+
+    /** Sends a request beside the log, without waiting. */
+    void send(NodeId to, byte[] request) {
+        var unused = node.messenger().ask(to, request, Duration.ofSeconds(1));
     }
 
     /** Proposes without waiting; the outcome goes to the invariants. */
