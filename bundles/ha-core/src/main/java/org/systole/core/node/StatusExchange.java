@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -24,16 +25,21 @@ import org.systole.api.model.NodeId;
 import org.systole.core.controller.Event;
 import org.systole.core.replication.ReplicatedLog.Leadership;
 import org.systole.core.state.Incarnation;
+import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
 
 /**
  * Each member regularly reports its progress and its problems to the leader, which answers with the problems of all.
- * So the leader learns who does not keep up, and every node shows the problems of every other. Thread-safe.
+ * So the leader learns who does not keep up, and every node shows the problems of every other. An answer also
+ * confirms that the member is not lost, which its watchdog depends on. Thread-safe.
  */
 final class StatusExchange implements AutoCloseable {
     static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /** With the interval and the time for the log's answer, this stays within the watchdog's margin. */
+    private static final Duration CONFIRM_WITHIN = Duration.ofMillis(800);
 
     private static final Logger log = LoggerFactory.getLogger(StatusExchange.class);
 
@@ -46,6 +52,8 @@ final class StatusExchange implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-status"));
     private final SortedMap<NodeId, List<String>> remoteProblems = new TreeMap<>();
     private MemberProgress progress = new MemberProgress();
+    private ReportAges ages = new ReportAges();
+    private volatile CompletableFuture<?> lastAnswer = CompletableFuture.completedFuture(null);
     private Leadership leadership = Leadership.NONE;
     private NodeSnapshot previous;
     private volatile int roundsWithoutStep;
@@ -76,9 +84,13 @@ final class StatusExchange implements AutoCloseable {
     }
 
     /** An exception would cancel all later rounds. */
+    @SuppressWarnings("FutureReturnValueIgnored") // it ends with the executor
     private void guardedRound() {
         try {
+            timer.schedule(this::checkContact, CONFIRM_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
             round();
+        } catch (RejectedExecutionException e) {
+            log.debug("The status exchange is closed.");
         } catch (RuntimeException e) {
             log.error("SY-1306 The status could not be exchanged with the other nodes; it is tried again.", e);
         }
@@ -87,6 +99,7 @@ final class StatusExchange implements AutoCloseable {
     void round() {
         NodeSnapshot snapshot = now.get();
         follow(snapshot);
+        lastAnswer = CompletableFuture.completedFuture(null);
         if (snapshot.leadership().self()) {
             checkMembers(snapshot).ifPresent(controller);
         } else {
@@ -97,6 +110,23 @@ final class StatusExchange implements AutoCloseable {
         }
     }
 
+    /** Tells the controller of the members with which this round has not confirmed a contact. */
+    void checkContact() {
+        NodeSnapshot snapshot = now.get();
+        SortedSet<NodeId> unconfirmed = silentMembers();
+        if (!lastAnswer.isDone() || lastAnswer.isCompletedExceptionally()) {
+            unconfirmed.addAll(snapshot.view().members().keySet());
+            unconfirmed.remove(snapshot.self());
+        }
+        if (!unconfirmed.isEmpty()) {
+            controller.accept(new Event.OutOfTouch(unconfirmed));
+        }
+    }
+
+    private synchronized SortedSet<NodeId> silentMembers() {
+        return ages.silent();
+    }
+
     @SuppressWarnings("ReferenceEquality") // each step of the controller, even a tick, makes a new snapshot
     private synchronized void follow(NodeSnapshot snapshot) {
         roundsWithoutStep = snapshot == previous ? roundsWithoutStep + 1 : 0;
@@ -104,6 +134,7 @@ final class StatusExchange implements AutoCloseable {
         if (!snapshot.leadership().equals(leadership)) {
             leadership = snapshot.leadership();
             progress = new MemberProgress();
+            ages = new ReportAges();
             remoteProblems.clear();
             roundsWithoutAnswer = 0;
         }
@@ -118,19 +149,19 @@ final class StatusExchange implements AutoCloseable {
         expected.remove(snapshot.self());
         remoteProblems.keySet().retainAll(expected.keySet());
         expected.keySet().removeIf(node -> !exchangesStatus(snapshot.state().node(node)));
+        ages.nextRound(expected.keySet());
         SortedSet<NodeId> behind = progress.nextRound(expected);
         boolean news = anyBehind || !behind.isEmpty();
         anyBehind = !behind.isEmpty();
         return news ? Optional.of(new Event.MembersBehind(behind)) : Optional.empty();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a failure shows as a missing answer
     private void reportTo(NodeId leader, NodeSnapshot snapshot) {
         synchronized (this) {
             roundsWithoutAnswer++;
         }
         StatusReport report = new StatusReport(appliedIndex.getAsLong(), problemsOfThisNode(snapshot));
-        ask.apply(leader, report.encode())
+        lastAnswer = ask.apply(leader, report.encode())
                 .thenAccept(answer -> answered(snapshot.leadership(), StatusReport.decode(answer)));
     }
 
@@ -156,7 +187,7 @@ final class StatusExchange implements AutoCloseable {
         }
     }
 
-    /** Takes a member's report and answers it. A node that does not lead refuses. */
+    /** Takes a member's report and answers it. Refuses if this node does not lead, or cannot confirm the member. */
     CompletableFuture<byte[]> answer(NodeId member, byte[] question) {
         NodeSnapshot snapshot = now.get();
         if (!snapshot.leadership().self()) {
@@ -166,17 +197,30 @@ final class StatusExchange implements AutoCloseable {
         SortedMap<NodeId, List<String>> all = problemsOfThisNode(snapshot);
         long leaderIndex = appliedIndex.getAsLong();
         synchronized (this) {
+            ages.reported(member);
             progress.reported(member, report.appliedIndex(), leaderIndex);
             remoteProblems.put(member, report.problems().getOrDefault(member, List.of()));
             all.putAll(remoteProblems);
+        }
+        if (snapshot.state().node(member).life() == Life.UNCLEAN || !hearsMajority(snapshot)) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException(snapshot.self() + " cannot confirm that " + member + " is a member"));
         }
         all.remove(member);
         return CompletableFuture.completedFuture(new StatusReport(leaderIndex, all).encode());
     }
 
+    /** Otherwise the rest may have elected another leader, which this one has not learned of. */
+    private boolean hearsMajority(NodeSnapshot snapshot) {
+        return silentMembers().size() <= snapshot.votes().margin();
+    }
+
     /** This node's own problems, followed by those of other nodes that it does not have itself. */
     List<String> problems(NodeSnapshot snapshot) {
         List<String> all = localProblems();
+        if (snapshot.quorate() && !hasJoined(snapshot)) {
+            all.add(snapshot.self() + " has not joined the cluster yet, so this status may be out of date");
+        }
         Map<String, List<String>> nodesByText = new LinkedHashMap<>();
         synchronized (this) {
             if (!snapshot.leadership().equals(leadership)) {
@@ -195,6 +239,12 @@ final class StatusExchange implements AutoCloseable {
         }
         nodesByText.forEach((text, nodes) -> all.add("reported by " + String.join(", ", nodes) + ": " + text));
         return all;
+    }
+
+    /** Until then the state can be the one that the node had on its disk when it started. */
+    private static boolean hasJoined(NodeSnapshot snapshot) {
+        Incarnation present = snapshot.view().members().get(snapshot.self());
+        return snapshot.state().node(snapshot.self()).incarnation().equals(Optional.ofNullable(present));
     }
 
     @Override

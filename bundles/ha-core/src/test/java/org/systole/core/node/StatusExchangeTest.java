@@ -42,6 +42,7 @@ class StatusExchangeTest {
         private final NodeId name;
         private final List<String> problems = new ArrayList<>();
         private final StatusExchange exchange;
+        private Incarnation incarnation = LIFE;
         private boolean connected = true;
         private NodeSnapshot frozen;
 
@@ -60,6 +61,7 @@ class StatusExchangeTest {
             }
             SortedMap<NodeId, Incarnation> members = new TreeMap<>();
             NAMES.forEach(member -> members.put(member, LIFE));
+            members.put(name, incarnation);
             Leadership leadership = new Leadership(1, Optional.of(leader.name), name.equals(leader.name));
             return new NodeSnapshot(
                     name,
@@ -161,6 +163,68 @@ class StatusExchangeTest {
 
         rounds(2 * MemberProgress.MAX_ROUNDS);
 
+        assertThat(doubtsOf(second)).isEmpty();
         assertThat(second.shown()).isEmpty();
+    }
+
+    @Test
+    void aRestartedNodeDoesNotTrustItsStateBeforeItHasJoined() {
+        form(Map.of());
+        second.incarnation = new Incarnation("uuid", "next boot", 2);
+
+        assertThat(second.shown()).singleElement().asString().startsWith("n2 has not joined the cluster yet");
+        state = Applier.apply(state, new Position(1, 1), new Entry.Joined(1, second.name, second.incarnation, 100))
+                .state();
+        assertThat(second.shown()).isEmpty();
+    }
+
+    private List<Event> doubtsOf(Node node) {
+        events.clear();
+        node.exchange.checkContact();
+        return List.copyOf(events);
+    }
+
+    private static Event outOfTouch(Node... members) {
+        return new Event.OutOfTouch(
+                new TreeSet<>(Stream.of(members).map(node -> node.name).toList()));
+    }
+
+    @Test
+    void aMemberWithoutAnAnswerDoubtsItsMembershipAtOnce() {
+        form(Map.of());
+        rounds(3);
+        assertThat(nodes).allMatch(node -> doubtsOf(node).isEmpty());
+
+        second.connected = false;
+        rounds(1);
+
+        assertThat(doubtsOf(second)).containsExactly(outOfTouch(leader, third));
+        assertThat(doubtsOf(third)).isEmpty();
+    }
+
+    @Test
+    void aLostMemberGetsNoAnswer() {
+        form(Map.of());
+        second.frozen = second.snapshot();
+        Entry lost = new Entry.Lost(1, second.name, Optional.of(LIFE), "does not keep up", 100, true);
+        state = Applier.apply(state, new Position(1, 1), lost).state();
+
+        rounds(1);
+
+        assertThat(doubtsOf(second)).containsExactly(outOfTouch(leader, third));
+    }
+
+    @Test
+    void aLeaderToWhichNobodyReportsDoubtsItsMembership() {
+        form(Map.of());
+        rounds(1);
+        second.connected = false;
+        third.connected = false;
+
+        rounds(1);
+        assertThat(doubtsOf(leader)).isEmpty();
+        rounds(1);
+
+        assertThat(doubtsOf(leader)).containsExactly(outOfTouch(second, third));
     }
 }
