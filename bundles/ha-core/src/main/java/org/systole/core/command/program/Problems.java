@@ -2,6 +2,7 @@ package org.systole.core.command.program;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.systole.cib.report.ClusterReport;
@@ -13,6 +14,9 @@ import org.systole.core.console.Order;
 
 /** What is wrong, worst first, in short sentences, each with what mends it. */
 final class Problems {
+    /** In these roles a resource does not serve its clients. */
+    private static final Set<String> TRANSITIONS = Set.of("Starting", "Stopping", "Promoting", "Demoting");
+
     private final Snapshot snapshot;
     private final ClusterReport report;
     private Set<String> activeCopies;
@@ -88,6 +92,12 @@ final class Problems {
                     id,
                     id + " is stopped" + (instance.note().isEmpty() ? "" : " (" + instance.note() + ")"),
                     "What keeps it: systole why " + plain(id));
+        } else if (TRANSITIONS.contains(instance.role()) && !instance.disabled()) {
+            add(
+                    false,
+                    id,
+                    id + " is " + instance.role().toLowerCase(Locale.ROOT),
+                    "It serves clients when that is done.");
         }
         if (instance.places().size() > 1) {
             add(true, id, id + " is active on " + instance.places().size() + " nodes", "The cluster stops it there.");

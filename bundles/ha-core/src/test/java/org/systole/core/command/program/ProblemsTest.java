@@ -1,0 +1,19 @@
+package org.systole.core.command.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.session.FakeCluster;
+
+class ProblemsTest {
+    @Test
+    void aResourceIsAProblemUntilItsStartHasEnded() {
+        Snapshot snapshot =
+                FakeCluster.of(FakeCluster.document("/commands/five.xml")).snapshot();
+
+        assertThat(Reports.problems(snapshot, Reports.of(snapshot)))
+                .filteredOn(problem -> problem.endsWith("ing"))
+                .containsExactly("mail is starting");
+    }
+}
