@@ -20,6 +20,10 @@ final class Neighbours {
     private static final Duration ASK_WINDOW = Duration.ofMillis(100);
 
     private static final Duration START_LIMIT = Duration.ofSeconds(2);
+
+    /** On a busy machine arping can be ended before it has sent anything, so the last one may run to its end. */
+    private static final Duration LAST_ANNOUNCEMENT_LIMIT = Duration.ofSeconds(10);
+
     private static final Path SYSTEM_PYTHON = Path.of("/usr/bin/python3");
 
     private final CommandRunner commands;
@@ -71,14 +75,15 @@ final class Neighbours {
     String tell(String device, Address address, int count, Duration interval) throws InterruptedException {
         for (int turn = 0; turn < count && !address.isVersion6(); turn++) {
             // arping lingers for a second after its packet: ended after the interval, it paces us
+            boolean last = turn == count - 1;
             Command.Completed completed = commands.run(
                     Command.of(
                             "arping", turn % 2 == 0 ? "-U" : "-A", "-q", "-c", "1", "-I", device, address.toString()),
-                    interval);
+                    last ? LAST_ANNOUNCEMENT_LIMIT : interval);
             if (completed.notStarted()) {
                 return tellRaw(device, address, count - turn, interval);
             }
-            if (!completed.ok() && !completed.timedOut()) {
+            if (!completed.ok() && (last || !completed.timedOut())) {
                 return completed.summary();
             }
         }

@@ -137,6 +137,24 @@ class IpaddrAgentNetworkTest implements ResourceAgentContract {
     }
 
     @Test
+    void announcesTheAddressOnAMachineWhereProgramsStartSlowly() throws Exception {
+        CommandRunner slow = (command, limit) -> hosts.commands()
+                .run(
+                        command.words().get(0).equals("arping")
+                                ? command.behind("sh", "-c", "sleep 0.5; exec \"$@\"", "sh")
+                                : command,
+                        limit);
+        hosts.misleadPeer(IP);
+
+        Result result = new AgentCalls(
+                        new IpaddrAgent(slow, Ticker.system(), RECORDS), Map.of("ip", IP, "arp_bg", "false"))
+                .start();
+
+        assertThat(result.status()).as(result.reason()).isEqualTo(Status.OK);
+        assertThat(hosts.on(hosts.peer, "neighbour", "show", IP)).contains(macOfNode());
+    }
+
+    @Test
     void drawsTheNeighboursOverWithoutArping() throws Exception {
         CommandRunner withoutArping = (command, limit) -> command.words().contains("arping")
                 ? new Command.Completed(command.words(), -1, "", "No such file", false, Duration.ZERO)
