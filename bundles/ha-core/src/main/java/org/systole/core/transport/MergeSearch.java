@@ -3,6 +3,8 @@ package org.systole.core.transport;
 import static org.jgroups.Message.TransientFlag.DONT_BLOCK;
 
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -32,6 +34,9 @@ final class MergeSearch extends MERGE3 {
     /** Those that a view has lost hear of it after this time, however rare the rounds are. */
     private static final long FAREWELL_MILLIS = 1000;
 
+    /** How long the search pauses for a view that is being installed. */
+    private static final long INSTALL_MILLIS = 1000;
+
     private static final int ALL_ARE_HERE = 3;
 
     private final AtomicBoolean behind = new AtomicBoolean();
@@ -39,6 +44,7 @@ final class MergeSearch extends MERGE3 {
             () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
             members -> up_prot.up(new Event(Event.SUSPECT, members)));
     private volatile Supplier<Collection<PhysicalAddress>> hosts;
+    private volatile Future<?> resumption = CompletableFuture.completedFuture(null);
     private volatile int nodes;
     private volatile long betweenChecks;
 
@@ -77,7 +83,22 @@ final class MergeSearch extends MERGE3 {
                 timer.schedule(this::sendInfo, FAREWELL_MILLIS, TimeUnit.MILLISECONDS);
             }
         }
+        if (event.getType() == Event.TMP_VIEW) {
+            resumption.cancel(false);
+            resumption = timer.schedule(this::resume, INSTALL_MILLIS, TimeUnit.MILLISECONDS);
+        } else if (event.getType() == Event.DISCONNECT) {
+            resumption.cancel(false);
+        }
         return super.down(event);
+    }
+
+    /**
+     * JGroups stops the search when it sends a view, and restarts it when that is installed. A view from an outdated
+     * merge never is, and nobody would hear again which view this node holds.
+     */
+    private void resume() {
+        startInfoSender();
+        startViewConsistencyChecker();
     }
 
     private boolean hasLost(View next) {

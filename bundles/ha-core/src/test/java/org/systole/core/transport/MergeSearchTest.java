@@ -76,6 +76,21 @@ class MergeSearchTest {
         }
     }
 
+    @Test
+    void aViewThatIsAnnouncedButNeverInstalledDoesNotEndTheSearch() throws Exception {
+        DISCARD network = new DISCARD();
+        network.discardAll(true);
+        try (JChannel first = channel(new DISCARD());
+                JChannel second = channel(network)) {
+            MergeSearch search = second.getProtocolStack().findProtocol(MergeSearch.class);
+            search.down(new Event(Event.TMP_VIEW, second.getView()));
+
+            network.discardAll(false);
+
+            await().atMost(SOON).until(() -> first.getView().size() == 2);
+        }
+    }
+
     /** Counts the questions for members that go out. */
     private static final class Questions extends Protocol {
         private final AtomicInteger count;
