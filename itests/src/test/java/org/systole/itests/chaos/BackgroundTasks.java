@@ -2,6 +2,7 @@ package org.systole.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -19,11 +20,27 @@ final class BackgroundTasks implements AutoCloseable {
     private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(THREADS);
     private final List<Future<?>> tasks = new CopyOnWriteArrayList<>();
 
-    Future<?> repeat(Duration pause, Runnable task) {
-        return add(executor.scheduleWithFixedDelay(task, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS));
+    void repeat(Duration pause, Runnable task) {
+        tasks.add(schedule(pause, task));
     }
 
-    Future<?> after(Duration delay, Callable<?> task) {
+    Future<?> repeatUntilCancelled(Duration pause, Runnable task) {
+        return add(schedule(pause, task));
+    }
+
+    private Future<?> schedule(Duration pause, Runnable task) {
+        return executor.scheduleWithFixedDelay(task, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    interface Action {
+        void run() throws IOException;
+    }
+
+    Future<?> after(Duration delay, Action action) {
+        Callable<Void> task = () -> {
+            action.run();
+            return null;
+        };
         return add(executor.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS));
     }
 

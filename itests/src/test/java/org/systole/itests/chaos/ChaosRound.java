@@ -13,7 +13,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
@@ -44,7 +43,7 @@ final class ChaosRound {
     private final List<Repair> repairs = new ArrayList<>();
     private final List<Future<?>> timedRepairs = new ArrayList<>();
 
-    /** The boot of each node whose fault lasts. What that boot still serves has not been recovered. */
+    /** The boot of each node whose fault lasts. Recovery includes the end of that boot. */
     private final Map<String, OptionalLong> faultyBoots = new TreeMap<>();
 
     ChaosRound(ChaosCluster cluster, List<Fault> faults) {
@@ -79,19 +78,27 @@ final class ChaosRound {
     /** Returns the time from the last fault, or from the return of the majority, until all servers answered. */
     Duration play(FaultInjector injector, Random random) throws IOException, InterruptedException, ExecutionException {
         for (Fault fault : faults) {
-            inject(injector, fault);
+            cluster.tasks().after(offset(random), () -> inject(injector, fault)).get();
             if (fault.kind() == FaultKind.DISK_STALL || losesQuorum()) {
                 awaitTimedRepairs();
             }
-            TimeUnit.MILLISECONDS.sleep(random.nextInt(2000)); // the spacing of the faults
         }
-        breakServer(random.nextInt(story.groups()), random.nextBoolean());
+        int group = random.nextInt(story.groups());
+        boolean killDaemon = random.nextBoolean();
+        cluster.tasks()
+                .after(offset(random), () -> breakServer(group, killDaemon))
+                .get();
         Duration recovery = awaitRecovery();
         awaitTimedRepairs();
         for (Repair repair : repairs) {
             repair.run();
         }
         return recovery;
+    }
+
+    /** The time between two faults of a round, so that one can strike while another is being handled. */
+    private static Duration offset(Random random) {
+        return Duration.ofMillis(random.nextInt(2000));
     }
 
     /** A short fault can strike after the first recovery, so the last moment without one counts. */
@@ -124,10 +131,7 @@ final class ChaosRound {
         Repair repair = injector.inject(fault);
         fault.length()
                 .ifPresentOrElse(
-                        length -> timedRepairs.add(cluster.tasks().after(length, () -> {
-                            repair.run();
-                            return fault;
-                        })),
+                        length -> timedRepairs.add(cluster.tasks().after(length, repair::run)),
                         () -> repairs.add(repair));
     }
 
@@ -153,17 +157,16 @@ final class ChaosRound {
     private boolean isRecovered(long since) {
         List<String> flag = cluster.flag().holders();
         return flag.size() == 1
-                && isSound(flag.get(0))
+                && faultyBoots.keySet().stream().allMatch(this::hasLostPower)
                 && IntStream.range(0, story.groups())
-                        .allMatch(group ->
-                                story.serving(group).filter(this::isSound).isPresent()
-                                        && story.client()
-                                                .latest(story.address(group))
-                                                .filter(answer -> answer.asked() > since)
-                                                .isPresent());
+                        .allMatch(group -> story.serving(group).isPresent()
+                                && story.client()
+                                        .latest(story.address(group))
+                                        .filter(answer -> answer.asked() > since)
+                                        .isPresent());
     }
 
-    private boolean isSound(String node) {
+    private boolean hasLostPower(String node) {
         return !bed.pid1(node).equals(faultyBoots.get(node));
     }
 }

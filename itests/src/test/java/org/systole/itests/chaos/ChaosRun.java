@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
-import org.systole.itests.chaos.RegisterOperation.Type;
+import org.systole.itests.chaos.RegisterOperation.OperationType;
 import org.systole.testbed.story.StoryCluster;
 
 /** Plays rounds of faults on one cluster under load, and fails at the first violation. */
@@ -115,13 +115,13 @@ final class ChaosRun implements AutoCloseable {
         checkSafety();
         clients.readEverywhere();
         List<RegisterOperation> history = clients.history();
-        Map<Type, Long> counts = history.stream()
+        Map<OperationType, Long> counts = history.stream()
                 .collect(Collectors.groupingBy(RegisterOperation::type, TreeMap::new, Collectors.counting()));
         long total = fencings.values().stream().mapToLong(Long::longValue).sum();
         report("%d rounds, %d fencings, %s, register %s".formatted(rounds, total, monitor.summary(), counts));
         assertThat(LinearizabilityChecker.violation(RegisterClients.INITIAL, history))
                 .isEmpty();
-        assertThat(counts).as("the clients got through").containsKeys(Type.READ, Type.WRITE);
+        assertThat(counts).as("the clients got through").containsKeys(OperationType.READ, OperationType.WRITE);
     }
 
     private void report(String text) {

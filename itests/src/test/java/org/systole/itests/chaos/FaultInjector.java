@@ -87,7 +87,8 @@ final class FaultInjector {
 
     private Repair flap(Fault fault) {
         network.add(fault);
-        Future<?> flapping = cluster.tasks().repeat(Duration.ofMillis(200 + random.nextInt(4000)), network::flap);
+        Future<?> flapping =
+                cluster.tasks().repeatUntilCancelled(Duration.ofMillis(200 + random.nextInt(4000)), network::flap);
         return () -> {
             flapping.cancel(false);
             network.remove(fault);

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.systole.itests.chaos.RegisterOperation.Type;
+import org.systole.itests.chaos.RegisterOperation.OperationType;
 
 /**
  * Decides whether a history of reads and compare-and-set writes is linearizable. Values are unique and each write
@@ -23,7 +23,9 @@ final class LinearizabilityChecker {
         Map<String, RegisterOperation> writes = new HashMap<>();
         history.stream().filter(op -> !op.isRead()).forEach(op -> writes.put(op.value(), op));
         Deque<String> applied = new ArrayDeque<>();
-        history.stream().filter(op -> op.isRead() || op.type() == Type.WRITE).forEach(op -> applied.add(op.value()));
+        history.stream()
+                .filter(op -> op.isRead() || op.type() == OperationType.WRITE)
+                .forEach(op -> applied.add(op.value()));
         Map<String, RegisterOperation> successors = new LinkedHashMap<>();
         while (!applied.isEmpty()) {
             String value = applied.remove();
@@ -31,7 +33,7 @@ final class LinearizabilityChecker {
                 continue;
             }
             RegisterOperation write = writes.get(value);
-            if (write == null || write.type() == Type.REFUSED_WRITE) {
+            if (write == null || write.type() == OperationType.REFUSED_WRITE) {
                 return Optional.of("'" + value + "' was seen, but its write was refused or never made");
             }
             RegisterOperation rival = successors.putIfAbsent(write.expected(), write);
@@ -60,10 +62,10 @@ final class LinearizabilityChecker {
                 .toList();
         RegisterOperation latest = null;
         for (RegisterOperation op : ordered) {
-            if (latest != null && op.type() != Type.UNKNOWN_WRITE && op.end() < latest.start()) {
+            if (latest != null && op.type() != OperationType.UNKNOWN_WRITE && op.end() < latest.start()) {
                 return Optional.of(op + " ended before " + latest + " began, but took effect after it");
             }
-            if (op.type() != Type.LOCAL_READ && (latest == null || op.start() > latest.start())) {
+            if (op.type() != OperationType.LOCAL_READ && (latest == null || op.start() > latest.start())) {
                 latest = op;
             }
         }

@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.systole.itests.chaos.RegisterOperation.Type;
+import org.systole.itests.chaos.RegisterOperation.OperationType;
 
 class LinearizabilityCheckerTest {
-    private static RegisterOperation write(Type type, long start, long end, String expected, String value) {
+    private static final List<OperationType> TYPES = List.of(OperationType.values());
+
+    private static RegisterOperation write(OperationType type, long start, long end, String expected, String value) {
         return new RegisterOperation(type, start, end, expected, value);
     }
 
-    private static RegisterOperation read(Type type, long start, long end, String value) {
+    private static RegisterOperation read(OperationType type, long start, long end, String value) {
         return new RegisterOperation(type, start, end, "", value);
     }
 
@@ -24,29 +26,30 @@ class LinearizabilityCheckerTest {
 
     @Test
     void aLostWriteIsFound() {
-        assertThat(violation(write(Type.WRITE, 1, 2, "0", "a"), read(Type.READ, 3, 4, "0")))
+        assertThat(violation(write(OperationType.WRITE, 1, 2, "0", "a"), read(OperationType.READ, 3, 4, "0")))
                 .hasValueSatisfying(text -> assertThat(text).contains("took effect after"));
     }
 
     @Test
     void twoWinnersAreFound() {
-        assertThat(violation(write(Type.WRITE, 1, 5, "0", "a"), write(Type.WRITE, 2, 4, "0", "b")))
+        assertThat(violation(write(OperationType.WRITE, 1, 5, "0", "a"), write(OperationType.WRITE, 2, 4, "0", "b")))
                 .hasValueSatisfying(text -> assertThat(text).contains("the same value"));
     }
 
     @Test
     void aRefusedWriteMustNotShow() {
-        assertThat(violation(write(Type.REFUSED_WRITE, 1, 2, "0", "a"), read(Type.LOCAL_READ, 3, 4, "a")))
+        assertThat(violation(
+                        write(OperationType.REFUSED_WRITE, 1, 2, "0", "a"), read(OperationType.LOCAL_READ, 3, 4, "a")))
                 .hasValueSatisfying(text -> assertThat(text).contains("refused"));
     }
 
     @Test
     void anUnknownWriteMayTakeEffectLateAndALocalReadMayBeStale() {
         assertThat(violation(
-                        write(Type.UNKNOWN_WRITE, 1, 2, "0", "a"),
-                        read(Type.READ, 3, 4, "0"),
-                        read(Type.READ, 5, 6, "a"),
-                        read(Type.LOCAL_READ, 7, 8, "0")))
+                        write(OperationType.UNKNOWN_WRITE, 1, 2, "0", "a"),
+                        read(OperationType.READ, 3, 4, "0"),
+                        read(OperationType.READ, 5, 6, "a"),
+                        read(OperationType.LOCAL_READ, 7, 8, "0")))
                 .isEmpty();
     }
 
@@ -58,11 +61,11 @@ class LinearizabilityCheckerTest {
             List<RegisterOperation> history = new ArrayList<>();
             int size = 2 + random.nextInt(4);
             for (int index = 1; index <= size; index++) {
-                Type type = Type.values()[random.nextInt(Type.values().length)];
+                OperationType type = TYPES.get(random.nextInt(TYPES.size()));
                 long start = random.nextInt(12);
                 long end = start + random.nextInt(5);
                 String other = String.valueOf(random.nextInt(random.nextBoolean() ? index : size + 1));
-                boolean isRead = type == Type.READ || type == Type.LOCAL_READ;
+                boolean isRead = type == OperationType.READ || type == OperationType.LOCAL_READ;
                 history.add(isRead ? read(type, start, end, other) : write(type, start, end, other, "" + index));
             }
             boolean expected = canBeOrdered("0", history);
@@ -76,15 +79,18 @@ class LinearizabilityCheckerTest {
 
     private static boolean canBeOrdered(String value, List<RegisterOperation> left) {
         List<RegisterOperation> required = left.stream()
-                .filter(op -> op.isRead() || op.type() == Type.WRITE)
+                .filter(op -> op.isRead() || op.type() == OperationType.WRITE)
                 .toList();
         for (RegisterOperation next : left) {
-            boolean due =
-                    next.type() == Type.LOCAL_READ || required.stream().noneMatch(other -> other.end() < next.start());
+            boolean due = next.type() == OperationType.LOCAL_READ
+                    || required.stream().noneMatch(other -> other.end() < next.start());
             String needs = next.isRead() ? next.value() : next.expected();
             List<RegisterOperation> rest = new ArrayList<>(left);
             rest.remove(next);
-            if (due && next.type() != Type.REFUSED_WRITE && needs.equals(value) && canBeOrdered(next.value(), rest)) {
+            if (due
+                    && next.type() != OperationType.REFUSED_WRITE
+                    && needs.equals(value)
+                    && canBeOrdered(next.value(), rest)) {
                 return true;
             }
         }

@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.systole.itests.chaos.RegisterOperation.Type;
+import org.systole.itests.chaos.RegisterOperation.OperationType;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
@@ -68,7 +68,8 @@ final class RegisterClients {
         if (query.exit() != 0 || !found.find()) {
             return Optional.empty();
         }
-        Type type = current && process.equals(bed.nodeProcess(node)) ? Type.READ : Type.LOCAL_READ;
+        OperationType type =
+                current && process.equals(bed.nodeProcess(node)) ? OperationType.READ : OperationType.LOCAL_READ;
         history.add(new RegisterOperation(type, start, System.nanoTime(), "", found.group(2)));
         return Optional.of(new Document(found.group(1), found.group(2)));
     }
@@ -77,11 +78,11 @@ final class RegisterClients {
         String value = "v" + sequence.incrementAndGet();
         String xml = CHANGE.formatted(read.epoch(), value);
         long start = System.nanoTime();
-        Type type =
+        OperationType type =
                 switch (run(node, "cibadmin", "-M", "-X", xml).exit()) {
-                    case 0 -> Type.WRITE;
-                    case OUTDATED -> Type.REFUSED_WRITE;
-                    default -> Type.UNKNOWN_WRITE;
+                    case 0 -> OperationType.WRITE;
+                    case OUTDATED -> OperationType.REFUSED_WRITE;
+                    default -> OperationType.UNKNOWN_WRITE;
                 };
         history.add(new RegisterOperation(type, start, System.nanoTime(), read.value(), value));
     }

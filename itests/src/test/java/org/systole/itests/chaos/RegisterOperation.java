@@ -6,8 +6,8 @@ package org.systole.itests.chaos;
  * @param expected the value that a compare-and-set replaces; empty for reads
  * @param value what was read or written
  */
-record RegisterOperation(Type type, long start, long end, String expected, String value) {
-    enum Type {
+record RegisterOperation(OperationType type, long start, long end, String expected, String value) {
+    enum OperationType {
         READ,
         /** A read that may return any earlier value. */
         LOCAL_READ,
@@ -19,6 +19,6 @@ record RegisterOperation(Type type, long start, long end, String expected, Strin
     }
 
     boolean isRead() {
-        return type == Type.READ || type == Type.LOCAL_READ;
+        return type == OperationType.READ || type == OperationType.LOCAL_READ;
     }
 }
