@@ -52,9 +52,11 @@ def lint(root: Path, files: list[str]) -> list[Result]:
 
 
 def _findings(directory: Path, *command: str) -> str:
-    """Returns the command's output if it fails, and an empty string if it succeeds."""
+    """Returns the command's output if it fails or prints a compiler warning, and an empty string otherwise."""
     done = subprocess.run(command, cwd=directory, stdin=subprocess.DEVNULL, capture_output=True, errors="replace")
-    return f"{done.stdout}{done.stderr}{command[0]} exited with {done.returncode}\n" if done.returncode else ""
+    if done.returncode:
+        return f"{done.stdout}{done.stderr}{command[0]} exited with {done.returncode}\n"
+    return done.stderr if re.search(r"(^|: )warning: ", done.stderr, re.MULTILINE) else ""
 
 
 def _error_prone(root: Path, paths: list[str]) -> str:
@@ -80,7 +82,8 @@ def _error_prone(root: Path, paths: list[str]) -> str:
                 "--should-stop=ifError=FLOW",
                 *("-processorpath", os.pathsep.join(map(str, sorted(ROOT.glob("target/error-prone/*.jar"))))),
                 "-Xplugin:ErrorProne",
-                *("-Werror", "-proc:none", "-implicit:none", "-parameters", "-encoding", "UTF-8"),
+                # No -Werror: with it, Error Prone reports only the first file that has a finding.
+                *("-proc:none", "-implicit:none", "-parameters", "-encoding", "UTF-8"),
                 *("-classpath", os.pathsep.join(class_path), "-d", output),
                 *sources,
             )

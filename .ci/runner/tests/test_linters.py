@@ -19,7 +19,7 @@ class LintersTest(unittest.TestCase):
     def test_each_linter_finds_its_planted_bug_and_nothing_in_the_clean_files(self):
         found = self.lint({
             "Bad.java": "class Bad { boolean same(String a, Integer b) { return a.equals(b); } }\n",
-            "Clean.java": "class Clean {}\n",
+            "Clean.java": "package clean;\nclass Clean {}\n",
             "bin/bad": "#!/bin/sh\nrm $1\n",
             "bin/clean": '#!/usr/bin/env bash\nrm "$1"\n',
             "bin/unused": "#!/usr/bin/python3 -I\nimport os\n",
