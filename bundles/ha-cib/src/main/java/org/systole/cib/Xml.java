@@ -19,7 +19,7 @@ public final class Xml {
 
     /** What is said of a document with more levels. */
     public static final String TOO_DEEP = "elements are nested more than " + MAX_DEPTH
-            + " levels deep; nest them less deeply, or add the end tags that are missing";
+            + " levels deep; reduce the nesting, or add the missing end tags";
 
     private Xml() {}
 
@@ -83,7 +83,7 @@ public final class Xml {
                 .replaceFirst("^\\S*#AttributeNotUnique\\?(.*)&(.*)$", "<$1> has the attribute $2 twice")
                 .replaceFirst(
                         "^The entity \"(.*)\" was referenced, but not declared\\.$",
-                        "&$1; is not known: document types and their entities are not read; write the text itself")
+                        "&$1; is undefined: document types and their entities are not supported; use the literal text")
                 .replaceFirst("\\.$", "");
     }
 

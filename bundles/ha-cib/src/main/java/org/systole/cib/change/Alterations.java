@@ -58,7 +58,7 @@ public final class Alterations {
             }
         }
         if (lines.size() == size) {
-            lines.add("    its order, or sets without a value");
+            lines.add("    only the order of elements, or sets without a value");
         }
     }
 

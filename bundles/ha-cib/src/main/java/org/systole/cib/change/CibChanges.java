@@ -59,8 +59,9 @@ public final class CibChanges {
         return lost.isPresent()
                 ? new Outcome.Refused(
                         Outcome.BAD_DATA,
-                        "the value " + Secrets.STARS + " of " + lost.get() + " only stands for a secret that is not"
-                                + " shown, and none is stored there; give the secret itself")
+                        "the value " + Secrets.STARS + " of " + lost.get()
+                                + " is a placeholder for a hidden secret, but no secret is stored there; specify the"
+                                + " actual secret")
                 : judged(cib, edited, request);
     }
 
@@ -71,7 +72,8 @@ public final class CibChanges {
 
     private static Edit edit(Element cib, CibRequest request) {
         if (needsPayload(request) && request.payload().isEmpty()) {
-            return Edit.bad(request.operation() + " needs XML: give it with --xml-text, --xml-file or --xml-pipe");
+            return Edit.bad(
+                    request.operation() + " requires XML: specify it with --xml-text, --xml-file or --xml-pipe");
         }
         Element payload =
                 request.payload().map(p -> Sections.part(p, request.target())).orElse(Element.of("none"));
@@ -99,7 +101,7 @@ public final class CibChanges {
     }
 
     static Edit statusRefused() {
-        return Edit.bad("the status section belongs to the cluster and cannot be changed by hand;"
+        return Edit.bad("the status section is maintained by the cluster and cannot be edited;"
                 + " use crm_resource --cleanup, crm_attribute --lifetime reboot or crm_standby");
     }
 
@@ -109,7 +111,7 @@ public final class CibChanges {
             if (payload.name().equals("status") || payload.name().equals("node_state")) {
                 return statusRefused();
             }
-            return removed(cib, Finder.matching(cib, payload), firstOnly, Placing.text(payload) + " is not there");
+            return removed(cib, Finder.matching(cib, payload), firstOnly, Placing.text(payload) + " does not exist");
         }
         // with a scope and a payload, the payload says what, and the scope where
         return Finder.select(cib, request.target(), selected -> {
@@ -121,7 +123,7 @@ public final class CibChanges {
                     : Finder.matching(cib, request.payload().get()).stream()
                             .filter(p -> selected.places().stream().anyMatch(p::within))
                             .toList();
-            return removed(cib, places, firstOnly, "'" + request.target() + "' selects nothing in the configuration");
+            return removed(cib, places, firstOnly, "'" + request.target() + "' matches nothing in the configuration");
         });
     }
 
@@ -200,7 +202,7 @@ public final class CibChanges {
         }
         boolean bump = request.operation() == CibRequest.Operation.BUMP;
         if (before.equals(after) && !bump) {
-            return new Outcome.Unchanged("the configuration already is as asked");
+            return new Outcome.Unchanged("the configuration already matches the request");
         }
         if (leavesNoRoom(CibVersion.of(before), CibVersion.of(after))) {
             return new Outcome.Refused(
@@ -213,10 +215,10 @@ public final class CibChanges {
         List<Finding> errors = Verifier.added(Severity.ERROR, found, foundBefore);
         if (!errors.isEmpty()) {
             return new Outcome.Refused(
-                    Outcome.INVALID, "the configuration would be invalid, and stays as it is:" + lines(errors));
+                    Outcome.INVALID, "the configuration would be invalid, so it was not changed:" + lines(errors));
         }
         Element next = versioned(before, after);
-        String what = bump ? "epoch raised" : Difference.sentence(before, next);
+        String what = bump ? "epoch incremented" : Difference.sentence(before, next);
         return new Outcome.Changed(
                 next,
                 what + "; configuration " + CibVersion.of(before) + " -> " + CibVersion.of(next)

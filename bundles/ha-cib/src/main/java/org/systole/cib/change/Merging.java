@@ -78,7 +78,7 @@ final class Merging {
         String from = old.attribute(name, "0");
         if (!Increment.isNumber(from)) {
             throw new NotANumber("<" + old.name() + " id=\"" + old.id() + "\"> has " + name + "=\"" + from
-                    + "\", which cannot be counted up; write the new value");
+                    + "\", which cannot be incremented; specify the new value");
         }
         String by = matcher.group(2) != null ? "1" : matcher.group(3);
         if (old.name().equals("cib")) {

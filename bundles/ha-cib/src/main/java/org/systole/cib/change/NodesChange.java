@@ -24,7 +24,7 @@ public sealed interface NodesChange {
                     Boolean.parseBoolean(e.attribute("standby", "false")));
             case Witness.NAME -> new Witness(node(e, "node"), Boolean.parseBoolean(e.attribute("votes-only", "false")));
             case Pace.NAME -> new Pace(number(e, "keepalive"), number(e, "deadtime"));
-            default -> throw new IllegalArgumentException("<" + e.name() + "> is no change of nodes");
+            default -> throw new IllegalArgumentException("<" + e.name() + "> is not a valid node change");
         };
     }
 
@@ -68,7 +68,7 @@ public sealed interface NodesChange {
         public String sentence() {
             return old.equals(next)
                     ? "a new machine may join as " + next
-                    : next + " has taken the place of " + old + ", which is no node of this cluster any more";
+                    : next + " has replaced " + old + ", which is no longer a node of this cluster";
         }
     }
 
@@ -87,7 +87,7 @@ public sealed interface NodesChange {
 
         @Override
         public String sentence() {
-            return node + (votesOnly ? " only votes" : " runs services again") + " when it is started";
+            return node + (votesOnly ? " is a witness" : " runs resources again") + " from its next start";
         }
     }
 
@@ -103,7 +103,9 @@ public sealed interface NodesChange {
         public Pace {
             if (keepaliveMillis <= 0 || deadtimeMillis <= keepaliveMillis) {
                 throw new IllegalArgumentException("deadtime " + deadtimeMillis + " ms is not longer than keepalive "
-                        + keepaliveMillis + " ms, so every node would be held dead at once; four times is better");
+                        + keepaliveMillis
+                        + " ms, so every node would be declared lost immediately; use about four times"
+                        + " keepalive");
             }
         }
 
@@ -115,7 +117,7 @@ public sealed interface NodesChange {
 
         @Override
         public String sentence() {
-            return "every node takes up keepalive " + keepaliveMillis + " ms, deadtime " + deadtimeMillis + " ms";
+            return "every node switches to keepalive " + keepaliveMillis + " ms, deadtime " + deadtimeMillis + " ms";
         }
     }
 }

@@ -32,8 +32,8 @@ final class Placing {
                 return nothingSelected(target, selected);
             }
             if (selected.places().size() > 1) {
-                return Edit.bad("'" + target + "' selects " + selected.places().size()
-                        + " elements, and a new object goes into one; narrow it down");
+                return Edit.bad("'" + target + "' matches " + selected.places().size()
+                        + " elements, but a new object needs exactly one parent; use a more specific XPath");
             }
             Place into = selected.places().get(0);
             return createAt(ready, into);
@@ -63,19 +63,19 @@ final class Placing {
                     return add(ready, Sections.place(ready, section).orElseThrow(), payload);
                 })
                 .orElseGet(() -> Edit.missing("<" + payload.name()
-                        + "> has no place of its own in a configuration; say where it goes with --xpath or --scope"));
+                        + "> has no default location in the configuration; specify one with --xpath or --scope"));
     }
 
     private static Edit add(Element cib, Place into, Element added) {
         if (into.isRoot() || Sections.isContainer(added.name())) {
-            return Edit.bad(text(added) + " cannot be put into " + text(into.in(cib)));
+            return Edit.bad(text(added) + " cannot be added to " + text(into.in(cib)));
         }
         List<String> there = Finder.alreadyThere(cib, added);
         if (!there.isEmpty()) {
             return new Edit.No(
                     Outcome.EXISTS,
-                    text(added) + " was not added: the configuration has an object with the id "
-                            + String.join(", ", there) + " already; modify that one, or choose another id");
+                    text(added) + " was not added: the configuration already has an object with the id "
+                            + String.join(", ", there) + "; modify that object, or choose another id");
         }
         return new Edit.Done(into.edit(cib, e -> Optional.of(e.and(added))));
     }
@@ -116,8 +116,9 @@ final class Placing {
         }
         Element ready = Sections.isSection(payload.name()) ? Sections.with(cib, payload.name()) : cib;
         if (payload.id().isEmpty() && !Sections.isContainer(payload.name())) {
-            return Edit.missing("<" + payload.name() + "> has no id, so nothing tells which one is meant; give the id,"
-                    + " or select it with --xpath");
+            return Edit.missing(
+                    "<" + payload.name() + "> has no id, so the object cannot be identified; specify the id,"
+                            + " or select it with --xpath");
         }
         Optional<Place> found = Finder.sameObject(ready, payload);
         if (found.isPresent()) {
@@ -125,7 +126,7 @@ final class Placing {
         }
         return create
                 ? new Placing(cib, Merging.created(payload)).createAtHome()
-                : Edit.missing("There is no " + text(payload) + " to modify; create it, or allow creating");
+                : Edit.missing("There is no " + text(payload) + " to modify; create it, or use --allow-create");
     }
 
     private Edit merged(Element ready, Place place) {
@@ -176,7 +177,7 @@ final class Placing {
         return create
                 ? add(now, place, Merging.created(payload))
                 : Edit.missing("There is no " + text(payload) + " in " + text(there)
-                        + " to modify; create it, or allow creating");
+                        + " to modify; create it, or use --allow-create");
     }
 
     // --- replace ----------------------------------------------------------------------------------------------
@@ -213,7 +214,7 @@ final class Placing {
         }
         List<Element> configurations = payload.children("configuration").toList();
         if (configurations.size() != 1) {
-            return Edit.bad("a CIB has exactly one <configuration>, and this one has " + configurations.size());
+            return Edit.bad("a CIB must have exactly one <configuration>, but this one has " + configurations.size());
         }
         return new Edit.Done(withVersionOf(payload, next).replacing(configurations.get(0)));
     }
@@ -239,8 +240,8 @@ final class Placing {
                 return nothingSelected(target, selected);
             }
             if (selected.places().size() > 1) {
-                return Edit.bad("'" + target + "' selects " + selected.places().size()
-                        + " elements, and one payload cannot stand for all; narrow it down");
+                return Edit.bad("'" + target + "' matches " + selected.places().size()
+                        + " elements, but only one can be replaced; use a more specific XPath");
             }
             Place place = selected.places().get(0);
             if (place.isRoot()) {
@@ -267,7 +268,7 @@ final class Placing {
     static Edit nothingSelected(String target, Finder.Selected selected) {
         return selected.status()
                 ? CibChanges.statusRefused()
-                : Edit.missing("'" + target + "' selects nothing in the configuration");
+                : Edit.missing("'" + target + "' matches nothing in the configuration");
     }
 
     private static Optional<Edit> olderVersion(Element cib, Element next) {
@@ -297,14 +298,14 @@ final class Placing {
         return new Edit.No(
                 Outcome.OUTDATED,
                 "version " + then + " is older than the configuration's " + now
-                        + "; query it again and repeat the change there");
+                        + "; query the configuration again and reapply the change");
     }
 
     private static Optional<Edit> badVersion(Element cib) {
         for (String name : List.of("admin_epoch", "epoch", "num_updates")) {
             String value = cib.attribute(name, "0");
             if (!value.matches("\\d{1,18}")) {
-                return Optional.of(Edit.bad("<cib> has " + name + "=\"" + value + "\", which is no number"));
+                return Optional.of(Edit.bad("<cib> has " + name + "=\"" + value + "\", which is not a number"));
             }
         }
         return Optional.empty();

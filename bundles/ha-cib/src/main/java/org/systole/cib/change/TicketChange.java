@@ -72,7 +72,7 @@ public record TicketChange(String ticket, SortedMap<String, String> set, SortedS
     /** What became of the ticket, in words. */
     public String sentence() {
         if (forget) {
-            return "nothing is known of ticket " + ticket + " any more";
+            return "the state of ticket " + ticket + " is deleted";
         }
         List<String> parts = new ArrayList<>();
         set.forEach((name, value) -> parts.add(name + "=" + value));

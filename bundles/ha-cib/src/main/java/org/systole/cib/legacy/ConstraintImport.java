@@ -27,7 +27,8 @@ final class ConstraintImport {
         for (Element child : old.children()) {
             Optional<String> gone = gone(child);
             if (gone.isPresent()) {
-                notes.dropped(child, Words.text(child) + " named " + gone.get() + ", which is no resource any more");
+                notes.dropped(
+                        child, Words.text(child) + " referred to " + gone.get() + ", which is no longer a resource");
                 continue;
             }
             switch (child.name()) {
@@ -84,7 +85,7 @@ final class ConstraintImport {
     private static String reason(Element old) {
         return old.attribute("score")
                 .map(s -> " for its score " + s)
-                .orElse(", the safe reading: without a score Heartbeat 2.0 took it as advice, 2.1 as an order");
+                .orElse(", the safe choice: without a score it was optional in Heartbeat 2.0 and mandatory in 2.1");
     }
 
     /** An order that says of stopping what another one says of starting follows from it. */
@@ -93,15 +94,15 @@ final class ConstraintImport {
         if (same.isPresent()) {
             notes.dropped(
                     old,
-                    Words.text(old) + " says of stopping what " + Words.text(same.get())
-                            + " says of starting, and follows from it");
+                    Words.text(old) + " is the reverse of " + Words.text(same.get())
+                            + " (start and stop exchanged), which already implies it");
             return;
         }
         out.add(order);
         if (old.attribute("from").isPresent()) {
             notes.changed(
                     old,
-                    Words.text(old) + ": from/to is written as " + order.attribute("first-action", "") + " "
+                    Words.text(old) + ": from/to is converted to " + order.attribute("first-action", "") + " "
                             + order.attribute("first", "") + ", then " + order.attribute("then-action", "") + " "
                             + order.attribute("then", "") + "; kind " + order.attribute("kind", "") + reason(old));
         }
@@ -148,12 +149,12 @@ final class ConstraintImport {
         colocation = score(old, colocation).without("symmetrical").without("type");
         notes.changed(
                 old,
-                Words.text(old) + ": from/to is written as rsc=" + colocation.attribute("rsc", "") + " with-rsc="
+                Words.text(old) + ": from/to is converted to rsc=" + colocation.attribute("rsc", "") + " with-rsc="
                         + colocation.attribute("with-rsc", "") + " score=" + colocation.attribute("score", ""));
         if (!Words.bool(old, "symmetrical").attribute("symmetrical", "false").equals("true")) {
             return List.of(colocation);
         }
-        notes.changed(old, Words.text(old) + " was symmetrical: it is two constraints now, one each way");
+        notes.changed(old, Words.text(old) + " was symmetrical: it is now two constraints, one for each direction");
         return List.of(colocation, reversed(colocation));
     }
 
@@ -166,7 +167,7 @@ final class ConstraintImport {
             return colocation.with("score", "-INFINITY");
         }
         if (!type.equals("must")) {
-            notes.warning(old, Words.text(old) + " has no score; INFINITY is written: must run together");
+            notes.warning(old, Words.text(old) + " has no score; set to INFINITY (must run together)");
         }
         return colocation.with("score", "INFINITY");
     }

@@ -124,7 +124,7 @@ final class IdImport {
             }
             String id = free(valid(path));
             taken.add(id);
-            notes.counted(Note.Kind.CHANGED, element, "every element has an id now: %d without one got theirs");
+            notes.counted(Note.Kind.CHANGED, element, "ids were generated for elements without one: %d");
             return first(element, id);
         }
         if (IMPORTANT.contains(element.name())) {
@@ -135,7 +135,7 @@ final class IdImport {
         if (!id.equals(old)) {
             notes.changed(
                     element,
-                    "the id " + old + " of a <" + element.name() + "> is " + id + " now, as ids are "
+                    "the id " + old + " of a <" + element.name() + "> is renamed to " + id + ", because ids must be "
                             + (Values.isId(old) ? "unique in the whole configuration" : "XML names"));
         }
         return id.equals(old) ? element : element.with("id", id);
@@ -150,10 +150,10 @@ final class IdImport {
         owners.put(id, kind(element));
         notes.changed(
                 element,
-                "the id " + old + " of a <" + element.name() + "> is " + id + " now, as ids are "
+                "the id " + old + " of a <" + element.name() + "> is renamed to " + id + ", because ids must be "
                         + (Values.isId(old)
                                 ? "unique in the whole configuration"
-                                : "XML names; what names it follows"));
+                                : "XML names; references to it are updated"));
         if (RESOURCES.contains(element.name())) {
             resources.put(old, id);
         }

@@ -113,7 +113,8 @@ public final class LegacyImport {
     private static Element status(Element cib, Notebook notes) {
         Element status = cib.childOrEmpty("status");
         if (!status.children().isEmpty()) {
-            notes.dropped(status, "the status section: it told of an old run, and the cluster finds out for itself");
+            notes.dropped(
+                    status, "the status section: it described an old run, and the cluster probes the current state");
         }
         return status.withChildren(List.of());
     }
@@ -124,7 +125,7 @@ public final class LegacyImport {
             if (RUN_TIME.contains(name)) {
                 notes.dropped(cib, "<cib>: " + name + "=" + value + " described an old run");
             } else if (name.equals("remote_access_port")) {
-                notes.changed(cib, "<cib>: remote_access_port is called remote-tls-port");
+                notes.changed(cib, "<cib>: remote_access_port is renamed to remote-tls-port");
                 attributes.put("remote-tls-port", value);
             } else {
                 attributes.put(name, value);
@@ -132,13 +133,13 @@ public final class LegacyImport {
         });
         for (String part : List.of("admin_epoch", "epoch", "num_updates")) {
             if (!attributes.containsKey(part)) {
-                notes.changed(cib, "<cib> has no " + part + ": 0 is written");
+                notes.changed(cib, "<cib> has no " + part + ": set to 0");
                 attributes.put(part, "0");
             }
         }
         String schema = attributes.getOrDefault("validate-with", "none");
         if (!schema.equals(SCHEMA)) {
-            notes.changed(cib, "the schema is " + SCHEMA + " now" + (schema.equals("none") ? "" : ", was " + schema));
+            notes.changed(cib, "the schema is now " + SCHEMA + (schema.equals("none") ? "" : ", was " + schema));
         }
         attributes.put("validate-with", SCHEMA);
         attributes.put("crm_feature_set", FEATURES);

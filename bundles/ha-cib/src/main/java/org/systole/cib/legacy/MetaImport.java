@@ -121,13 +121,13 @@ final class MetaImport {
         String name = NAMES.getOrDefault(dashed, dashed);
         option(at, name, value).ifPresent(v -> {
             if (added.putIfAbsent(v.getKey(), v.getValue()) != null || inMetas(v.getKey())) {
-                notes.dropped(at, Words.text(resource) + " sets " + v.getKey() + " twice; the other one counts");
+                notes.dropped(at, Words.text(resource) + " sets " + v.getKey() + " twice; the other value is used");
                 return;
             }
             notes.changed(
                     at,
                     Words.text(resource) + " had " + dashed.replace('-', '_') + "=" + value + " " + where
-                            + "; it is the meta attribute " + v.getKey() + "=" + v.getValue() + " now");
+                            + "; it is now the meta attribute " + v.getKey() + "=" + v.getValue());
         });
     }
 
@@ -158,15 +158,17 @@ final class MetaImport {
     private Optional<Map.Entry<String, String>> failureStickiness(Element at, String value) {
         if (value.equals("-INFINITY")) {
             notes.changed(
-                    at, Words.text(resource) + ": resource_failure_stickiness=-INFINITY is migration-threshold=1");
+                    at,
+                    Words.text(resource)
+                            + ": resource_failure_stickiness=-INFINITY is converted to migration-threshold=1");
             return Optional.of(Map.entry("migration-threshold", "1"));
         }
         if (value.matches("[+-]?0+")) {
-            notes.dropped(at, Words.text(resource) + ": resource_failure_stickiness=0 means nothing");
+            notes.dropped(at, Words.text(resource) + ": resource_failure_stickiness=0 has no effect");
         } else {
             notes.warning(
                     at,
-                    Words.text(resource) + ": resource_failure_stickiness=" + value + " has no equal and is"
+                    Words.text(resource) + ": resource_failure_stickiness=" + value + " has no equivalent and is"
                             + " dropped; set migration-threshold to the number of failures after which it should move");
         }
         return Optional.empty();
@@ -197,7 +199,7 @@ final class MetaImport {
             if (!o.getKey().equals(old) || !o.getValue().equals(value)) {
                 notes.changed(
                         pair,
-                        Words.text(resource) + ": " + old + "=" + value + " is written " + o.getKey() + "="
+                        Words.text(resource) + ": " + old + "=" + value + " is converted to " + o.getKey() + "="
                                 + o.getValue());
             }
             return pair.with("name", o.getKey()).with("value", o.getValue());
@@ -228,7 +230,7 @@ final class MetaImport {
         }
         boolean empty = kept.stream().noneMatch(c -> c.name().equals("nvpair"));
         if (empty && !moved.isEmpty()) {
-            notes.dropped(old, Words.text(old) + " is empty now");
+            notes.dropped(old, Words.text(old) + " is now empty");
         } else {
             parameters.add(set.withChildren(kept));
         }
@@ -244,8 +246,9 @@ final class MetaImport {
         }
         notes.changed(
                 set,
-                Words.text(resource) + ": " + moved.size() + " options that stood under a rule among the"
-                        + " agent's parameters are in meta attributes with the same rule");
+                Words.text(resource) + ": " + moved.size()
+                        + " options that were among the agent's parameters under a rule are moved to meta attributes"
+                        + " with the same rule");
         metas.add(Words.at(set, "meta_attributes", "id", set.id() + "-meta")
                 .withChildren(Words.joined(List.of(copied(rule)), pairs)));
     }

@@ -20,8 +20,9 @@ final class NodeImport {
             } else if (child.attribute("type", "").equals("ping")) {
                 notes.warning(
                         child,
-                        "the ping node " + child.attribute("uname", child.id()) + " is dropped: it is no"
-                                + " member of the cluster; watch its address with a cloned ping resource and a rule on its"
+                        "the ping node " + child.attribute("uname", child.id())
+                                + " is dropped: it is not a cluster member; monitor its address with a cloned ping"
+                                + " resource and a rule on its"
                                 + " node attribute");
             } else {
                 out.add(node(child));
@@ -34,15 +35,15 @@ final class NodeImport {
         SetImport sets = new SetImport(notes);
         Element node = Words.clean(old, notes);
         if (old.attribute("type", "").equals("normal")) {
-            notes.changed(old, Words.text(old) + ": the type normal is called member");
+            notes.changed(old, Words.text(old) + ": the type normal is renamed to member");
             node = node.with("type", "member");
         }
         if (node.id().isEmpty() && node.attribute("uname").isPresent()) {
-            notes.changed(old, "the node " + old.attribute("uname", "") + " has no id; its name is written");
+            notes.changed(old, "the node " + old.attribute("uname", "") + " has no id; its name is used as the id");
             node = node.with("id", old.attribute("uname", ""));
         }
         if (old.attribute("dc_weight").isPresent()) {
-            notes.dropped(old, Words.text(old) + ": dc_weight is no longer read");
+            notes.dropped(old, Words.text(old) + ": dc_weight is obsolete");
             node = node.without("dc_weight");
         }
         return node.mapChildren(c -> SetImport.isSet(c) ? sets.set(c) : c);

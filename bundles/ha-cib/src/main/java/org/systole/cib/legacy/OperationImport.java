@@ -44,7 +44,7 @@ final class OperationImport {
         op = requires(resource, old, op);
         op = disabled(old, op);
         if (op.attribute("on-fail", "").equals("nothing")) {
-            notes.changed(old, Words.text(old) + ": on_fail=nothing is called ignore");
+            notes.changed(old, Words.text(old) + ": on_fail=nothing is renamed to ignore");
             op = op.with("on-fail", "ignore");
         }
         op = Words.roled(op, "role", notes);
@@ -60,7 +60,7 @@ final class OperationImport {
         if (op.attribute("interval").isPresent()) {
             return op;
         }
-        notes.counted(Note.Kind.CHANGED, old, "operations without an interval, which means 0: written for %d");
+        notes.counted(Note.Kind.CHANGED, old, "the interval was set to 0 for operations without one: %d");
         Map<String, String> attributes = new LinkedHashMap<>();
         op.attributes().forEach((name, value) -> {
             attributes.put(name, value);
@@ -83,18 +83,18 @@ final class OperationImport {
             out = out.without(name);
             String what = Words.text(old) + " (" + old.attribute("name", "") + "): " + name + "=" + value.get();
             if (!Set.of("start", "promote").contains(old.attribute("name", ""))) {
-                notes.dropped(old, what + " means nothing for this operation");
+                notes.dropped(old, what + " has no effect on this operation");
             } else if (meta.value("requires")
                     .filter(v -> !v.equals(value.get()))
                     .isPresent()) {
                 notes.warning(
                         old,
-                        what + " is dropped, as " + Words.text(resource) + " requires "
-                                + meta.value("requires").orElse("") + " already");
+                        what + " is dropped, because " + Words.text(resource) + " already requires "
+                                + meta.value("requires").orElse(""));
             } else {
                 notes.changed(
                         old,
-                        what + " is the meta attribute requires=" + value.get() + " of " + Words.text(resource) + " now"
+                        what + " is now the meta attribute requires=" + value.get() + " of " + Words.text(resource)
                                 + meaning(value.get()));
                 meta.addIfAbsent("requires", value.get());
             }
@@ -113,7 +113,7 @@ final class OperationImport {
         }
         boolean off =
                 Set.of("true", "yes", "1", "on", "y").contains(disabled.get().toLowerCase(java.util.Locale.ROOT));
-        notes.changed(old, Words.text(old) + ": disabled=" + disabled.get() + " is enabled=" + !off);
+        notes.changed(old, Words.text(old) + ": disabled=" + disabled.get() + " is converted to enabled=" + !off);
         return op.without("disabled").with("enabled", String.valueOf(!off));
     }
 
@@ -123,7 +123,7 @@ final class OperationImport {
             notes.warning(
                     old,
                     Words.text(old) + ": " + attribute + "=" + value + " has no unit and is read as seconds,"
-                            + " as Heartbeat did; write " + value + "ms if milliseconds were meant");
+                            + " as Heartbeat did; use " + value + "ms if milliseconds were meant");
         }
     }
 }

@@ -61,9 +61,9 @@ final class OptionImport {
             "crmd-finalization-timeout", "join-finalization-timeout");
 
     private static final Map<String, String> UNREAD = Map.of(
-            "remove-after-stop", "no longer read: a removed resource is stopped, then forgotten",
-            "short-resource-names", "no longer read: resources go by their ids",
-            "expected-quorum-votes", "no longer read: the voters are known",
+            "remove-after-stop", "obsolete: a removed resource is stopped, then its history is deleted",
+            "short-resource-names", "obsolete: resources are identified by their ids",
+            "expected-quorum-votes", "obsolete: Systole determines the voters automatically",
             "dc-version", "written by the old daemons",
             "cluster-infrastructure", "written by the old daemons",
             "last-lrm-refresh", "written by the old daemons");
@@ -123,15 +123,14 @@ final class OptionImport {
         if (!bare.isEmpty()) {
             notes.changed(
                     old,
-                    bare.size() + " options stood directly in <crm_config>; they are in a"
-                            + " <cluster_property_set> now");
+                    bare.size() + " options were directly in <crm_config>; they are moved to a <cluster_property_set>");
             addToBootstrap(old, out, options(bare, false));
         }
         if (heartbeat && !seen.contains("stonith-enabled")) {
             notes.warning(
                     old,
-                    "stonith-enabled was not set, which meant no fencing; it is written as false, so that this stays"
-                            + " so. WITHOUT FENCING A FAILED NODE'S SERVICES CAN RUN TWICE AND DESTROY DATA:"
+                    "stonith-enabled was not set, which meant no fencing; it is set to false to keep that"
+                            + " behavior. WITHOUT FENCING A FAILED NODE'S RESOURCES CAN RUN TWICE AND DESTROY DATA:"
                             + " configure a fence device and set it to true");
             addToBootstrap(
                     old, out, List.of(Words.nvpair(old, BOOTSTRAP + "-stonith-enabled", "stonith-enabled", "false")));
@@ -176,7 +175,7 @@ final class OptionImport {
                 notes.dropped(
                         pair,
                         "option " + pair.attribute("name", "") + "=" + pair.attribute("value", "")
-                                + " is given twice; the first counts");
+                                + " is set twice; the first value is used");
                 continue;
             }
             seen.add(name);
@@ -214,10 +213,10 @@ final class OptionImport {
         String now = SUCCESSORS.getOrDefault(name, name);
         Element pair = old.with("name", now);
         if (!now.equals(old.attribute("name", ""))) {
-            notes.changed(old, "option " + old.attribute("name", "") + " is called " + now);
+            notes.changed(old, "option " + old.attribute("name", "") + " is renamed to " + now);
         }
         if (name.equals("stonith-action") && value.equals("poweroff")) {
-            notes.changed(old, "stonith-action poweroff is called off");
+            notes.changed(old, "stonith-action poweroff is renamed to off");
             pair = pair.with("value", "off");
         }
         if (TIMES.contains(now)) {
@@ -234,12 +233,13 @@ final class OptionImport {
         if (conditional) {
             notes.warning(
                     old,
-                    "option " + old.attribute("name", "") + "=" + value + " stood under a rule; it is in <" + section
-                            + "> now, where it holds always");
+                    "option " + old.attribute("name", "") + "=" + value + " was under a rule; it is moved to <"
+                            + section + ">, where it always applies");
         } else {
             notes.changed(
                     old,
-                    "option " + old.attribute("name", "") + "=" + value + " is " + name + " in <" + section + "> now");
+                    "option " + old.attribute("name", "") + "=" + value + " is converted to " + name + " in <" + section
+                            + ">");
         }
         into.add(Words.rebuilt(old, "nvpair", Map.of(), List.of())
                 .with("id", old.attribute("id", ""))
@@ -253,7 +253,7 @@ final class OptionImport {
             notes.warning(
                     old,
                     old.attribute("name", "") + "=" + value + " has no unit and is read as seconds, as"
-                            + " Heartbeat did; write " + value + "ms if milliseconds were meant");
+                            + " Heartbeat did; use " + value + "ms if milliseconds were meant");
         }
     }
 
@@ -261,7 +261,7 @@ final class OptionImport {
     private void failureStickiness(Element old, String value) {
         String what = "option " + old.attribute("name", "") + "=" + value;
         if (value.matches("[+-]?0+")) {
-            notes.dropped(old, what + ": failures do not move a resource, which is so without it");
+            notes.dropped(old, what + ": failures do not move a resource, which is the default");
             return;
         }
         if (!value.startsWith("-")) {
@@ -271,8 +271,8 @@ final class OptionImport {
         long threshold = value.equals("-INFINITY") ? 1 : threshold(value);
         notes.warning(
                 old,
-                what + ": there is no penalty for each failure any more; migration-threshold=" + threshold
-                        + " in <rsc_defaults> moves a resource after as many failures");
+                what + ": failures no longer lower the score; migration-threshold=" + threshold
+                        + " in <rsc_defaults> moves a resource after the same number of failures");
         resourceDefaults.add(Words.nvpair(
                 old, BOOTSTRAP + "-migration-threshold", "migration-threshold", String.valueOf(threshold)));
     }

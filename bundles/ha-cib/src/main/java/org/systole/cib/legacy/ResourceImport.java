@@ -42,8 +42,8 @@ final class ResourceImport {
         if (groups) {
             notes.kept(
                     old,
-                    "members of a group start in their order and stop in the reverse one, with or without"
-                            + " rsc_order; so it was in Heartbeat 2 as well");
+                    "members of a group start in order and stop in reverse order, with or without"
+                            + " rsc_order, as in Heartbeat 2");
         }
         return old.withChildren(out);
     }
@@ -90,9 +90,10 @@ final class ResourceImport {
                 .and(Words.at(old, "recipient", "id", old.id() + "-recipient", "value", "syslog")));
         notes.changed(
                 old,
-                Words.text(old) + " is an alert now"
+                Words.text(old) + " is now an alert"
                         + (inGroup ? ", outside " + Words.text(around) : "")
-                        + ": telling people no longer delays or blocks the service. Its parameters are kept; operations and"
+                        + ": sending notifications no longer delays or blocks the service. Its parameters"
+                        + " are kept; operations and"
                         + " options of the resource are not needed");
         return Optional.empty();
     }
@@ -125,7 +126,7 @@ final class ResourceImport {
             notes.warning(
                     old,
                     Words.text(old) + " has is-managed=false and target-role=" + role.get() + ": in Heartbeat"
-                            + " the role won and the resource was managed; now it is left alone");
+                            + " the role took precedence and the resource was managed; now it is unmanaged");
         }
     }
 
@@ -139,12 +140,14 @@ final class ResourceImport {
         if (hasStop) {
             notes.warning(
                     old,
-                    Words.text(old) + ": on_stopfail=" + value + " is dropped, as its stop operation stands"
-                            + " for itself");
+                    Words.text(old) + ": on_stopfail=" + value
+                            + " is dropped, because the resource has a stop operation");
             return;
         }
         notes.changed(
-                old, Words.text(old) + ": on_stopfail=" + value + " is on-fail=" + now + " of its stop operation");
+                old,
+                Words.text(old) + ": on_stopfail=" + value + " is converted to on-fail=" + now
+                        + " on its stop operation");
         operations.ifPresentOrElse(
                 o -> rest.set(rest.indexOf(o), o.and(stop)),
                 () -> rest.add(Words.at(old, "operations").and(stop)));
@@ -167,11 +170,11 @@ final class ResourceImport {
         if (!type.equals("ocf") && primitive.attribute("provider").isPresent()) {
             notes.dropped(
                     old,
-                    Words.text(old) + ": provider=" + primitive.attribute("provider", "") + " means nothing"
-                            + " for class " + type);
+                    Words.text(old) + ": provider=" + primitive.attribute("provider", "") + " has no effect for class "
+                            + type);
             out = out.without("provider");
         } else if (type.equals("ocf") && primitive.attribute("provider").isEmpty()) {
-            notes.changed(old, Words.text(old) + " names no provider, which means heartbeat: written");
+            notes.changed(old, Words.text(old) + " has no provider: set to the default, heartbeat");
             out = out.with("provider", "heartbeat");
         }
         return type.equals("heartbeat") ? positional(old, out) : stock(old, out);
@@ -180,8 +183,9 @@ final class ResourceImport {
     private Element positional(Element old, Element primitive) {
         notes.kept(
                 old,
-                Words.text(old) + " is a script of Heartbeat 1 (class heartbeat) with parameters by position;"
-                        + " it runs once a bundle offers heartbeat:" + primitive.attribute("type", ""));
+                Words.text(old)
+                        + " is a Heartbeat 1 script (class heartbeat) with positional parameters; it runs once a"
+                        + " bundle provides heartbeat:" + primitive.attribute("type", ""));
         return primitive;
     }
 
@@ -191,14 +195,17 @@ final class ResourceImport {
         String type = primitive.attribute("type", "");
         if (external && type.equals("Filesystem")) {
             notes.changed(
-                    old, Words.text(old) + ": ocf:external:Filesystem is the stock agent ocf:heartbeat:Filesystem");
+                    old,
+                    Words.text(old)
+                            + ": ocf:external:Filesystem is replaced by the standard agent ocf:heartbeat:Filesystem");
             return primitive.with("provider", "heartbeat");
         }
         if (external && type.equals("Filesystem-qla-monitor")) {
             notes.warning(
                     old,
-                    Words.text(old) + ": ocf:external:Filesystem-qla-monitor is ocf:heartbeat:Filesystem now;"
-                            + " its probe of QLogic paths, which rebooted its own node, is gone: a failed monitor moves the"
+                    Words.text(old) + ": ocf:external:Filesystem-qla-monitor is replaced by ocf:heartbeat:Filesystem;"
+                            + " its check of QLogic paths, which rebooted its own node, is removed: a failed"
+                            + " monitor moves the"
                             + " file system, and a node that cannot unmount is fenced");
             return primitive.with("provider", "heartbeat").with("type", "Filesystem");
         }
@@ -217,7 +224,7 @@ final class ResourceImport {
                         notes.dropped(
                                 n,
                                 Words.text(old) + ": the parameter " + n.attribute("name", "") + "="
-                                        + n.attribute("value", "") + " was the probe's");
+                                        + n.attribute("value", "") + " belonged to the QLogic path check");
                     }
                     return probe ? null : n;
                 }))
@@ -261,13 +268,14 @@ final class ResourceImport {
         }
         if (promotable) {
             meta.addIfAbsent("promotable", "true");
-            notes.changed(old, Words.text(old) + " is a <clone> with promotable=true now");
+            notes.changed(old, Words.text(old) + " is now a <clone> with promotable=true");
         }
         if (fencing(inner)) {
             notes.kept(
                     old,
-                    Words.text(old) + ": a fence device need not run on every node any more, as every node can"
-                            + " ask for fencing; the clone does no harm and may be replaced by its primitive");
+                    Words.text(old)
+                            + ": a fence device no longer needs to run on every node, because every node can request"
+                            + " fencing; the clone does no harm and may be replaced by its primitive");
         }
         return container(old, "clone", meta);
     }
@@ -280,8 +288,8 @@ final class ResourceImport {
         if (meta.value("clone-max").isEmpty()) {
             notes.warning(
                     old,
-                    Words.text(old) + " does not say clone_max, which meant 1 in Heartbeat and means every"
-                            + " node now; 1 is written: remove it if every node was meant");
+                    Words.text(old) + " does not set clone_max, which meant 1 in Heartbeat and means every"
+                            + " node now; set to 1: remove it to run on every node");
             meta.addIfAbsent("clone-max", "1");
         }
         if (meta.value("globally-unique").isEmpty()) {
@@ -289,8 +297,8 @@ final class ResourceImport {
             meta.addIfAbsent("globally-unique", String.valueOf(!anonymous));
             notes.changed(
                     old,
-                    Words.text(old) + " does not say globally_unique, whose default was true and is false;"
-                            + " written as " + !anonymous + (anonymous ? ", as its instances are all alike" : ""));
+                    Words.text(old) + " does not set globally_unique, whose default was true and is now false; set to "
+                            + !anonymous + (anonymous ? ", because its instances are identical" : ""));
         }
     }
 }

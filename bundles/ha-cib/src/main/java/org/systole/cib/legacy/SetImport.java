@@ -30,7 +30,7 @@ final class SetImport {
                     notes.counted(
                             Note.Kind.CHANGED,
                             old,
-                            "pairs stand directly in their set now: %d <attributes> wrappers were removed");
+                            "nvpairs are now directly in their set: %d <attributes> wrappers were removed");
                     child.children().forEach(n -> rest.add(pair(n)));
                 }
                 case "rule" -> rules.add(rule(child, false));
@@ -58,13 +58,13 @@ final class SetImport {
                 && rule.attribute("score-attribute").isEmpty();
         if (location && scoreless && rule.attribute("id-ref").isEmpty()) {
             rule = rule.with("score", "0");
-            notes.changed(old, Words.text(old) + " has no score, which means 0: written");
+            notes.changed(old, Words.text(old) + " has no score: set to the default, 0");
         }
         List<Element> children = old.children().stream().map(this::condition).toList();
         if (children.isEmpty() && rule.attribute("id-ref").isEmpty()) {
             children = List.of(Words.at(old, "expression", "attribute", "#uname", "operation", "defined"));
             notes.changed(
-                    old, Words.text(old) + " has no expression, which is always true: written as '#uname defined'");
+                    old, Words.text(old) + " has no expression, which is always true: converted to '#uname defined'");
         }
         return rule.withChildren(children);
     }
@@ -81,7 +81,7 @@ final class SetImport {
     private Element expression(Element old) {
         Element expression = Words.clean(old, notes);
         if (expression.attribute("type", "").equals("integer")) {
-            notes.changed(old, "the type integer of " + Words.text(old) + " is called number");
+            notes.changed(old, "the type integer of " + Words.text(old) + " is renamed to number");
             expression = expression.with("type", "number");
         }
         return expression;
@@ -92,10 +92,7 @@ final class SetImport {
         if (date.attribute("operation").isEmpty()) {
             boolean spec = date.child("date_spec").isPresent();
             date = date.with("operation", spec ? "date_spec" : "in_range");
-            notes.changed(
-                    old,
-                    Words.text(old) + " has no operation, which means " + date.attribute("operation", "")
-                            + ": written");
+            notes.changed(old, Words.text(old) + " has no operation: set to " + date.attribute("operation", ""));
         }
         return date;
     }

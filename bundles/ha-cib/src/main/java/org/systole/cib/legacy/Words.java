@@ -78,7 +78,7 @@ final class Words {
         if (now.equals(old)) {
             return element;
         }
-        notes.changed(element, "the score " + old + " of " + text(element) + " is written " + now);
+        notes.changed(element, "the score " + old + " of " + text(element) + " is converted to " + now);
         return element.with(attribute, now);
     }
 
@@ -89,7 +89,7 @@ final class Words {
         if (now.equals(old)) {
             return element;
         }
-        notes.changed(element, "the role " + old + " of " + text(element) + " is called " + now);
+        notes.changed(element, "the role " + old + " of " + text(element) + " is renamed to " + now);
         return element.with(attribute, now);
     }
 

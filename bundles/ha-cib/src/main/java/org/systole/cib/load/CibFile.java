@@ -69,7 +69,7 @@ public final class CibFile {
                     Note.Kind.CHANGED,
                     root.location(),
                     "",
-                    "<cib> does not say its schema: " + LegacyImport.SCHEMA + " is written"));
+                    "<cib> does not specify a schema: set to " + LegacyImport.SCHEMA));
         }
         return new Loading.Loaded(cib, notes, Verifier.verify(cib, known));
     }

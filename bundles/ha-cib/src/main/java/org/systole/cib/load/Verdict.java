@@ -69,8 +69,8 @@ public record Verdict(List<String> lines, int exitCode) {
         }
         List<String> lines = new ArrayList<>();
         malformed.problems().forEach(p -> lines.add(p.location() + ": error [not-well-formed] " + p.sentence()));
-        lines.add(source + ": not well-formed, " + counted(malformed.problems().size(), "mistake")
-                + (malformed.repairable() ? "; --repair FILE writes a corrected copy" : "; correct it by hand"));
+        lines.add(source + ": not well-formed, " + counted(malformed.problems().size(), "error")
+                + (malformed.repairable() ? "; --repair FILE writes a corrected copy" : "; correct it manually"));
         return new Verdict(lines, INVALID);
     }
 
@@ -81,8 +81,7 @@ public record Verdict(List<String> lines, int exitCode) {
         parts.add(counted(errors, "error"));
         parts.add(counted(warnings(loaded), "warning"));
         if (!loaded.notes().isEmpty()) {
-            parts.add(counted(loaded.notes().size(), "note") + " of the import"
-                    + (verbose ? "" : " (--verbose shows them)"));
+            parts.add(counted(loaded.notes().size(), "import note") + (verbose ? "" : " (--verbose shows them)"));
         }
         return source + ": " + String.join(", ", parts);
     }

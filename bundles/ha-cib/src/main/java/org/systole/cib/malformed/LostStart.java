@@ -30,8 +30,8 @@ final class LostStart {
         for (int before = 0; before < tokens.size(); before++) {
             if (!tokens.get(before).closes() && asGood(tokens, mends, remove, before, best)) {
                 Token first = tokens.get(before);
-                return Optional.of("either " + end.text() + " of line " + end.line() + " is stray, or a <" + end.name()
-                        + " ...> is missing before " + first.text() + " of line " + first.line());
+                return Optional.of("either " + end.text() + " on line " + end.line() + " is stray, or a <" + end.name()
+                        + " ...> is missing before " + first.text() + " on line " + first.line());
             }
         }
         return Optional.empty();

@@ -57,8 +57,8 @@ public final class Repair {
         List<Problem> problems = WellFormedness.problems(source, text);
         if (!scan.problems().isEmpty()) {
             return new Outcome.Refused(
-                    "only stray, missing and misspelt end tags can be repaired; correct what is wrong inside tags by"
-                            + " hand",
+                    "only stray, missing and misspelt end tags can be repaired; correct the errors inside"
+                            + " tags manually",
                     problems);
         }
         List<Token> tokens = scan.tokens();
@@ -69,12 +69,12 @@ public final class Repair {
         }
         if (match.mends().isEmpty()) {
             return parse(source, text)
-                    .<Outcome>map(m -> new Outcome.Refused("what is wrong is not a matter of tags", List.of(m)))
+                    .<Outcome>map(m -> new Outcome.Refused("the error is not caused by unbalanced tags", List.of(m)))
                     .orElseGet(Outcome.NothingToDo::new);
         }
         String mended = mended(text, tokens, match.mends());
         return parse(source, mended)
-                .<Outcome>map(m -> new Outcome.Refused("the tags could be mended, but: " + m.sentence(), problems))
+                .<Outcome>map(m -> new Outcome.Refused("the tags could be repaired, but: " + m.sentence(), problems))
                 .orElseGet(() -> new Outcome.Repaired(mended, changes(tokens, match.mends())));
     }
 
@@ -93,10 +93,10 @@ public final class Repair {
             return Optional.of(roots.get().sentence());
         }
         if (!match.complete()) {
-            return Optional.of("there are too many mistakes to be sure what was meant");
+            return Optional.of("there are too many errors to determine the intended structure");
         }
         if (!match.rivals().isEmpty()) {
-            return Optional.of("there are several ways to mend it that mean different things: either "
+            return Optional.of("there are several possible repairs with different meanings: either "
                     + sentence(tokens, match.mends()) + "; or "
                     + sentence(tokens, match.rivals().get(0)));
         }
@@ -120,7 +120,7 @@ public final class Repair {
                         end.location(),
                         "removed " + end.text() + ", which closed nothing"
                                 + WellFormedness.around(tokens, mends, remove.endTag())
-                                        .map(o -> " in " + o.text() + " of line " + o.line())
+                                        .map(o -> " in " + o.text() + " on line " + o.line())
                                         .orElse("")));
             } else if (mend instanceof Mend.Rename rename) {
                 Token end = tokens.get(rename.endTag());
@@ -135,7 +135,7 @@ public final class Repair {
                         : start.location();
                 out.add(new Problem(
                         at,
-                        "added </" + start.name() + "> for " + start.text() + " of line " + start.line() + " "
+                        "added </" + start.name() + "> for " + start.text() + " on line " + start.line() + " "
                                 + WellFormedness.before(tokens, insert.before())));
             }
         }

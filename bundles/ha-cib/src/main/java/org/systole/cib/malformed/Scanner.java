@@ -51,14 +51,14 @@ final class Scanner {
 
     private void markup() {
         if (text.startsWith("<!--", at)) {
-            skip("-->", "the comment is not ended: --> is missing");
+            skip("-->", "the comment is not terminated: --> is missing");
         } else if (text.startsWith("<![CDATA[", at)) {
             problem(at, "a CDATA section is text, and a CIB has only elements and attributes");
-            skip("]]>", "the CDATA section is not ended: ]]> is missing");
+            skip("]]>", "the CDATA section is not terminated: ]]> is missing");
         } else if (text.startsWith("<?", at)) {
-            skip("?>", "the declaration is not ended: ?> is missing");
+            skip("?>", "the declaration is not terminated: ?> is missing");
         } else if (text.startsWith("<!", at)) {
-            skip(">", "the declaration is not ended: > is missing");
+            skip(">", "the declaration is not terminated: > is missing");
         } else {
             tag();
         }
@@ -92,7 +92,7 @@ final class Scanner {
         at += closing ? 2 : 1;
         Matcher name = matcher(NAME);
         if (!name.lookingAt()) {
-            problem(start, "a '<' that begins no tag; inside values write &lt;");
+            problem(start, "a '<' that does not start a tag; inside values use &lt;");
             return;
         }
         at = name.end();
@@ -109,7 +109,7 @@ final class Scanner {
             int before = at;
             blanks();
             if (at >= text.length() || text.charAt(at) == '<') {
-                problem(start, "the tag <" + (closing ? "/" : "") + name + " is not ended: > is missing");
+                problem(start, "the tag <" + (closing ? "/" : "") + name + " is not terminated: > is missing");
                 return false;
             }
             if (text.charAt(at) == '>') {
@@ -128,7 +128,7 @@ final class Scanner {
         int start = at;
         Matcher name = matcher(NAME);
         if (!name.lookingAt()) {
-            problem(at, "'" + text.charAt(at) + "' in the tag <" + element + "> begins no attribute");
+            problem(at, "'" + text.charAt(at) + "' in the tag <" + element + "> does not start an attribute");
             at++;
             return;
         }
@@ -137,14 +137,13 @@ final class Scanner {
         if (closing) {
             problem(start, "the end tag </" + element + "> has an attribute " + attribute);
         } else if (glued) {
-            problem(start, "a blank is missing before the attribute " + attribute + " of <" + element + ">");
+            problem(start, "a space is missing before the attribute " + attribute + " of <" + element + ">");
         }
         blanks();
         if (at >= text.length() || text.charAt(at) != '=') {
             problem(
                     start,
-                    "the attribute " + attribute + " of <" + element + "> has no value; write " + attribute
-                            + "=\"...\"");
+                    "the attribute " + attribute + " of <" + element + "> has no value; use " + attribute + "=\"...\"");
             return;
         }
         at++;
@@ -160,7 +159,7 @@ final class Scanner {
         if (quote != '"' && quote != '\'') {
             problem(
                     at,
-                    "the value of " + attribute + " of <" + element + "> is not in quotes; write " + attribute
+                    "the value of " + attribute + " of <" + element + "> is not in quotes; use " + attribute
                             + "=\"...\"");
             return unquoted();
         }
@@ -171,7 +170,7 @@ final class Scanner {
             problem(
                     start,
                     "the value of " + attribute + " of <" + element
-                            + "> has a '<' in it, or its closing quote is missing; write &lt;, or add the quote");
+                            + "> has a '<' in it, or its closing quote is missing; use &lt;, or add the quote");
             return recovered(start, tag < 0 ? text.length() : tag);
         }
         at = end + 1;
@@ -202,11 +201,11 @@ final class Scanner {
             Matcher entity = ENTITY.matcher(text).region(i, to);
             String where = " in the value of " + attribute + " of <" + element + ">";
             if (!entity.lookingAt()) {
-                problem(i, "a bare '&'" + where + "; write &amp;");
+                problem(i, "a bare '&'" + where + "; use &amp;");
             } else if (!entity.group(1).startsWith("#") && !ENTITIES.contains(entity.group(1))) {
                 problem(
                         i,
-                        "the unknown entity " + entity.group() + where + "; known are &amp; &lt; &gt; &quot;"
+                        "the unknown entity " + entity.group() + where + "; valid entities: &amp; &lt; &gt; &quot;"
                                 + " &apos;");
             }
         }

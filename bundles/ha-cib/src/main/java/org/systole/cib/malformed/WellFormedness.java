@@ -37,7 +37,7 @@ public final class WellFormedness {
     static Optional<Problem> roots(String source, List<Token> tokens, List<Mend> mends) {
         if (tokens.isEmpty()) {
             return Optional.of(new Problem(
-                    new Element.Location(source, 1, 1), "there is no element at all; a CIB begins with <cib ...>"));
+                    new Element.Location(source, 1, 1), "the document has no elements; a CIB begins with <cib ...>"));
         }
         Nesting nesting = Nesting.of(tokens, mends).orElseThrow();
         int roots = 0;
@@ -45,7 +45,7 @@ public final class WellFormedness {
             if (nesting.parents()[i] == -1 && ++roots == 2) {
                 return Optional.of(new Problem(
                         tokens.get(i).location(),
-                        tokens.get(i).text() + " stands beside the root element; a document has exactly one root"));
+                        tokens.get(i).text() + " is outside the root element; a document must have exactly one root"));
             }
         }
         return Optional.empty();
@@ -58,7 +58,7 @@ public final class WellFormedness {
                     end.location(),
                     "stray end tag " + end.text() + ": "
                             + around(tokens, mends, remove.endTag())
-                                    .map(o -> "the open element is " + o.text() + " of line " + o.line())
+                                    .map(o -> "the open element is " + o.text() + " on line " + o.line())
                                     .orElse("no element is open"));
         }
         if (mend instanceof Mend.Rename rename) {
@@ -66,8 +66,8 @@ public final class WellFormedness {
             Token end = tokens.get(rename.endTag());
             return new Problem(
                     end.location(),
-                    end.text() + " does not match the open element " + start.text() + " of line " + start.line()
-                            + "; write </" + start.name() + ">");
+                    end.text() + " does not match the open element " + start.text() + " on line " + start.line()
+                            + "; use </" + start.name() + ">");
         }
         Mend.Insert insert = (Mend.Insert) mend;
         Token start = tokens.get(insert.startTag());
@@ -81,7 +81,7 @@ public final class WellFormedness {
             return "at the end of the file";
         }
         Token next = tokens.get(index);
-        return "before " + next.text() + " of line " + next.line();
+        return "before " + next.text() + " on line " + next.line();
     }
 
     /** The element that is open where that end tag stands, when the mends are made. */

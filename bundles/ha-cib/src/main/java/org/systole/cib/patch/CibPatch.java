@@ -109,8 +109,8 @@ public final class CibPatch {
     private static Application outdated(Element source, Element document) {
         return new Application.Refused(
                 true,
-                "the patch was made for version " + CibVersion.of(source) + ", the configuration is at "
-                        + CibVersion.of(document) + "; make it again from the newest configuration");
+                "the patch was created for version " + CibVersion.of(source) + ", but the configuration is at "
+                        + CibVersion.of(document) + "; recreate it from the current configuration");
     }
 
     private static Application checked(Application.Applied applied, Element patch) {
@@ -119,8 +119,8 @@ public final class CibPatch {
                 ? applied
                 : new Application.Refused(
                         true,
-                        "the patch leads to another document than the one it was made for; make it again from the"
-                                + " newest configuration");
+                        "the patched document does not match the digest in the patch; recreate it"
+                                + " from the current configuration");
     }
 
     private static boolean selfContained(Element patch) {
@@ -137,19 +137,19 @@ public final class CibPatch {
 
     private static Optional<String> unusable(Element patch) {
         if (!patch.name().equals("diff")) {
-            return Optional.of("<" + patch.name() + "> is no patch; a patch is <diff format=\"2\">");
+            return Optional.of("<" + patch.name() + "> is not a patch; a patch is <diff format=\"2\">");
         }
         String format = patch.attribute("format", "1");
         if (!format.equals("2")) {
             return Optional.of(
-                    "the patch has format " + format + ", which does not say where things go; make it with format 2");
+                    "the patch has format " + format + ", which does not specify positions; create it with format 2");
         }
         return patch.children("version")
                 .flatMap(v -> v.children().stream())
                 .flatMap(v -> VERSION.stream().map(n -> v.attribute(n, "0")))
                 .filter(n -> !n.matches("\\d{1,18}"))
                 .findFirst()
-                .map(n -> "the patch has the version part '" + n + "', which is no number");
+                .map(n -> "the patch has the version part '" + n + "', which is not a number");
     }
 
     /** Deletions and attributes as they come, then places by rising position, as Pacemaker does it. */
@@ -190,7 +190,7 @@ public final class CibPatch {
             String path = change.attribute("path", "");
             Optional<Place> place = Steps.resolve(document, path);
             if (place.isEmpty()) {
-                return Optional.of("the patch touches " + path + ", which is not there");
+                return Optional.of("the patch changes " + path + ", which does not exist");
             }
             return switch (change.attribute("operation", "")) {
                 case "delete" -> delete(change, place.get());
@@ -198,7 +198,7 @@ public final class CibPatch {
                 case "create" -> create(change, place.get());
                 case "move" -> move(change, place.get());
                 default -> Optional.of("the patch has the operation '" + change.attribute("operation", "")
-                        + "'; there are create, modify, delete and move");
+                        + "'; valid operations: create, modify, delete and move");
             };
         }
 
@@ -258,7 +258,7 @@ public final class CibPatch {
                             .anyMatch(c -> c.id().equals(added.id()) && c.name().equals(added.name()));
             if (there) {
                 return Optional.of("the patch creates " + change.attribute("path", "") + "/" + Steps.key(added)
-                        + ", which is there already");
+                        + ", which already exists");
             }
             document = parent.set(document, inserted(into, added, position(change)));
             return Optional.empty();
@@ -287,9 +287,7 @@ public final class CibPatch {
             boolean same = expected.isEmpty()
                     || expected.get().equals(digest.apply(found))
                     || objectsOnly && expected.get().equals(digest.apply(Secrets.masked(found)));
-            return same
-                    ? Optional.empty()
-                    : Optional.of("someone else changed " + change.attribute("path", "") + " in the meantime");
+            return same ? Optional.empty() : Optional.of("a concurrent update changed " + change.attribute("path", ""));
         }
 
         static int position(Element change) {

@@ -16,8 +16,8 @@ final class PatchWriter {
 
     static List<Element> changes(Element before, Element after) {
         if (!before.name().equals(after.name())) {
-            throw new IllegalArgumentException(
-                    "no patch leads from <" + before.name() + "> to <" + after.name() + ">; compare like with like");
+            throw new IllegalArgumentException("cannot create a patch from <" + before.name() + "> to <" + after.name()
+                    + ">; the root elements must have the same name");
         }
         PatchWriter writer = new PatchWriter();
         writer.compare("/" + Steps.key(before), before, after);
@@ -38,7 +38,8 @@ final class PatchWriter {
             return;
         }
         if (ambiguous(before) || ambiguous(after)) {
-            throw new IllegalArgumentException("<" + before.name() + "> has children that no path tells apart");
+            throw new IllegalArgumentException(
+                    "<" + before.name() + "> has children that cannot be distinguished by path");
         }
         children(path, before, after);
     }

@@ -62,8 +62,8 @@ public final class Selector {
             Object answer = factory().newXPath().evaluate(expression, document, XPathConstants.NODESET);
             return found((NodeList) answer, expression);
         } catch (XPathExpressionException e) {
-            return new Selection.Unusable("'" + expression + "' is no XPath that selects elements: " + reason(e)
-                    + ". Example: //primitive[@id='web']");
+            return new Selection.Unusable("'" + expression + "' is not a valid XPath that selects elements: "
+                    + reason(e) + ". Example: //primitive[@id='web']");
         }
     }
 

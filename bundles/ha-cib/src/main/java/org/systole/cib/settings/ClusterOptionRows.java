@@ -4,18 +4,18 @@ package org.systole.cib.settings;
 final class ClusterOptionRows {
     static final String ROWS =
             """
-            fencing-enabled stonith-enabled | boolean | true | FencingOptionsTest#aLostNodeIsFencedWhereTheSchedulerSeesFencingEnabled | Whether a lost node is fenced before its services start elsewhere. With `false` a service can run twice.
-            fencing-action stonith-action | {reboot off poweroff} | reboot | FencingOptionsTest#theActionIsPartOfTheOrder | What is done to a node that is fenced; `poweroff` means `off`.
+            fencing-enabled stonith-enabled | boolean | true | FencingOptionsTest#aLostNodeIsFencedWhereTheSchedulerSeesFencingEnabled | Whether a lost node is fenced before its resources start elsewhere. With `false` a resource can run twice.
+            fencing-action stonith-action | {reboot off poweroff} | reboot | FencingOptionsTest#theActionIsPartOfTheOrder | The action that fences a node; `poweroff` means `off`.
             fencing-timeout stonith-timeout | duration | 60s | FencingOptionsTest#theTimeoutIsPartOfTheOrder | The timeout of a fence device that has none of its own.
-            fencing-watchdog-timeout stonith-watchdog-timeout | signed duration | 0 | FencingOptionsTest#theWatchdogIsWaitedForUnderEitherName | How long after its loss a node is certainly reset by its watchdog. 0 does not rely on watchdogs; a negative value uses the time that each node reports.
+            fencing-watchdog-timeout stonith-watchdog-timeout | signed duration | 0 | FencingOptionsTest#theWatchdogIsWaitedForUnderEitherName | The time after which a lost node is certain to have been reset by its watchdog. 0 disables watchdog fencing; a negative value uses the time that each node reports.
             startup-fencing | boolean | true | FencingOptionsTest#withoutStartupFencingANodeThatNeverJoinedIsNotFenced | Whether a node that does not appear at a cold start is fenced.
             concurrent-fencing | boolean | true | FencingOptionsTest#withoutConcurrentFencingOneNodeIsFencedAtATime | Whether several nodes may be fenced at the same time.
             fencing-reaction fence-reaction | {stop panic} | stop | no effect | A node that is fenced and still runs is kept out of the cluster until it has rebooted; it does not panic.
             fencing-max-attempts stonith-max-attempts | limit | 10 | no effect | A failed fencing is retried without limit, at growing intervals.
-            priority-fencing-delay | duration | 0 | no effect | It is for partitions without a majority, and those fence nobody; use pcmk_delay_base.
+            priority-fencing-delay | duration | 0 | no effect | It applies to partitions without quorum, which never fence; use pcmk_delay_base.
             fence-remote-without-quorum | boolean | false | no effect | There are no remote nodes.
-            no-quorum-policy | {stop freeze ignore demote fence suicide} | stop | AloneTest#fenceResetsTheMachineInAnySpelling | What a node without a majority does with its services. `fence` (or `suicide`) resets the machine; `ignore` acts as `freeze`.
-            maintenance-mode | boolean | false | DateRuleEffectsTest#aMaintenanceWindowOpensAndClosesWithoutAnyChange | Whether the cluster leaves all resources alone.
+            no-quorum-policy | {stop freeze ignore demote fence suicide} | stop | AloneTest#fenceResetsTheMachineInAnySpelling | What a node without quorum does with its resources. `fence` (or `suicide`) resets the machine; `ignore` acts as `freeze`.
+            maintenance-mode | boolean | false | DateRuleEffectsTest#aMaintenanceWindowOpensAndClosesWithoutAnyChange | Whether all resources are in maintenance mode: the cluster does not start, stop or monitor them.
             stop-all-resources | boolean | false | ClusterOptionEffectsTest#stopAllResourcesStopsEverything | Whether all resources are stopped.
             symmetric-cluster | boolean | true | ClusterOptionEffectsTest#anAsymmetricClusterRunsOnlyWhatIsAllowedSomewhere | Whether a resource may run on a node that no constraint names.
             start-failure-is-fatal | boolean | true | ClusterOptionEffectsTest#aFailedStartIsRetriedInPlaceUnlessItIsFatal | Whether one failed start bans the resource from the node.
@@ -24,30 +24,30 @@ final class ClusterOptionRows {
             cancel-removed-actions stop-orphan-actions stop-removed-actions | boolean | true | OperationSettingsTest#aRemovedMonitorRunsOnUntilRemovedActionsAreCancelled | Whether a monitor that is deleted from the configuration is cancelled at once, and not only when its resource stops.
             remove-after-stop | boolean | false | no effect | The history of a stopped resource is always kept.
             shutdown-lock | boolean | false | WaitingForANodeTest#itStartsElsewhereWhenSomebodyCleansItUpOnThatNode | Whether resources wait for a node that was shut down cleanly, instead of moving.
-            shutdown-lock-limit | duration | 0 | WaitingForANodeTest#itStartsNowhereElseUntilTheLimitHasPassed | How long they wait; 0 for no limit.
+            shutdown-lock-limit | duration | 0 | WaitingForANodeTest#itStartsNowhereElseUntilTheLimitHasPassed | How long `shutdown-lock` makes resources wait; 0 for no limit.
             placement-strategy | {default utilization minimal balanced} | default | ClusterOptionEffectsTest#utilizationCountsOnlyWithAPlacementStrategy | How utilization attributes affect placement.
             node-health-strategy | {none migrate-on-red only-green progressive custom} | none | ClusterOptionEffectsTest#nodeHealthDecidesThePlace | How node attributes that begin with `#health` affect placement.
-            node-health-base | score | 0 | ClusterOptionEffectsTest#nodeHealthDecidesThePlace | The score that every node begins with under `progressive`.
+            node-health-base | score | 0 | ClusterOptionEffectsTest#nodeHealthDecidesThePlace | The base score of every node under `progressive`.
             node-health-green | score | 0 | ClusterOptionEffectsTest#nodeHealthDecidesThePlace | The score of `green` under `progressive` and `custom`.
             node-health-yellow | score | 0 | ClusterOptionEffectsTest#nodeHealthDecidesThePlace | The score of `yellow` under `progressive` and `custom`.
             node-health-red | score | -INFINITY | ClusterOptionEffectsTest#nodeHealthDecidesThePlace | The score of `red` under `progressive` and `custom`.
-            cluster-recheck-interval | duration | 0 | PlanningTest#asksAgainWhenTheConfiguredIntervalIsOver | How often the scheduler runs although nothing has changed. It runs at least once a minute, so only a shorter interval matters.
+            cluster-recheck-interval | duration | 0 | PlanningTest#asksAgainWhenTheConfiguredIntervalIsOver | How often the scheduler runs when nothing has changed. It runs at least once a minute, so only a shorter interval matters.
             node-action-limit | count | 0 | NodeOptionEffectsTest#nodeActionLimitBoundsTheOperationsThatRunAtOnce | How many operations run at once on a node; 0 derives it from the number of processors.
             batch-limit | integer | 0 | ActionLimitsInPlansTest#batchLimitCapsTheActionsInFlightAndEverythingStarts | How many operations run at once in the whole cluster; 0 for no limit.
             migration-limit | integer | -1 | ActionLimitsInPlansTest#migrationLimitCapsTheMigrationsOfANodeAndOrderedGuestsStillMove | How many live migrations a node takes part in at once; -1 for no limit.
-            enable-acl | boolean | false | RightsTest#everyVerbIsJudged | Whether access control lists are in force. They are if any set says `true`, whatever its rule and score.
-            cluster-name | text |  | ClusterOptionEffectsTest#rulesSeeTheClusterName | Shown in the status and the metrics, and the node attribute `#cluster-name` in rules.
+            enable-acl | boolean | false | RightsTest#everyVerbIsJudged | Whether access control lists are enforced. They are enforced if any set specifies `true`, regardless of its rule and score.
+            cluster-name | text |  | ClusterOptionEffectsTest#rulesSeeTheClusterName | The name of the cluster. It appears in the status and the metrics, and as the node attribute `#cluster-name` in rules.
             pe-input-series-max | integer | 4000 | PlanKeeperTest#onlyTheNewestPlansAreKept | How many scheduler inputs are kept; -1 for all.
-            pe-warn-series-max | integer | 4000 | PlanKeeperTest#onlyTheNewestPlansAreKept | The same for plans that fence a node.
+            pe-warn-series-max | integer | 4000 | PlanKeeperTest#onlyTheNewestPlansAreKept | How many scheduler inputs are kept for plans that fence a node; -1 for all.
             pe-error-series-max | integer | -1 | no effect | There is no separate series for plans with errors.
             cluster-delay | duration | 60s | MemberDeadlinesTest#clusterDelaySetsTheLimitButNotBelowThirtySeconds | How long the coordinator waits for a member that makes no progress before it fences it; at least 30 s.
-            dc-deadtime | duration | 20s | no effect | The wait for other nodes at a cold start is initdead in ha.cf.
-            shutdown-escalation | duration | 20min | no effect | The time that a node has for stopping is SYSTOLE_STOP_LIMIT in its environment.
+            dc-deadtime | duration | 20s | no effect | Use initdead in ha.cf to set how long a node waits for the others at a cold start.
+            shutdown-escalation | duration | 20min | no effect | Use the environment variable SYSTOLE_STOP_LIMIT to set the shutdown timeout of a node.
             node-pending-timeout | duration | 0 | no effect | A node joins the membership and the controller in one step, so it is never pending.
             election-timeout | duration | 2min | no effect | Elections have their own timeouts.
             join-integration-timeout crmd-integration-timeout | duration | 3min | no effect | Joining has no integration phase.
             join-finalization-timeout crmd-finalization-timeout | duration | 30min | no effect | Joining has no finalization phase.
-            transition-delay | duration | 0 | no effect | A plan is made after every change, without delay.
+            transition-delay | duration | 0 | no effect | A plan is computed after every change, without delay.
             load-threshold | percentage | 80% | no effect | Operations are not throttled by load; use node-action-limit.
             cluster-ipc-limit | count | 500 | no effect | There are no message queues between daemons.
             have-watchdog | boolean | false | informational | Pacemaker writes it. Each node reports its own watchdog.

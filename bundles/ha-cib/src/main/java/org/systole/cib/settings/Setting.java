@@ -41,7 +41,8 @@ public record Setting(
                     names + " needs a description, and either a test as Class#method or \"no effect\"");
         }
         if (!defaultValue.isEmpty() && !type.accepts(defaultValue)) {
-            throw new IllegalArgumentException(names + " has the default " + defaultValue + ", which its type refuses");
+            throw new IllegalArgumentException(
+                    names + " has the default " + defaultValue + ", which is invalid for its type");
         }
     }
 

@@ -9,17 +9,17 @@ import org.systole.cib.Nearest;
 
 /** The values that a setting accepts. */
 public final class ValueType {
-    private static final String DURATION_REMEDY = "write a number with a unit, such as 20s, 500ms or 2min";
+    private static final String DURATION_REMEDY = "use a number with a unit, such as 20s, 500ms or 2min";
     private static final Pattern SEPARATORS = Pattern.compile("[;\\s]+");
 
     /** An ISO 8601 date. The verifier checks it, with the parser that rules use. */
     public static final ValueType DATE =
-            new ValueType("date", "bad-date", "write a time such as 02:00 or 2030-01-31 02:00:00", text -> true);
+            new ValueType("date", "bad-date", "use a time such as 02:00 or 2030-01-31 02:00:00", text -> true);
 
     private static final Map<String, ValueType> NAMED = Map.ofEntries(
             Map.entry("date", DATE),
             named("text", "", "", text -> true),
-            named("boolean", "bad-boolean", "write true or false", ValueType::isBoolean),
+            named("boolean", "bad-boolean", "use true or false", ValueType::isBoolean),
             named("duration", "bad-time", DURATION_REMEDY, ValueType::isDuration),
             named(
                     "signed duration",
@@ -34,12 +34,12 @@ public final class ValueType {
             named(
                     "score",
                     "bad-score",
-                    "a score is a whole number, INFINITY or -INFINITY",
+                    "use an integer, INFINITY or -INFINITY",
                     matching("[+-]?(\\d+|INFINITY)|red|yellow|green")),
-            named("integer", "bad-number", "write a whole number", matching("-?\\d{1,9}")),
-            named("count", "bad-number", "write a whole number, 0 or more", matching("\\d{1,9}")),
-            named("limit", "bad-number", "write a whole number or INFINITY", matching("\\+?(\\d{1,9}|INFINITY)")),
-            named("percentage", "bad-number", "write a percentage", matching("\\d{1,3}(\\.\\d*)?%?")));
+            named("integer", "bad-number", "use an integer", matching("-?\\d{1,9}")),
+            named("count", "bad-number", "use an integer, 0 or more", matching("\\d{1,9}")),
+            named("limit", "bad-number", "use an integer or INFINITY", matching("\\+?(\\d{1,9}|INFINITY)")),
+            named("percentage", "bad-number", "use a percentage", matching("\\d{1,3}(\\.\\d*)?%?")));
 
     private final String name;
     private final String code;
@@ -65,7 +65,7 @@ public final class ValueType {
             List<String> words = List.of(text.substring(1, text.length() - 1).split(" ", -1));
             List<String> lower = words.stream().map(ValueType::lower).toList();
             String list = String.join(", ", words);
-            return new ValueType(list, "bad-value", "write one of " + list, v -> lower.contains(lower(v)), lower);
+            return new ValueType(list, "bad-value", "use one of " + list, v -> lower.contains(lower(v)), lower);
         }
         ValueType type = NAMED.get(text);
         if (type == null) {

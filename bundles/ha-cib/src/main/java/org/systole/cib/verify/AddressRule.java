@@ -57,7 +57,8 @@ final class AddressRule implements Rule {
         if (first == null) {
             return;
         }
-        String sentence = second.text() + " has the address " + address + " of " + first.text() + line(first.element());
+        String sentence =
+                second.text() + " has the same address " + address + " as " + first.text() + line(first.element());
         String one = device(document, first);
         String other = device(document, second);
         if (loopback(one) != loopback(other) && !apart(document, first, second)) {
@@ -71,13 +72,14 @@ final class AddressRule implements Rule {
                     "duplicate-address",
                     second,
                     sentence,
-                    "an address can be on one node only; give one of them another");
+                    "an address can be active on only one node; change one of the addresses");
         } else if (!loopback(one) && !loopback(other)) {
             report.warning(
                     "duplicate-address",
                     second,
                     sentence + ", on another network device",
-                    "this is right only where the two networks are not joined; else give one of them another");
+                    "this is correct only if the two networks are not connected; otherwise change one of"
+                            + " the addresses");
         }
     }
 
@@ -108,13 +110,13 @@ final class AddressRule implements Rule {
             report.warning(
                     "duplicate-device",
                     second,
-                    second.text() + " mounts the device " + device + " of " + first.text() + line(first.element()),
-                    "mounted on two nodes at once, a local file system is destroyed; give one of them another device");
+                    second.text() + " mounts the same device " + device + " as " + first.text() + line(first.element()),
+                    "mounting a local file system on two nodes at once corrupts it; change one of the devices");
         }
     }
 
     private static String line(Element element) {
         int line = element.location().line();
-        return line > 0 ? " in line " + line : "";
+        return line > 0 ? " on line " + line : "";
     }
 }

@@ -20,7 +20,7 @@ final class AgentRule implements Rule {
                     "agent-missing",
                     primitive,
                     primitive.text() + " needs " + (agent.startsWith("stonith:") ? "the fencing driver " : "the agent ")
-                            + agent + ", which no bundle offers; it stays stopped until one does",
+                            + agent + ", which no bundle provides; it stays stopped until one does",
                     Nearest.hint(agent, agents, remedy(agent)));
         }
     }
@@ -30,7 +30,7 @@ final class AgentRule implements Rule {
             case "lsb" -> "install the init script on the nodes";
             case "systemd" -> "install the unit on the nodes: a service, socket, mount, timer or path";
             case "service" -> "install an init script or a systemd unit of that name on the nodes";
-            default -> "drop a bundle with it into deploy/";
+            default -> "copy a bundle that provides it into deploy/";
         };
     }
 }

@@ -13,12 +13,12 @@ import org.systole.cib.view.Alert;
 public enum AlertFault {
     NO_NOTIFIER(
             "is neither a deployed notifier nor an absolute path",
-            "give the program's absolute path, or drop the notifier's bundle into deploy/"),
+            "specify the program's absolute path, or copy the notifier's bundle into deploy/"),
     MISSING("is neither a file nor a deployed notifier", "install the program on every node"),
     NOT_EXECUTABLE(
-            "cannot be run by hacluster (by nobody, where there is no hacluster)",
+            "cannot be run by hacluster (or by the account 'nobody', if hacluster does not exist)",
             "check the permissions of the program and of its directories"),
-    WORLD_WRITABLE("is not run, because every user can change it", "run chmod o-w on it"),
+    WORLD_WRITABLE("is not run, because it is world-writable", "run chmod o-w on it"),
     SHADOWED("is not run, because a notifier has the same name and is used instead", "rename the program");
 
     private final String problem;

@@ -56,7 +56,7 @@ final class AliasRule implements Rule {
 
     private static void report(Assignment old, Assignment current, Report report) {
         String sentence = old.at().text() + " sets " + old.text() + ", which contradicts " + current.text()
-                + ": both are names of one option";
+                + ": both names refer to the same option";
         // Following the advice must not switch fencing off.
         boolean currentDisablesFencing =
                 current.name().equals(ClusterOptions.FENCING_ENABLED) && !Text.truth(current.value(), true);
@@ -65,7 +65,7 @@ final class AliasRule implements Rule {
         if (SAFETY_OPTIONS.contains(old.setting().name())) {
             report.error(CODE, old.at(), sentence, remedy);
         } else {
-            report.warning(CODE, old.at(), sentence + ", and " + current.name() + " wins", remedy);
+            report.warning(CODE, old.at(), sentence + ", and " + current.name() + " takes precedence", remedy);
         }
     }
 }

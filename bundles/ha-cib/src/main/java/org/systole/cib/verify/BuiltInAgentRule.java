@@ -155,6 +155,6 @@ final class BuiltInAgentRule implements Rule {
                         use.at(),
                         use.at().text() + " has the parameter " + name + ", with which the built-in agent " + agent
                                 + " refuses to start",
-                        "remove it, or use the script: take the agent out of \"native\" in agent-ocf.conf"));
+                        "remove it, or use the OCF script by removing the agent from \"native\" in agent-ocf.conf"));
     }
 }

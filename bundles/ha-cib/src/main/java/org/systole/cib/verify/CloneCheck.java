@@ -40,18 +40,18 @@ final class CloneCheck {
     private static void mount(Use use, Report report) {
         String type = use.value("fstype");
         boolean untyped = List.of("", "auto", "none").contains(type);
-        String sentence = use.at().text() + " is in a clone and mounts "
-                + (untyped ? "a disk without naming its type" : type) + "; several nodes on one such disk destroy it";
+        String sentence =
+                use.at().text() + " is in a clone and mounts " + (untyped ? "a disk without specifying fstype" : type)
+                        + "; mounting such a disk on several nodes corrupts it";
         if (Text.truth(use.value("force_clones"), false)) {
-            report.warning(
-                    "cloned-mount", use.at(), sentence, "keep force_clones only if each node has a disk of its own");
+            report.warning("cloned-mount", use.at(), sentence, "keep force_clones only if each node has its own disk");
         } else {
             report.error(
                     "cloned-mount",
                     use.at(),
                     sentence,
-                    "take it out of the clone" + (untyped ? ", name a cluster file system in fstype" : "")
-                            + ", or set force_clones=true if each node has a disk of its own");
+                    "remove it from the clone" + (untyped ? ", specify a cluster file system in fstype" : "")
+                            + ", or set force_clones=true if each node has its own disk");
         }
     }
 
@@ -61,7 +61,7 @@ final class CloneCheck {
                 report.error(
                         "cloned-address",
                         use.at(),
-                        use.at().text() + " has unique_clone_address=true, but its instances have no numbers",
+                        use.at().text() + " has unique_clone_address=true, but its instances are not numbered",
                         "put it into a clone with globally-unique=true, or remove the parameter");
             }
             return;
@@ -77,15 +77,15 @@ final class CloneCheck {
             report.warning(
                     "cloned-address",
                     use.at(),
-                    sentence + "; the built-in agent has no CLUSTERIP and refuses to start",
-                    "set unique_clone_address=true, or use the script: take the agent out of \"native\" in"
+                    sentence + "; the built-in agent does not support CLUSTERIP and refuses to start",
+                    "set unique_clone_address=true, or use the OCF script by removing the agent from \"native\" in"
                             + " agent-ocf.conf");
         } else {
             report.error(
                     "cloned-address",
                     use.at(),
                     sentence,
-                    "take it out of the clone, or set unique_clone_address=true and globally-unique=true");
+                    "remove it from the clone, or set unique_clone_address=true and globally-unique=true");
         }
     }
 }

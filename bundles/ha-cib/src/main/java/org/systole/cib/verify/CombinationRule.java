@@ -44,7 +44,7 @@ final class CombinationRule implements Rule {
     private static void agent(Occurrence at, Report report) {
         if (has(at, "template")) {
             if (has(at, "class") || has(at, "provider") || has(at, "type")) {
-                bad(at, "has a template and a class, provider or type of its own", "keep one of the two", report);
+                bad(at, "has both a template and its own class, provider or type", "remove one of them", report);
             }
             return;
         }
@@ -63,11 +63,11 @@ final class CombinationRule implements Rule {
                     "bad-value",
                     at,
                     at.text() + " has class=\"" + type + "\"",
-                    Nearest.hint(type, CLASSES, "write one of " + String.join(", ", new java.util.TreeSet<>(CLASSES))));
+                    Nearest.hint(type, CLASSES, "use one of " + String.join(", ", new java.util.TreeSet<>(CLASSES))));
         } else if (type.equals("ocf") && !has(at, "provider")) {
-            bad(at, "is of class ocf and names no provider", "add provider=\"heartbeat\" or the like", report);
+            bad(at, "has class ocf but no provider", "add one, such as provider=\"heartbeat\"", report);
         } else if (!type.isEmpty() && !type.equals("ocf") && has(at, "provider")) {
-            bad(at, "is of class " + type + " and names a provider", "only class ocf has providers; remove it", report);
+            bad(at, "has class " + type + " and a provider", "only class ocf has providers; remove it", report);
         }
     }
 
@@ -77,7 +77,7 @@ final class CombinationRule implements Rule {
             bad(
                     at,
                     "has " + (count == 0 ? "none" : count) + " of " + String.join(", ", children),
-                    "give it exactly one",
+                    "specify exactly one",
                     report);
         }
     }
@@ -86,7 +86,7 @@ final class CombinationRule implements Rule {
         boolean set = at.children("resource_set").findAny().isPresent();
         long targets = (has(at, "rsc") ? 1 : 0) + (has(at, "rsc-pattern") ? 1 : 0) + (set ? 1 : 0);
         if (targets != 1) {
-            bad(at, "needs exactly one of rsc, rsc-pattern and resource_set", "say what it is about once", report);
+            bad(at, "needs exactly one of rsc, rsc-pattern and resource_set", "specify exactly one", report);
         }
         boolean rule = at.children("rule").findAny().isPresent();
         if (rule && (has(at, "node") || has(at, "score"))) {
@@ -101,21 +101,25 @@ final class CombinationRule implements Rule {
         boolean complete = has(at, one) && has(at, other);
         boolean none = !has(at, one) && !has(at, other);
         if (sets ? !none : !complete) {
-            bad(at, "needs either " + one + " and " + other + ", or resource sets", "complete it", report);
+            bad(
+                    at,
+                    "needs either " + one + " and " + other + ", or resource sets",
+                    "specify the missing part, or remove the extra one",
+                    report);
         }
     }
 
     private static void order(Occurrence at, Report report) {
         pairOrSets(at, "first", "then", report);
         if (has(at, "kind") && has(at, "score")) {
-            bad(at, "has a kind and a score", "keep the kind; a score is its old form", report);
+            bad(at, "has both a kind and a score", "keep the kind; the score is its deprecated form", report);
         }
     }
 
     private static void oneOfOrChild(Occurrence at, Report report) {
         boolean sets = at.children("resource_set").findAny().isPresent();
         if (sets == has(at, "rsc")) {
-            bad(at, "needs either rsc or resource sets", "complete it", report);
+            bad(at, "needs either rsc or resource sets", "specify the missing part, or remove the extra one", report);
         }
     }
 
@@ -124,10 +128,10 @@ final class CombinationRule implements Rule {
             return;
         }
         if (has(at, "score") && has(at, "score-attribute")) {
-            bad(at, "has a score and a score-attribute", "keep one of the two", report);
+            bad(at, "has both a score and a score-attribute", "remove one of them", report);
         }
         if (at.element().children().isEmpty()) {
-            bad(at, "has no expression", "add one; a rule without is not allowed", report);
+            bad(at, "has no expression", "add at least one", report);
         }
     }
 
@@ -145,7 +149,8 @@ final class CombinationRule implements Rule {
             bad(
                     at,
                     "with operation " + operation + " is incomplete",
-                    "gt takes a start, lt an end, in_range either, date_spec a <date_spec>",
+                    "gt requires start, lt requires end, in_range requires start or end, date_spec"
+                            + " requires <date_spec>",
                     report);
         }
     }
@@ -153,20 +158,20 @@ final class CombinationRule implements Rule {
     private static void fencingLevel(Occurrence at, Report report) {
         oneOf(at, List.of("target", "target-pattern", "target-attribute"), report);
         if (has(at, "target-attribute") != has(at, "target-value")) {
-            bad(at, "needs target-attribute and target-value together", "complete it", report);
+            bad(at, "needs target-attribute and target-value together", "specify both", report);
         }
         if (at.element().attribute("index", "1").matches("0+")) {
-            report.error("bad-number", at, at.text() + " has index=\"0\"", "levels count from 1 to 9");
+            report.error("bad-number", at, at.text() + " has index=\"0\"", "use an index from 1 to 9");
         }
         if (at.element().attribute("devices", "x").isBlank()) {
-            bad(at, "names no devices", "list ids of fence devices, separated by commas", report);
+            bad(at, "lists no devices", "list the ids of fence devices, separated by commas", report);
         }
     }
 
     private static void permission(Occurrence at, Report report) {
         oneOf(at, List.of("xpath", "reference", "object-type"), report);
         if (has(at, "attribute") && !has(at, "object-type")) {
-            bad(at, "has an attribute without an object-type", "attribute goes with object-type", report);
+            bad(at, "has an attribute without an object-type", "add object-type, or remove attribute", report);
         }
     }
 
@@ -178,7 +183,7 @@ final class CombinationRule implements Rule {
 
     private static void oneOf(Occurrence at, List<String> attributes, Report report) {
         if (attributes.stream().filter(a -> has(at, a)).count() != 1) {
-            bad(at, "needs exactly one of " + String.join(", ", attributes), "say it once", report);
+            bad(at, "needs exactly one of " + String.join(", ", attributes), "specify exactly one", report);
         }
     }
 }

@@ -18,9 +18,9 @@ final class DepthRule implements Rule {
             report.error(
                     "too-deep",
                     Occurrence.root(deepest),
-                    Occurrence.root(deepest).text() + " is nested " + depth + " levels deep, and at most "
-                            + Xml.MAX_DEPTH + " can be read",
-                    "nest the elements less deeply");
+                    Occurrence.root(deepest).text() + " is nested " + depth + " levels deep, but the limit is "
+                            + Xml.MAX_DEPTH,
+                    "reduce the nesting");
         }
     }
 }

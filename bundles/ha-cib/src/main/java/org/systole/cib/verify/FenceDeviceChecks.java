@@ -18,7 +18,8 @@ final class FenceDeviceChecks {
                         "fence-device-targets",
                         at,
                         "fence device " + device.id() + ": " + problem,
-                        "either give the device one plug and name its one node in pcmk_host_list, or list all plugs"
+                        "either set one plug for the device and list its single node in pcmk_host_list, or"
+                                + " list all plugs"
                                 + " as in pcmk_host_map=\"node1:1;node2:2,3\"");
             }
             if (BUILT_IN.contains(device.type())) {

@@ -28,10 +28,10 @@ final class FencingRule implements Rule {
             report.warning(
                     "no-fence-device",
                     at,
-                    "fencing is enabled and there is no fence device: when a node fails, its services are recovered"
-                            + " nowhere, as nobody can confirm that it is off",
-                    "add a primitive of class stonith for every node, or set stonith-watchdog-timeout where every node has"
-                            + " a watchdog");
+                    "fencing is enabled but no fence device is configured: if a node fails, its resources"
+                            + " cannot be recovered, because the cluster cannot confirm that the node is off",
+                    "add a primitive of class stonith for every node, or set stonith-watchdog-timeout if"
+                            + " every node has a watchdog");
         } else {
             coverage(document, devices, report);
             pointless(document, report);
@@ -67,8 +67,8 @@ final class FencingRule implements Rule {
                 .forEach(n -> report.info(
                         "priority-fencing-delay",
                         n,
-                        "priority-fencing-delay never applies: it is for partitions without a majority, and those fence"
-                                + " nobody here",
+                        "priority-fencing-delay never applies: it is meant for partitions without quorum,"
+                                + " which never fence in Systole",
                         "remove it; pcmk_delay_base of a device always applies"));
     }
 
@@ -81,8 +81,8 @@ final class FencingRule implements Rule {
         report.warning(
                 "fencing-disabled",
                 at,
-                "fencing is disabled: a node that is lost but still runs keeps its services while others start them"
-                        + " too, which destroys data on shared storage",
+                "fencing is disabled: a lost node may still run its resources while other nodes start"
+                        + " them, which corrupts data on shared storage",
                 "configure a fence device and set stonith-enabled=true");
         document.all("nvpair")
                 .filter(n -> n.element().attribute("name", "").equals("requires"))
@@ -90,7 +90,7 @@ final class FencingRule implements Rule {
                 .forEach(n -> report.warning(
                         "fencing-required",
                         n,
-                        n.text() + " requires " + n.element().attribute("value", "") + ", and fencing is disabled",
+                        n.text() + " requires " + n.element().attribute("value", "") + ", but fencing is disabled",
                         "set requires=quorum, or enable fencing"));
     }
 
@@ -107,17 +107,17 @@ final class FencingRule implements Rule {
                         "node-without-fencing",
                         at,
                         node,
-                        node + " has no fence device: when it fails, its services are recovered nowhere, as nobody can"
-                                + " confirm that it is off",
-                        "add a primitive of class stonith whose pcmk_host_list (or hostname) names " + node);
+                        node + " has no fence device: if it fails, its resources cannot be recovered, because the"
+                                + " cluster cannot confirm that the node is off",
+                        "add a primitive of class stonith whose pcmk_host_list (or hostname) includes " + node);
             }
         }
         if (!listed) {
             report.info(
                     "nodes-not-listed",
                     at,
-                    "<nodes> is empty, as it is filled when nodes join; fencing was checked for the nodes that"
-                            + " constraints name: " + (nodes.isEmpty() ? "none" : String.join(", ", nodes)),
+                    "<nodes> is empty until nodes join; fencing was checked for the nodes named in" + " constraints: "
+                            + (nodes.isEmpty() ? "none" : String.join(", ", nodes)),
                     "");
         }
     }

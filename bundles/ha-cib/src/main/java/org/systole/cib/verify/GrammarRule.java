@@ -39,7 +39,7 @@ final class GrammarRule implements Rule {
         report.error(
                 "unknown-element",
                 at,
-                at.text() + " is no element of a CIB",
+                at.text() + " is not a valid CIB element",
                 Nearest.to(at.name(), allowed.keySet())
                         .or(() -> Nearest.to(at.name(), Grammar.elements()))
                         .map(n -> "did you mean <" + n + ">?")
@@ -48,7 +48,7 @@ final class GrammarRule implements Rule {
 
     private static void misplaced(Occurrence at, Report report) {
         if (Grammar.of(at.name()).isEmpty()) {
-            report.error("unknown-element", at, at.text() + " is no element of a CIB", "remove it");
+            report.error("unknown-element", at, at.text() + " is not a valid CIB element", "remove it");
             return;
         }
         String where =
@@ -56,9 +56,9 @@ final class GrammarRule implements Rule {
         report.error(
                 at.name().equals("group") && at.parentName().equals("group") ? "nested-group" : "misplaced-element",
                 at,
-                at.text() + " cannot stand in "
+                at.text() + " is not allowed in "
                         + at.parent().map(Occurrence::text).orElse("the document"),
-                where.isEmpty() ? "it is the root of a CIB" : "it belongs into " + where);
+                where.isEmpty() ? "it is the root of a CIB" : "it belongs in " + where);
     }
 
     private static void shape(Occurrence at, Report report) {
@@ -80,11 +80,11 @@ final class GrammarRule implements Rule {
                         "unknown-attribute",
                         at,
                         at.text() + " has the attribute " + name + "=\"" + value + "\", which <" + at.name()
-                                + "> does not know",
+                                + "> does not support",
                         Nearest.hint(
                                 name,
                                 shape.attributes().keySet(),
-                                "remove it; known are "
+                                "remove it; valid attributes: "
                                         + String.join(", ", shape.attributes().keySet())));
             }
         });
@@ -143,11 +143,11 @@ final class GrammarRule implements Rule {
 
     private static String expected(String value, String type) {
         return switch (type) {
-            case "count" -> "write a whole number, 0 or more";
-            case "score" -> "a score is a whole number, INFINITY or -INFINITY";
-            case "bool", "anybool" -> "write true or false";
-            case "time" -> "write a number with a unit, such as 20s, 500ms or 2min";
-            default -> Nearest.hint(value, List.of(type.split("\\|")), "write one of " + type.replace("|", ", "));
+            case "count" -> "use an integer, 0 or more";
+            case "score" -> "use an integer, INFINITY or -INFINITY";
+            case "bool", "anybool" -> "use true or false";
+            case "time" -> "use a number with a unit, such as 20s, 500ms or 2min";
+            default -> Nearest.hint(value, List.of(type.split("\\|")), "use one of " + type.replace("|", ", "));
         };
     }
 
@@ -157,7 +157,7 @@ final class GrammarRule implements Rule {
             int count = counts.merge(c.name(), 1, Integer::sum);
             Grammar.Occurs occurs = shape.children().get(c.name());
             if (count == 2 && occurs != null && !occurs.repeatable()) {
-                report.error("repeated-element", c, c.text() + " stands twice in " + at.text(), "merge the two");
+                report.error("repeated-element", c, c.text() + " appears twice in " + at.text(), "merge the two");
             }
         });
         shape.children().forEach((name, occurs) -> {

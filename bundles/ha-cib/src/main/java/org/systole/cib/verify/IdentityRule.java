@@ -16,8 +16,8 @@ final class IdentityRule implements Rule {
                         report.error(
                                 "invalid-id",
                                 o,
-                                o.text() + " has an id that XML does not allow",
-                                "begin it with a letter or _, and use letters, digits, '.', '-' and '_' only");
+                                o.text() + " has an id that is not a valid XML name",
+                                "start it with a letter or _, and use only letters, digits, '.', '-' and '_'");
                     }
                     Occurrence first = seen.putIfAbsent(free ? o.name() + " " + o.id() : o.id(), o);
                     if (first != null) {
@@ -31,7 +31,7 @@ final class IdentityRule implements Rule {
         report.error(
                 "duplicate-id",
                 second,
-                second.text() + " has the id of " + first.text() + (line > 0 ? " in line " + line : ""),
-                "give one of them another id");
+                second.text() + " has the same id as " + first.text() + (line > 0 ? " on line " + line : ""),
+                "change one of the ids");
     }
 }

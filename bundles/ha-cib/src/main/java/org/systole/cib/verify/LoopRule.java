@@ -16,17 +16,17 @@ final class LoopRule implements Rule {
                 .forEach(loop -> report.error(
                         "order-loop",
                         constraint(document, loop),
-                        "orders wait for each other: " + String.join(", then ", loop.names()) + "; made by "
+                        "ordering constraints form a loop: " + String.join(", then ", loop.names()) + "; caused by "
                                 + String.join(", ", loop.origins()),
-                        "remove or turn round one of them; members of a group start in their order anyway"));
+                        "remove or reverse one of them; the members of a group already start in order"));
         colocations(document)
                 .find()
                 .forEach(loop -> report.warning(
                         "colocation-loop",
                         constraint(document, loop),
-                        "colocations follow each other: " + String.join(" with ", loop.names()) + "; made by "
+                        "colocation constraints form a loop: " + String.join(" with ", loop.names()) + "; caused by "
                                 + String.join(", ", loop.origins()),
-                        "say it one way: the one that is placed first stands in with-rsc"));
+                        "keep only one direction, with the resource that is placed first in with-rsc"));
         document.all("rsc_colocation").forEach(c -> contradiction(document, c, report));
     }
 

@@ -21,7 +21,7 @@ final class NodeRule implements Rule {
                         "duplicate-node",
                         n,
                         n.text() + " is a second node named " + name,
-                        "node names are unique; remove one of them");
+                        "node names must be unique; remove one of them");
             }
         });
         SortedSet<String> nodes = nodes(document);
@@ -75,7 +75,7 @@ final class NodeRule implements Rule {
             report.warning(
                     "unknown-node",
                     at,
-                    at.text() + " names the node " + node + "; there are " + String.join(", ", nodes),
+                    at.text() + " refers to the unknown node " + node + "; known nodes: " + String.join(", ", nodes),
                     Nearest.hint(node, nodes, "correct the name, or add the node"));
         }
     }

@@ -12,9 +12,9 @@ final class ObsoleteRule implements Rule {
             Map.entry("default-action-timeout", "set timeout in <op_defaults>"),
             Map.entry("default-migration-threshold", "set migration-threshold in <rsc_defaults>"),
             Map.entry("transition-idle-timeout", "set cluster-delay"),
-            Map.entry("expected-quorum-votes", "remove it; the voters are known"),
-            Map.entry("notification-agent", "write an <alert>"),
-            Map.entry("notification-recipient", "write an <alert> with a <recipient>"));
+            Map.entry("expected-quorum-votes", "remove it; Systole determines the voters automatically"),
+            Map.entry("notification-agent", "configure an <alert>"),
+            Map.entry("notification-recipient", "configure an <alert> with a <recipient>"));
 
     /** Options whose name with underscores was allowed once. */
     private static final Set<String> UNDERSCORED = Set.of(
@@ -65,7 +65,7 @@ final class ObsoleteRule implements Rule {
         if (successor != null) {
             obsolete(nvpair, name, successor, report);
         } else if (UNDERSCORED.contains(name)) {
-            obsolete(nvpair, name, "write " + dashed, report);
+            obsolete(nvpair, name, "use " + dashed, report);
         }
     }
 
@@ -80,6 +80,6 @@ final class ObsoleteRule implements Rule {
     }
 
     private static void obsolete(Occurrence nvpair, String name, String instead, Report report) {
-        report.error("obsolete-name", nvpair, nvpair.text() + " sets " + name + ", which is no longer read", instead);
+        report.error("obsolete-name", nvpair, nvpair.text() + " sets " + name + ", which is obsolete", instead);
     }
 }

@@ -17,8 +17,8 @@ final class OperationRule implements Rule {
                 .forEach(p -> report.warning(
                         "no-monitor",
                         p,
-                        p.text() + " (" + document.agent(p) + ") has no recurring monitor, so a failure of it alone is"
-                                + " never noticed",
+                        p.text() + " (" + document.agent(p)
+                                + ") has no recurring monitor, so its failure is not detected unless its node fails",
                         "add <op id=\"" + p.id() + "-monitor\" name=\"monitor\" interval=\"10s\" timeout=\"20s\"/>"));
     }
 
@@ -43,8 +43,8 @@ final class OperationRule implements Rule {
                         "duplicate-operation",
                         op,
                         op.text() + " is a second " + name + " with the interval "
-                                + op.element().attribute("interval", "") + ", beside " + first.text(),
-                        "change one of the intervals by a second, as results are kept by name and interval");
+                                + op.element().attribute("interval", "") + ", in addition to " + first.text(),
+                        "change one of the intervals by a second, because results are stored by name and interval");
             }
         });
     }
@@ -58,7 +58,7 @@ final class OperationRule implements Rule {
                     "bad-time",
                     op,
                     op.text() + " has interval=\"" + interval + "\"",
-                    "write a number with a unit, such as 10s, 500ms or 2min");
+                    "use a number with a unit, such as 10s, 500ms or 2min");
         } else if (!time.get().isZero() && !name.equals("monitor")) {
             report.warning(
                     "recurring-action",

@@ -31,8 +31,8 @@ final class Pvfs2Rule implements Rule {
                     "relative-path",
                     nvpair,
                     nvpair.text() + " has " + nvpair.element().attribute("name", "") + "=\"" + value
-                            + "\", which is relative: it means another file wherever the daemon runs",
-                    "write /" + value.replaceAll("/+", "/"));
+                            + "\", which is a relative path: it depends on the daemon's working directory",
+                    "use /" + value.replaceAll("/+", "/"));
         }
     }
 

@@ -60,8 +60,8 @@ final class ReferenceRule implements Rule {
                 .ifPresent(id -> report.error(
                         "dangling-reference",
                         at,
-                        owner(at) + " names the " + what + " '" + id + "', which is not there",
-                        Nearest.hint(id, ids, "add the " + what + ", or remove what names it")));
+                        owner(at) + " refers to the " + what + " '" + id + "', which does not exist",
+                        Nearest.hint(id, ids, "add the " + what + ", or remove the reference")));
     }
 
     private static String owner(Occurrence at) {
@@ -82,14 +82,14 @@ final class ReferenceRule implements Rule {
                 report.error(
                         "dangling-reference",
                         level,
-                        level.text() + " names the fence device '" + device + "', which is not there",
-                        Nearest.hint(device, document.resources().keySet(), "devices are ids separated by commas"));
+                        level.text() + " refers to the fence device '" + device + "', which does not exist",
+                        Nearest.hint(device, document.resources().keySet(), "list device ids separated by commas"));
             } else if (!document.agent(found).startsWith("stonith:")) {
                 report.error(
                         "not-a-fence-device",
                         level,
-                        level.text() + " names '" + device + "', which is no fence device",
-                        "name a primitive of class stonith");
+                        level.text() + " refers to '" + device + "', which is not a fence device",
+                        "specify a primitive of class stonith");
             }
         }
     }
@@ -99,7 +99,7 @@ final class ReferenceRule implements Rule {
             report.warning(
                     "dangling-reference",
                     reference,
-                    owner(reference) + " lists '" + reference.id() + "', which is not there",
+                    owner(reference) + " lists '" + reference.id() + "', which does not exist",
                     Nearest.hint(reference.id(), ids, "remove it from the tag"));
         }
     }

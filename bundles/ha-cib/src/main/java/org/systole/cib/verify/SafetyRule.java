@@ -17,8 +17,8 @@ final class SafetyRule implements Rule {
             report.warning(
                     "unknown-schema",
                     document.cib(),
-                    "<cib> is written for the schema " + schema + ", which is not known here",
-                    "set validate-with=\"pacemaker-3.9\" if it is meant to be read as that");
+                    "<cib> uses the schema " + schema + ", which is unknown to Systole",
+                    "set validate-with=\"pacemaker-3.9\" if the file conforms to that schema");
         }
     }
 
@@ -30,8 +30,8 @@ final class SafetyRule implements Rule {
                 .forEach(n -> report.warning(
                         "quorum-ignored",
                         n,
-                        "no-quorum-policy=ignore cannot make a majority of a minority: without one no change is"
-                                + " committed, so it is treated as freeze: what runs stays, nothing new starts",
+                        "no-quorum-policy=ignore is treated as freeze, because no change can be committed"
+                                + " without quorum: running resources keep running, and nothing new starts",
                         "set freeze or stop; for two nodes add a witness as the third voter"));
     }
 
@@ -42,9 +42,9 @@ final class SafetyRule implements Rule {
             report.warning(
                     "plain-text-secret",
                     nvpair,
-                    nvpair.text() + " holds " + name
-                            + " in clear, and everyone who may read the configuration reads it",
-                    "restrict who may read the CIB; change the secret if this file was ever passed on");
+                    nvpair.text() + " contains " + name
+                            + " in plain text, visible to every user who can read the configuration",
+                    "restrict who may read the CIB; change the secret if this file was ever shared");
         }
     }
 }

@@ -161,8 +161,8 @@ final class SettingRule implements Rule {
             report.warning(
                     "unknown-option",
                     at,
-                    sets(at, scope, name) + ", which nothing reads",
-                    Nearest.hint(name, SettingsTable.names(scope), "remove it, unless something outside reads it"));
+                    sets(at, scope, name) + ", which is unknown to Systole",
+                    Nearest.hint(name, SettingsTable.names(scope), "remove it, unless an external tool reads it"));
         }
     }
 

@@ -34,7 +34,7 @@ final class SubvolumeCheck {
                         "subvolumes-apart",
                         use.at(),
                         use.at().text() + " mounts the same btrfs as another resource, and nothing ensures that both"
-                                + " stop before one starts on another node; two nodes that mount it destroy it",
+                                + " stop before one starts on another node; mounting it on two nodes corrupts it",
                         "put all resources of " + use.value("device") + " into one ordered group");
             }
         });

@@ -74,7 +74,7 @@ public final class Verifier {
             report.error(
                     "missing-section",
                     root,
-                    "<cib> needs exactly one <configuration>, and has " + configurations,
+                    "<cib> needs exactly one <configuration>, but has " + configurations,
                     "add <configuration> with crm_config, nodes, resources and constraints");
         } else {
             Document document = new Document(cib, known);

@@ -44,7 +44,7 @@ final class ConstraintReader {
         Element target = byId.get(reference);
         List<ResourceId> found = target == null ? List.of() : members(target);
         if (found.isEmpty()) {
-            warnings.add("constraint " + constraint + " names resource " + reference
+            warnings.add("constraint " + constraint + " refers to resource " + reference
                     + ", which does not exist; the constraint is ignored there");
         }
         return found;
@@ -94,7 +94,7 @@ final class ConstraintReader {
         try {
             pattern = Pattern.compile(inverted ? text.substring(1) : text);
         } catch (PatternSyntaxException e) {
-            warnings.add("constraint " + c.id() + ": rsc-pattern '" + text + "' is no regular expression ("
+            warnings.add("constraint " + c.id() + ": rsc-pattern '" + text + "' is not a valid regular expression ("
                     + e.getDescription() + "); the constraint is ignored");
             return;
         }
@@ -179,8 +179,9 @@ final class ConstraintReader {
 
     private void colocationPair(Element c, int score, List<Colocation> all) {
         if (template(c.attribute("rsc", "?")) && template(c.attribute("with-rsc", "?"))) {
-            warnings.add("colocation " + c.id() + " names a template on both sides, which says nothing; it is ignored."
-                    + " Name a resource or a tag on one side");
+            warnings.add("colocation " + c.id()
+                    + " refers to a template on both sides, which has no meaning; it is ignored. Specify a resource"
+                    + " or a tag on one side");
             return;
         }
         for (ResourceId dependent : expand(c.attribute("rsc", "?"), c.id())) {

@@ -59,13 +59,13 @@ public record FenceTargets(SortedMap<String, List<String>> plugs, boolean exclus
         List<String> served = nodes.isEmpty() ? List.copyOf(named) : among(nodes, named);
         if (served.size() == 1 && !fixed.isEmpty()) {
             if (mapped.values().stream().anyMatch(other -> !other.equals(fixed))) {
-                problems.add("parameter " + argument.get() + " contradicts pcmk_host_map, and is used in its place");
+                problems.add("parameter " + argument.get() + " contradicts pcmk_host_map, and takes precedence");
             }
             return new FenceTargets(new TreeMap<>(Map.of(served.get(0), fixed)), true, problems);
         }
         if (named.isEmpty() || served.size() > 1) {
             problems.add("parameter " + argument.get() + " selects one machine, but the device is for "
-                    + (served.isEmpty() ? "no node in particular" : String.join(", ", served))
+                    + (served.isEmpty() ? "no specific node" : String.join(", ", served))
                     + ", so it fences only nodes that pcmk_host_map lists");
         }
         return new FenceTargets(mapped, true, problems);

@@ -73,7 +73,7 @@ final class ResourceReader {
             case "template" -> Optional.empty();
             default -> {
                 warnings.add("resource " + element.id() + ": <" + element.name()
-                        + "> is not supported yet; it is left alone");
+                        + "> is not supported yet; it is not managed");
                 yield Optional.empty();
             }
         };
@@ -180,7 +180,7 @@ final class ResourceReader {
                 resource(child, below).ifPresent(members::add);
             } else if (child.name().equals("group") || child.name().equals("clone")) {
                 warnings.add("group " + id + ": member " + child.id() + " is a " + child.name()
-                        + ", which a group cannot hold; it is left alone");
+                        + ", which a group cannot contain; it is not managed");
             }
         }
         return new Group(id, above.parent, withDefaults(own, context), members);
@@ -197,7 +197,8 @@ final class ResourceReader {
                 (inner, unique, promotable) ->
                         primitive(inner, new Inherited(Optional.of(id), List.of(), own, true, unique, promotable)));
         if (bundle.isEmpty()) {
-            warnings.add("bundle " + id + " names no container technology (docker, podman or rkt); it is left alone");
+            warnings.add(
+                    "bundle " + id + " specifies no container technology (docker, podman or rkt); it is not managed");
         }
         return bundle.map(b -> b);
     }
@@ -213,7 +214,7 @@ final class ResourceReader {
                 .findFirst();
         Optional<Resource> alone = inside.flatMap(c -> resource(c, Inherited.NONE));
         if (alone.isEmpty()) {
-            warnings.add("clone " + id + " has no resource in it; it is left alone");
+            warnings.add("clone " + id + " contains no resource; it is not managed");
             return alone;
         }
         CloneSet settings = new CloneSet(id, withDefaults(own, context), alone.get());

@@ -147,10 +147,10 @@ class CibChangesTest {
         @Test
         void isRefusedWithoutAPlace() {
             refused(105, "--xpath", Operation.CREATE, "", "<meta_attributes id='m'/>");
-            refused(105, "selects nothing", Operation.CREATE, "//group[@id='none']", DB);
-            refused(65, "narrow it down", Operation.CREATE, "//group", DB);
+            refused(105, "matches nothing", Operation.CREATE, "//group[@id='none']", DB);
+            refused(65, "use a more specific XPath", Operation.CREATE, "//group", DB);
             refused(65, "XPath", Operation.CREATE, "//[", DB);
-            refused(65, "CREATE needs XML", Operation.CREATE, "", "");
+            refused(65, "CREATE requires XML", Operation.CREATE, "", "");
         }
 
         @Test
@@ -227,7 +227,7 @@ class CibChangesTest {
             assertThat(the(more, "//rsc_location").attribute("score")).contains("-50");
             Element end = changed(Operation.MODIFY, "", "<rsc_location id='mail-home' score='score+=INFINITY'/>");
             assertThat(the(end, "//rsc_location").attribute("score")).contains("INFINITY");
-            refused(65, "counted up", Operation.MODIFY, "", "<nvpair id='options-quorum' value='value++'/>");
+            refused(65, "incremented", Operation.MODIFY, "", "<nvpair id='options-quorum' value='value++'/>");
         }
 
         @Test
@@ -239,7 +239,7 @@ class CibChangesTest {
         @Test
         void isRefusedWhereItWouldLowerTheVersion() {
             refused(103, "0.2.3 is older than the configuration's 0.7.3", Operation.MODIFY, "", "<cib epoch='2'/>");
-            refused(65, "no number", Operation.MODIFY, "", "<cib epoch='new'/>");
+            refused(65, "not a number", Operation.MODIFY, "", "<cib epoch='new'/>");
         }
 
         @Test
@@ -269,7 +269,7 @@ class CibChangesTest {
         void isRefusedForAnOlderConfigurationButNotForOlderStatus() {
             refused(
                     103,
-                    "query it again",
+                    "query the configuration again",
                     Operation.REPLACE,
                     "",
                     cib.with("epoch", "6").toString());
@@ -304,8 +304,8 @@ class CibChangesTest {
         @Test
         void isRefusedWhereThereIsNothingToReplace() {
             refused(105, "There is no", Operation.REPLACE, "", DB);
-            refused(105, "selects nothing", Operation.REPLACE, "//clone", DB);
-            refused(65, "narrow it down", Operation.REPLACE, "//primitive", DB);
+            refused(105, "matches nothing", Operation.REPLACE, "//clone", DB);
+            refused(65, "use a more specific XPath", Operation.REPLACE, "//primitive", DB);
             refused(65, "exactly one <configuration>", Operation.REPLACE, "", "<cib epoch='9'/>");
         }
     }
@@ -420,7 +420,7 @@ class CibChangesTest {
             refused(65, "format", Operation.PATCH, "", "<diff format='1'/>");
             refused(
                     103,
-                    "not there",
+                    "does not exist",
                     Operation.PATCH,
                     "",
                     "<diff format='2'><change operation='delete' path='/cib/configuration/alerts'/></diff>");
@@ -431,9 +431,14 @@ class CibChangesTest {
                 value = Operation.class,
                 names = {"CREATE", "MODIFY", "MODIFY_OR_CREATE", "REPLACE", "DELETE", "DELETE_ALL"})
         void leavesTheStatusToTheCluster(Operation operation) {
-            refused(65, "belongs to the cluster", operation, "//node_state[@id='1']", "<node_state id='1' x='y'/>");
+            refused(
+                    65,
+                    "is maintained by the cluster",
+                    operation,
+                    "//node_state[@id='1']",
+                    "<node_state id='1' x='y'/>");
             if (operation != Operation.CREATE) {
-                refused(65, "belongs to the cluster", operation, "", "<status><node_state id='9'/></status>");
+                refused(65, "is maintained by the cluster", operation, "", "<status><node_state id='9'/></status>");
             }
         }
 

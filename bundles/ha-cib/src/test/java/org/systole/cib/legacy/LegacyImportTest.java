@@ -71,7 +71,7 @@ class LegacyImportTest {
                     .isTrue();
             assertThat(notes(imported))
                     .anyMatch(n -> n.contains("warning: transition_idle_timeout=120000 has no unit"))
-                    .anyMatch(n -> n.contains("no-quorum-policy=stop is given twice"));
+                    .anyMatch(n -> n.contains("no-quorum-policy=stop is set twice"));
         }
 
         @Test
@@ -105,7 +105,7 @@ class LegacyImportTest {
             assertThat(absent(cib, "//rsc_order[@id='gone']")).isTrue();
             assertThat(absent(cib, "//group[@id='only_tells']")).isTrue();
             assertThat(notes(imported))
-                    .anyMatch(n -> n.contains("<rsc_order id=\"gone\"> named files_tell"))
+                    .anyMatch(n -> n.contains("<rsc_order id=\"gone\"> referred to files_tell"))
                     .anyMatch(n -> n.contains("<group id=\"only_tells\"> has no members"));
         }
 
@@ -163,7 +163,7 @@ class LegacyImportTest {
                     .isEqualTo("quorum");
             assertThat(notes(imported))
                     .anyMatch(n -> n.contains("interval=5000 has no unit"))
-                    .anyMatch(n -> n.contains("prereq=nothing means nothing for this operation"));
+                    .anyMatch(n -> n.contains("prereq=nothing has no effect on this operation"));
         }
 
         @Test
@@ -211,7 +211,7 @@ class LegacyImportTest {
                     .containsEntry("then", "files-ip")
                     .containsEntry("symmetrical", "true");
             assertThat(absent(cib, "//rsc_order[@id='before_start']")).isTrue();
-            assertThat(notes(imported)).anyMatch(n -> n.contains("before_start") && n.contains("follows from it"));
+            assertThat(notes(imported)).anyMatch(n -> n.contains("before_start") && n.contains("already implies"));
         }
 
         @Test
@@ -248,8 +248,8 @@ class LegacyImportTest {
             assertThat(the(cib, "//clone[@id='everywhere']")).isNotNull();
             assertThat(the(cib, "//rsc_location[@rsc='everywhere']").id()).isEqualTo("everywhere-2");
             assertThat(notes(imported))
-                    .anyMatch(n -> n.contains("the id 1files of a <group> is id-1files now"))
-                    .anyMatch(n -> n.contains("the id everywhere of a <rsc_location> is everywhere-2 now"));
+                    .anyMatch(n -> n.contains("the id 1files of a <group> is renamed to id-1files,"))
+                    .anyMatch(n -> n.contains("the id everywhere of a <rsc_location> is renamed to everywhere-2,"));
         }
 
         @Test

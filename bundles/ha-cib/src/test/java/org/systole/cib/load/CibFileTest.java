@@ -39,7 +39,7 @@ class CibFileTest {
     void namesTheSchemaWhereADocumentDoesNot() {
         Loading.Loaded loaded = loaded(GOOD.replace(" validate-with=\"pacemaker-3.9\"", ""));
         assertThat(loaded.cib().attribute("validate-with")).contains("pacemaker-3.9");
-        assertThat(loaded.notes()).singleElement().asString().contains("does not say its schema");
+        assertThat(loaded.notes()).singleElement().asString().contains("does not specify a schema");
     }
 
     @Test
@@ -63,7 +63,7 @@ class CibFileTest {
         assertThat(verdict.exitCode()).isEqualTo(78);
         assertThat(verdict.lines()).hasSize(3);
         assertThat(verdict.lines().get(0)).contains("cib.xml:10:7: error [not-well-formed] stray end tag </op>");
-        assertThat(verdict.lines().get(2)).contains("2 mistakes").contains("--repair");
+        assertThat(verdict.lines().get(2)).contains("2 errors").contains("--repair");
     }
 
     @Test
@@ -83,9 +83,9 @@ class CibFileTest {
         assertThat(verdict.exitCode()).isEqualTo(78);
         int line = text.substring(0, text.indexOf("<rsc_location")).split("\n").length;
         assertThat(verdict.lines().get(0))
-                .isEqualTo(
-                        "cib.xml:" + line + ":7: error [dangling-reference] <rsc_location id=\"mail-home\"> names the"
-                                + " resource 'mial', which is not there; did you mean 'mail'?");
+                .isEqualTo("cib.xml:" + line
+                        + ":7: error [dangling-reference] <rsc_location id=\"mail-home\"> refers to the"
+                        + " resource 'mial', which does not exist; did you mean 'mail'?");
         assertThat(verdict.lines().get(verdict.lines().size() - 1)).startsWith("cib.xml: invalid, 1 error");
     }
 

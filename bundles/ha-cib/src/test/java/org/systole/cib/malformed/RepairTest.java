@@ -63,7 +63,7 @@ class RepairTest {
         String text = FoundingExamples.of2008();
         int first = FoundingExamples.lineOfGroup(text, "server2") + 1;
         int second = FoundingExamples.lineOfGroup(text, "server3") + 1;
-        String stray = "cib.xml:%d:10: stray end tag </primitive>: the open element is <group id=\"%s\"> of line %d";
+        String stray = "cib.xml:%d:10: stray end tag </primitive>: the open element is <group id=\"%s\"> on line %d";
         assertThat(problems(text))
                 .containsExactly(
                         stray.formatted(first, "server2", first - 1), stray.formatted(second, "server3", second - 1));
@@ -153,7 +153,7 @@ class RepairTest {
     void refusesWhereAnEndTagMayBeThereTwiceOrOnceTooEarly() {
         String line = "<cib><configuration><resources><group id='g'><primitive id='a'/></group>"
                 + "<primitive id='b'/></group></resources></configuration></cib>";
-        assertThat(refused(line)).contains("several ways");
+        assertThat(refused(line)).contains("several possible repairs");
     }
 
     @ParameterizedTest
@@ -176,7 +176,7 @@ class RepairTest {
     void refusesWhereAnElementCouldEndInSeveralPlaces() {
         String line = "<cib><configuration><resources><group id='g'><primitive id='a'/>"
                 + "<primitive id='b'/></resources></configuration></cib>";
-        assertThat(refused(line)).contains("several ways");
+        assertThat(refused(line)).contains("several possible repairs");
     }
 
     @Test
@@ -193,17 +193,17 @@ class RepairTest {
                 "<cib><node id=\"1\" id=\"2\"/></cib> | 1:19 | has the attribute id twice",
                 "<cib><node id=1/></cib> | 1:15 | is not in quotes",
                 "<cib><node id/></cib> | 1:12 | has no value",
-                "<cib><node id=\"1\"uname=\"a\"/></cib> | 1:18 | a blank is missing before the attribute uname",
+                "<cib><node id=\"1\"uname=\"a\"/></cib> | 1:18 | a space is missing before the attribute uname",
                 "<cib><node id=\"a&b\"/></cib> | 1:17 | a bare '&'",
                 "<cib><node id=\"a&nbsp;\"/></cib> | 1:17 | the unknown entity &nbsp;",
                 "<cib><node id=\"a<b\"/></cib> | 1:15 | has a '<' in it",
                 "<cib><node id=\"1/></cib> | 1:15 | closing quote is missing",
-                "<cib><node id=\"1\" </cib> | 1:6 | is not ended: > is missing",
+                "<cib><node id=\"1\" </cib> | 1:6 | is not terminated: > is missing",
                 "<cib>hello</cib> | 1:6 | text 'hello' between elements",
-                "<cib><!-- no end</cib> | 1:6 | the comment is not ended",
-                "<cib></cib><cib/> | 1:12 | stands beside the root element",
-                "<cib>< /></cib> | 1:6 | begins no tag",
-                "<cib><node %x=\"1\"/></cib> | 1:12 | begins no attribute",
+                "<cib><!-- no end</cib> | 1:6 | the comment is not terminated",
+                "<cib></cib><cib/> | 1:12 | is outside the root element",
+                "<cib>< /></cib> | 1:6 | does not start a tag",
+                "<cib><node %x=\"1\"/></cib> | 1:12 | does not start an attribute",
                 "<cib><node/></cib x=\"1\"> | 1:19 | has an attribute x",
                 "<cib><![CDATA[x]]></cib> | 1:6 | CDATA"
             })
@@ -216,7 +216,7 @@ class RepairTest {
 
     @Test
     void saysThatThereIsNothing() {
-        assertThat(problems("")).singleElement().asString().contains("no element at all");
+        assertThat(problems("")).singleElement().asString().contains("has no elements");
         assertThat(problems("not xml")).hasSize(2);
     }
 

@@ -100,7 +100,7 @@ class CibPatchTest {
         Element meanwhile = change(before, path, "uname", "beta2");
         assertThat(CibPatch.apply(meanwhile, patch))
                 .isInstanceOfSatisfying(Application.Refused.class, r -> assertThat(r.sentence())
-                        .contains("someone else changed " + path));
+                        .contains("a concurrent update changed " + path));
         assertThat(CibPatch.applyToObjects(meanwhile, patch)).isInstanceOf(Application.Refused.class);
     }
 

@@ -22,7 +22,7 @@ final class OptionsPage {
         StringBuilder page = new StringBuilder(MARKER);
         for (Scope scope : Scope.values()) {
             page.append("\n## ").append(HEADINGS.get(scope)).append("\n\n");
-            page.append("| name | values | default | effect | test |\n|---|---|---|---|---|\n");
+            page.append("| Name | Values | Default | Effect | Test |\n|---|---|---|---|---|\n");
             for (Setting setting : rows(scope, Setting.Effect.APPLIED)) {
                 page.append(row(
                         names(setting),
@@ -31,15 +31,21 @@ final class OptionsPage {
                         setting.description(),
                         code(setting.test())));
             }
-            unused(page, "Accepted with a warning, and without effect:", rows(scope, Setting.Effect.NONE));
-            unused(page, "Kept for other programs, without a warning:", rows(scope, Setting.Effect.INFORMATIONAL));
+            unused(
+                    page,
+                    "These settings are accepted with a warning and have no effect:",
+                    rows(scope, Setting.Effect.NONE));
+            unused(
+                    page,
+                    "These settings are kept for other programs and cause no warning:",
+                    rows(scope, Setting.Effect.INFORMATIONAL));
         }
         return page.toString();
     }
 
     private static void unused(StringBuilder page, String title, List<Setting> settings) {
         if (!settings.isEmpty()) {
-            page.append('\n').append(title).append("\n\n| name | values | why |\n|---|---|---|\n");
+            page.append('\n').append(title).append("\n\n| Name | Values | Reason |\n|---|---|---|\n");
             settings.forEach(s -> page.append(row(names(s), s.type().name(), s.description())));
         }
     }

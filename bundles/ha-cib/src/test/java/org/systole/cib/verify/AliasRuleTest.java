@@ -33,7 +33,12 @@ class AliasRuleTest {
 
     @Test
     void anotherContradictionIsAWarningThatNamesTheWinner() {
-        only(both("timeout", "30s", "40s"), Severity.WARNING, "conflicting-options", "old", "fencing-timeout wins");
+        only(
+                both("timeout", "30s", "40s"),
+                Severity.WARNING,
+                "conflicting-options",
+                "old",
+                "fencing-timeout takes precedence");
     }
 
     @ParameterizedTest

@@ -65,7 +65,7 @@ class SecretsTest {
     void starsForWhatHasNoSecretAreRefused() {
         assertThat(apply(Operation.CREATE, strip("copy", "***")))
                 .isInstanceOfSatisfying(Outcome.Refused.class, no -> assertThat(no.sentence())
-                        .contains("passwd (copy-p)", "give the secret itself"));
+                        .contains("passwd (copy-p)", "specify the actual secret"));
     }
 
     /** Another object must not get the secret, whatever it is called. */

@@ -66,7 +66,7 @@ class VerifyFencingTest {
     @Test
     void isNeeded() {
         Element cib = Samples.cib("", NODES, dummy("a"), "", "");
-        only(Verifier.verify(cib), Severity.WARNING, "no-fence-device", "", "recovered nowhere");
+        only(Verifier.verify(cib), Severity.WARNING, "no-fence-device", "", "cannot be recovered");
     }
 
     @Test
@@ -114,7 +114,7 @@ class VerifyFencingTest {
                 Severity.WARNING,
                 "fencing-disabled",
                 "n",
-                "destroys data");
+                "corrupts data");
     }
 
     @Test

@@ -25,7 +25,7 @@ class VerifyLoopTest {
                         + "</rsc_order><rsc_order id='y' first='b' then='a'/>"
             })
     void ofMandatoryOrdersIsAnError(String xml) {
-        only(constraints(xml), Severity.ERROR, "order-loop", "x", "wait for each other");
+        only(constraints(xml), Severity.ERROR, "order-loop", "x", "form a loop");
     }
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ class VerifyMembersTest {
                 Severity.WARNING,
                 "left-alone",
                 "far",
-                "remote nodes alone");
+                "does not manage remote nodes");
     }
 
     @Test
@@ -40,6 +40,6 @@ class VerifyMembersTest {
                 Severity.WARNING,
                 "left-alone",
                 "web",
-                "bundles alone");
+                "does not manage bundle resources");
     }
 }

@@ -50,7 +50,7 @@ class VerifyOperationsTest {
                 "<op id='n' name='monitor' interval='5s' enabled='false'/>"
             })
     void includeARecurringMonitor(String operations) {
-        only(operations(operations), Severity.WARNING, "no-monitor", "a", "never noticed");
+        only(operations(operations), Severity.WARNING, "no-monitor", "a", "not detected");
     }
 
     @Test

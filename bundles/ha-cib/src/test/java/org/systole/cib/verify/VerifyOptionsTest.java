@@ -29,7 +29,7 @@ class VerifyOptionsTest {
     void unknownOnesAreNamedWithTheNearestKnown() {
         only(option("stonith-enabeld", "true"), Severity.WARNING, "unknown-option", "n", "'stonith-enabled'");
         only(meta("migration-treshold", "1"), Severity.WARNING, "unknown-option", "n", "'migration-threshold'");
-        only(option("my-own", "1"), Severity.WARNING, "unknown-option", "n", "something outside reads it");
+        only(option("my-own", "1"), Severity.WARNING, "unknown-option", "n", "an external tool reads it");
     }
 
     @ParameterizedTest

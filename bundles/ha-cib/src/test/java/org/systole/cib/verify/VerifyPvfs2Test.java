@@ -17,7 +17,7 @@ class VerifyPvfs2Test {
                 Severity.WARNING,
                 "relative-path",
                 "a-p0",
-                "write /etc/pvfs2/fs.conf");
+                "use /etc/pvfs2/fs.conf");
     }
 
     @Test

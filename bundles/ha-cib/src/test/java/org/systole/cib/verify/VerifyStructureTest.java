@@ -23,16 +23,17 @@ class VerifyStructureTest {
                 "<primitive id='x' class='lsb' type='y' typo='1'/> | unknown-attribute | did you mean 'type'",
                 "<primitive class='lsb' type='y'/> | missing-id | unique",
                 "<primitive id='x' class='lsb'/> | missing-attribute | has no type",
-                "<primitive id='1x' class='lsb' type='y'/> | invalid-id | begin it with a letter",
-                "<primitive id='fence' class='lsb' type='y'/> | duplicate-id | has the id of",
+                "<primitive id='1x' class='lsb' type='y'/> | invalid-id | start it with a letter",
+                "<primitive id='fence' class='lsb' type='y'/> | duplicate-id | has the same id as",
                 "<primitive id='x' class='ofc' type='y'/> | bad-value | did you mean 'ocf'",
-                "<primitive id='x' class='ocf' type='y'/> | bad-combination | names no provider",
+                "<primitive id='x' class='ocf' type='y'/> | bad-combination | but no provider",
                 "<primitive id='x' class='lsb' provider='p' type='y'/> | bad-combination | only class ocf",
                 "<primitive id='x' template='none'/> | dangling-reference | template 'none'",
                 "<group id='x'/> | empty-group | no members",
                 "<clone id='x'/> | bad-combination | exactly one",
                 "<bundle id='x'/> | bad-combination | exactly one",
-                "<rsc_location id='x' rsc='fence' node='alpha' score='1'/> | misplaced-element | belongs into <constraints>"
+                "<rsc_location id='x' rsc='fence' node='alpha' score='1'/> | misplaced-element | belongs"
+                        + " in <constraints>"
             })
     void isWrong(String xml, String code, String part) {
         assertThat(resources(xml)).filteredOn(Finding::isError).singleElement().satisfies(f -> {
@@ -48,7 +49,7 @@ class VerifyStructureTest {
                 Severity.ERROR,
                 "nested-group",
                 "y",
-                "cannot stand in <group id=\"x\">");
+                "is not allowed in <group id=\"x\">");
     }
 
     @Test
