@@ -139,7 +139,7 @@ public final class Bed implements AutoCloseable {
     /** A directory of the node, such as {@code /etc/pvfs2}, as this JVM sees it; only below /etc and /var. */
     public Path inside(String node, String path) {
         if (!path.startsWith("/etc/") && !path.startsWith("/var/")) {
-            throw new IllegalArgumentException(path + " is not kept over a reboot; only /etc and /var are");
+            throw new IllegalArgumentException(path + " does not persist across a reboot; only /etc and /var do");
         }
         return machine(node).directory().resolve(path.substring(1));
     }
@@ -301,7 +301,7 @@ public final class Bed implements AutoCloseable {
     private Machine machine(String node) {
         Machine machine = machines.get(node);
         if (machine == null) {
-            throw new IllegalArgumentException("no node " + node + " here, only " + machines.keySet());
+            throw new IllegalArgumentException("unknown node " + node + "; known nodes: " + machines.keySet());
         }
         return machine;
     }
@@ -335,7 +335,7 @@ public final class Bed implements AutoCloseable {
         NodeLogs.copied(this, options.logs());
         Leftovers.remove(directory);
         if (!failures.isEmpty()) {
-            BedException failure = new BedException("the bed could not be removed in full");
+            BedException failure = new BedException("the test bed could not be removed completely");
             failures.forEach(failure::addSuppressed);
             throw failure;
         }

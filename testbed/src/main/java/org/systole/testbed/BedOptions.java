@@ -15,7 +15,8 @@ import java.util.Objects;
 public record BedOptions(int nodes, int disks, Path distribution, Path tools, Path logs) {
     public BedOptions {
         if (nodes < 1 || nodes > 16 || disks < 0 || disks > 16) {
-            throw new IllegalArgumentException(nodes + " nodes and " + disks + " disks; a bed has 1-16 and 0-16");
+            throw new IllegalArgumentException(
+                    nodes + " nodes and " + disks + " disks; a test bed supports 1-16 nodes and 0-16 disks");
         }
         Objects.requireNonNull(distribution);
         Objects.requireNonNull(tools);

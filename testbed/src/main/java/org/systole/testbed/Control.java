@@ -64,7 +64,7 @@ final class Control implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the bed no longer takes orders from " + pipe, e);
+            throw new UncheckedIOException("the test bed can no longer read commands from " + pipe, e);
         }
     }
 
@@ -81,7 +81,7 @@ final class Control implements AutoCloseable {
             try (OutputStream out = Files.newOutputStream(to)) {
                 out.write((answer + "\n").getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
-                throw new UncheckedIOException("nobody takes the answer '" + answer + "'", e);
+                throw new UncheckedIOException("cannot deliver the response '" + answer + "'", e);
             }
         }
     }

@@ -50,7 +50,7 @@ final class Disks implements AutoCloseable {
         String device = Programs.require(List.of("losetup", "-f", "--show", image.toString()))
                 .strip();
         if (!device.startsWith("/dev/loop")) {
-            throw new BedException("losetup gave '" + device + "' for " + image + ", not a /dev/loop device");
+            throw new BedException("losetup returned '" + device + "' for " + image + ", not a /dev/loop device");
         }
         return Integer.parseInt(device.substring("/dev/loop".length()));
     }

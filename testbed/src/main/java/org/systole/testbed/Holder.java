@@ -47,7 +47,7 @@ final class Holder implements AutoCloseable {
                     ? process.children()
                             .findFirst()
                             .map(ProcessHandle::pid)
-                            .orElseThrow(() -> new BedException(words.get(0) + " ended at once"))
+                            .orElseThrow(() -> new BedException(words.get(0) + " exited immediately"))
                     : process.pid();
             return new Holder(process, pid);
         } catch (IOException e) {
@@ -77,7 +77,7 @@ final class Holder implements AutoCloseable {
         if (!said.equals("ready")) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
-            throw new BedException("'" + String.join(" ", words) + "' did not become ready, it said: " + said + " "
+            throw new BedException("'" + String.join(" ", words) + "' did not become ready, its output: " + said + " "
                     + Files.readString(log).strip());
         }
     }
@@ -110,8 +110,8 @@ final class Holder implements AutoCloseable {
     void awaitEnd() {
         try {
             if (!process.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new BedException("pid " + pid + " survives kill -9 for " + LIMIT.toSeconds()
-                        + " s; a process of it hangs in the kernel, see ps axl");
+                throw new BedException("pid " + pid + " is still running after kill -9 and " + LIMIT.toSeconds()
+                        + " s; one of its processes hangs in the kernel, see ps axl");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -36,9 +36,9 @@ final class Leftovers {
                 }
             }
         } catch (IOException e) {
-            throw new BedException("cannot make a directory for the bed in " + ROOT + ": " + e.getMessage(), e);
+            throw new BedException("cannot create a directory for the test bed in " + ROOT + ": " + e.getMessage(), e);
         }
-        throw new BedException("100 beds already run here; see " + ROOT);
+        throw new BedException("100 test beds are already running; see " + ROOT);
     }
 
     private static boolean taken(Path directory) throws IOException {
@@ -79,7 +79,8 @@ final class Leftovers {
         try {
             remove(bed);
         } catch (UncheckedIOException | CompletionException e) {
-            System.err.println("bed: what a dead bed left in " + bed + " cannot be removed: " + e.getMessage());
+            System.err.println(
+                    "bed: cannot remove the leftovers of an earlier test bed in " + bed + ": " + e.getMessage());
         }
     }
 
@@ -147,7 +148,7 @@ final class Leftovers {
                     throw new UncheckedIOException(e);
                 }
             } catch (IOException e) {
-                throw new UncheckedIOException("cannot delete " + directory + "; delete it by hand", e);
+                throw new UncheckedIOException("cannot delete " + directory + "; delete it manually", e);
             }
         }
     }

@@ -42,7 +42,7 @@ final class Orders {
             case "detach" -> bed.detachPort(node);
             case "detach2" -> bed.detachSecondPort(node);
             case "plug", "attach" -> bed.plug(node);
-            default -> throw new IllegalArgumentException("no order '" + verb + "'; see bed --help");
+            default -> throw new IllegalArgumentException("unknown command '" + verb + "'; see bed --help");
         }
         return verb + " " + node + ": done";
     }

@@ -55,7 +55,7 @@ public final class Programs {
         Ended ended = run(LIMIT, words, input);
         if (ended.exit() != 0) {
             throw new BedException(
-                    "'" + String.join(" ", words) + "' ended with " + ended.exit() + ": " + ended.text());
+                    "'" + String.join(" ", words) + "' exited with status " + ended.exit() + ": " + ended.text());
         }
         return ended.output();
     }

@@ -25,22 +25,22 @@ final class Requirements {
 
     static Optional<String> obstacle() {
         if (!"root".equals(System.getProperty("user.name"))) {
-            return Optional.of("a bed of namespaces needs root; run this with sudo");
+            return Optional.of("the test bed needs root to create namespaces; run this with sudo");
         }
         List<String> missing = PROGRAMS.stream().filter(name -> !onPath(name)).toList();
         if (!missing.isEmpty()) {
-            return Optional.of("programs are missing: " + String.join(" ", missing)
-                    + "; apt-get install util-linux iproute2 e2fsprogs mount coreutils bash");
+            return Optional.of("missing programs: " + String.join(" ", missing)
+                    + "; run apt-get install util-linux iproute2 e2fsprogs mount coreutils bash");
         }
         if (!Files.exists(Path.of("/dev/loop-control"))) {
-            return Optional.of(
-                    "this kernel offers no loop devices (no /dev/loop-control), so there can be no shared disk");
+            return Optional.of("this kernel has no loop devices (no /dev/loop-control), which the shared disks need");
         }
         Programs.Ended ended = Programs.run(List.of("unshare", "-n", "-m", "-u", "-p", "-i", "-f", "true"));
         return ended.exit() == 0
                 ? Optional.empty()
-                : Optional.of("this machine does not let root make namespaces (a container without privileges?): "
-                        + ended.text());
+                : Optional.of(
+                        "this machine does not allow root to create namespaces (is it an unprivileged container?): "
+                                + ended.text());
     }
 
     private static boolean onPath(String program) {

@@ -1,21 +1,21 @@
 #!/bin/bash
-# Tells a running bed what to do, or runs a command on one of its nodes.
+# Controls a running test bed, or runs a command on one of its nodes.
 #   bed on NODE COMMAND...       run a command inside a node
-#   bed cut NODE                 power cut: nothing of the node survives or is heard any more, its outlet stays on
-#   bed boot NODE                switch on, without starting Systole
+#   bed cut NODE                 simulate a power failure: the node stops at once and sends nothing; its outlet stays on
+#   bed boot NODE                switch a node on, without starting Systole
 #   bed start NODE               start Systole on a node, switching it on first if needed
-#   bed kill NODE                kill -9 of the node's JVM; its services stay
-#   bed pause NODE | resume NODE freeze all processes of a node, let them go on
-#   bed unplug NODE | plug NODE  take the cable of the cluster network out, put it in
-#   bed detach NODE | attach NODE  drop its frames silently (carrier stays), forward them again
-#   bed detach2 NODE             the same on its second network, the power strip's
-#   bed power off N | on N       what the power strip's hook calls for outlet N
-#   bed state                    what the watcher sees now
+#   bed kill NODE                kill -9 of the node's JVM; its resources keep running
+#   bed pause NODE | resume NODE freeze all processes of a node, or resume them
+#   bed unplug NODE | plug NODE  disconnect or reconnect the cable of the cluster network
+#   bed detach NODE | attach NODE  drop its frames silently (the link stays up), or forward them again
+#   bed detach2 NODE             the same on its second network, which connects the power strip
+#   bed power off N | on N       switch outlet N; the power strip's hook calls this
+#   bed state                    show whether each node is on or off
 set -u
 directory=$(dirname "$(readlink -f "$0")")
 case "${1:-}" in
     on)
-        node=${2:?which node}
+        node=${2:?specify a node}
         shift 2
         pid=$(cat "$directory/$node/pid1" 2> /dev/null) || { echo "$node is switched off" >&2; exit 1; }
         exec nsenter -t "$pid" -m -u -i -n -p -- /usr/bin/env -i \
@@ -32,6 +32,6 @@ mkfifo "$answer"
 trap 'rm -f "$answer"' EXIT
 exec 3<> "$answer"
 echo "$answer $*" > "$directory/control"
-read -r -u 3 -t 30 status text || { echo "the bed did not answer within 30 s" >&2; exit 1; }
+read -r -u 3 -t 30 status text || { echo "the test bed did not respond within 30 s" >&2; exit 1; }
 [ -z "$text" ] || printf '%b\n' "$text"
 exit "$status"

@@ -150,7 +150,7 @@ class BedTest {
                 .isZero();
         assertThat(Programs.run(List.of(hook.toString(), "on", "2")).exit()).isZero();
         assertThat(bed.pid1("node2")).isPresent();
-        assertThat(Programs.run(List.of(hook.toString(), "off", "9")).text()).contains("no node node9");
+        assertThat(Programs.run(List.of(hook.toString(), "off", "9")).text()).contains("unknown node node9");
         assertThat(bed.powerEvents()).extracting(PowerEvent::on).containsExactly(false, false, true);
     }
 

@@ -71,8 +71,8 @@ public final class Preparation {
         words.addAll(bed.nodes());
         Programs.Ended ended = bed.exec(node, words.toArray(new String[0]));
         if (ended.exit() != 0) {
-            throw new BedException("'" + String.join(" ", words) + "' on " + node + " ended with " + ended.exit() + ": "
-                    + ended.text());
+            throw new BedException("'" + String.join(" ", words) + "' on " + node + " exited with status "
+                    + ended.exit() + ": " + ended.text());
         }
     }
 

@@ -30,7 +30,7 @@ public final class Run {
         }
         boolean story = List.of(arguments).contains("--story");
         Optional<Path> server = story ? Optional.empty() : InstalledServer.find();
-        server.ifPresent(path -> System.out.println("Every node runs this machine's own " + path + "."));
+        server.ifPresent(path -> System.out.println("Every node runs the locally installed " + path + "."));
         int exit;
         try (StoryCluster cluster = server.isPresent()
                 ? StoryCluster.createReal("run")
@@ -49,7 +49,7 @@ public final class Run {
         System.out.printf(
                 Locale.ROOT,
                 "%n%s in %.1f s%n",
-                missing == 0 ? "The whole story was observed" : missing + " steps were NOT observed",
+                missing == 0 ? "Every step of the failover demo was observed" : missing + " steps were NOT observed",
                 (System.nanoTime() - start) / 1e9);
         return missing == 0 ? 0 : 1;
     }
@@ -62,8 +62,8 @@ public final class Run {
         System.out.println(cluster.status("node1"));
         System.out.println(
                 all
-                        ? "All four servers answer the client: " + cluster.served()
-                        : "Not all servers answer the client yet, only " + cluster.served() + "; logs are in "
+                        ? "All four servers respond to the client: " + cluster.served()
+                        : "Not all servers respond to the client yet, only " + cluster.served() + "; logs are in "
                                 + cluster.bed().directory());
         System.out.println(hints(cluster));
         return commands(cluster);
@@ -73,19 +73,19 @@ public final class Run {
         String bed = cluster.bed().directory().resolve("bed").toString();
         return """
 
-                From another terminal; here, leave '%1$s' away:
-                  %1$s on node1 crm_mon -r -1                   what the cluster says
-                  %1$s on node1 systole why server1             why it runs where it runs
+                Run these commands in another terminal, or at this prompt without the prefix '%1$s':
+                  %1$s on node1 crm_mon -r -1                   show the cluster status
+                  %1$s on node1 systole why server1             explain the placement of server1
                   %1$s on node3 crm_resource -r server0 -p target_role -v stopped
-                  %1$s on node1 cibadmin -Q                     the configuration and state
-                  %1$s cut node2                                power cut; watch its server move
-                  %1$s start node2                              bring it back
-                  %1$s --help                                   more ways to hurt it
-                Seen from outside: 'seen' prints who serves the client, and who held what when.
+                  %1$s on node1 cibadmin -Q                     show the configuration and status
+                  %1$s cut node2                                cut the power of node2; its server fails over
+                  %1$s start node2                              start node2 again
+                  %1$s --help                                   list all commands and faults
+                At this prompt, 'seen' shows which nodes serve the client, and when each node held which resource.
                 HTTP (Jolokia, loopback of each node, user admin):
                   %1$s on node1 cat /var/lib/systole/var/admin.password
                   %1$s on node1 curl -u admin http://127.0.0.1:8778/jolokia/
-                Ctrl-C or 'quit' takes everything away.
+                Ctrl-C or 'quit' stops the cluster and removes everything.
                 """
                 .formatted(bed);
     }
@@ -109,7 +109,8 @@ public final class Run {
     private static void command(StoryCluster cluster, String line, long start) {
         if (line.equals("seen")) {
             System.out.println("serving the client: " + cluster.served() + "\n"
-                    + String.join("\n", cluster.watcher().log(start)) + "\ndoubles: " + cluster.doublings());
+                    + String.join("\n", cluster.watcher().log(start)) + "\nactive on two nodes at once: "
+                    + cluster.doublings());
         } else if (!line.isEmpty()) {
             String bed = cluster.bed().directory().resolve("bed").toString();
             System.out.println(

@@ -89,7 +89,8 @@ public final class Client implements AutoCloseable {
         try {
             if (!ready.await(30, TimeUnit.SECONDS)) {
                 close();
-                throw new BedException("the client's poller does not ask; see poller.log in the bed's directory");
+                throw new BedException(
+                        "the client's poller sends no requests; see poller.log in the test bed's directory");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -124,7 +125,7 @@ public final class Client implements AutoCloseable {
             }
         } catch (IOException e) {
             if (!closed) {
-                throw new UncheckedIOException("the client's answers are lost", e);
+                throw new UncheckedIOException("cannot read the client's responses", e);
             }
         }
     }
