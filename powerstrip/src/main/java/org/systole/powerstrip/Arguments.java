@@ -17,7 +17,7 @@ final class Arguments {
     static final String USAGE =
             """
             usage: java -cp 'powerstrip.jar:lib/*' org.systole.powerstrip.PowerStrip [option...]
-              --listen ADDRESS:PORT    where to answer SNMP; may be repeated (default 127.0.0.1:161)
+              --listen ADDRESS:PORT    address on which to serve SNMP; may be repeated (default 127.0.0.1:161)
               --family F               rpdu, rpdu2, masterswitch, masterswitch-plus, baytech (default rpdu)
               --outlets N              outlets (per unit) (default 8)
               --units N                units of a masterswitch-plus, strips of a baytech (default 1)
@@ -28,12 +28,12 @@ final class Arguments {
               --console D              a console by SSH: apc-v2, apc-v2-user, apc-v3, apc-plus, apc-cli,
                                        baytech-module, baytech-menu, baytech-strip
               --ssh-port P             its port (default 22)
-              --console-login FILE     who may log in there: one line, USER:PASSWORD (default apc:apc)
-              --hook "PROGRAM..."      run as PROGRAM on|off N; 0 means switched
-              --hook-seconds S         how long it may take (default 30)
-              --delay-seconds S        what delayed commands wait, -1 for ever (default 10)
+              --console-login FILE     the console account: one line, USER:PASSWORD (default apc:apc)
+              --hook "PROGRAM..."      run as PROGRAM on|off N; exit code 0 means switched
+              --hook-seconds S         timeout of the hook (default 30)
+              --delay-seconds S        delay of delayed commands, -1 for indefinite (default 10)
               --reboot-seconds S       how long a reboot stays off (default 5)
-              --control FILE           take orders from lines appended to this file, besides standard input
+              --control FILE           read commands from lines appended to this file, in addition to standard input
               --state FILE             keep the true state of every outlet in this file
             """;
 
@@ -129,7 +129,7 @@ final class Arguments {
     int number(String option, int otherwise) {
         String value = single.getOrDefault(option, "" + otherwise);
         if (!value.matches("-?\\d{1,6}")) {
-            throw new IllegalArgumentException(option + " '" + value + "' is no number");
+            throw new IllegalArgumentException(option + " '" + value + "' is not a number");
         }
         return Integer.parseInt(value);
     }

@@ -11,25 +11,25 @@ final class Orders {
             off|on N           press the outlet's button; returns when switched
             state              the true state of every outlet
             lie [N]            accept commands and do nothing
-            slow N|all MS      move the relay this much after the answer
+            slow N|all MS      switch the relay this long after the response
             refuse [N]         answer commands with an error
             dead / alive       answer nothing / answer again
-            mute               let visitors in, but show and answer nothing
+            mute               accept connections, but show and answer nothing
             garbage            show and answer nothing but garbage
             late MS            send every answer this much later
-            late-screens MS    a console shows this much later what an Enter leads to, but repeats keys at once
-            lose-orders K      never hear of the next K commands
-            drop-lines K       heed none of the next K lines typed at a console
-            lose-answers K     carry out the next K commands, but lose their answers
-            stuck-value N V    show this state whatever it is: a number, or a text such as "2"
-            stuck-status N V   the same, but the control column keeps telling the truth
-            pending N [on|off MS]  leave a command waiting: for ever, or for so long
-            stuck-pending [N]  show a command waiting whatever is done
-            hide-pending       have no object that tells whether a command waits
-            lock [N]           ignore orders for a locked outlet (consoles show it)
-            quiet              show nothing of a chosen strip until Enter is hit again (consoles)
-            clear              no faults any more
-            quit               end the program
+            late-screens MS    delay the console output that follows Enter, but echo keys at once
+            lose-orders K      drop the next K commands
+            drop-lines K       ignore the next K lines typed at a console
+            lose-answers K     execute the next K commands, but drop their responses
+            stuck-value N V    always show this state: a number, or a text such as "2"
+            stuck-status N V   the same, but the control column shows the true state
+            pending N [on|off MS]  leave a command pending: indefinitely, or for MS milliseconds
+            stuck-pending [N]  always show a command as pending
+            hide-pending       omit the object that reports pending commands
+            lock [N]           ignore commands for a locked outlet (consoles show it)
+            quiet              show nothing for a selected strip until Enter is pressed again (consoles)
+            clear              clear all faults
+            quit               exit the program
             """;
 
     private final Map<String, Outlet> outlets;
@@ -69,7 +69,7 @@ final class Orders {
             case "state" -> {
                 return state();
             }
-            default -> throw new IllegalArgumentException("unknown order '" + order + "'; orders are:\n" + HELP);
+            default -> throw new IllegalArgumentException("unknown command '" + order + "'; commands are:\n" + HELP);
         }
         return "ok " + line.strip();
     }
@@ -94,7 +94,7 @@ final class Orders {
     private Outlet outlet(List<String> rest) {
         Outlet outlet = rest.isEmpty() ? null : outlets.get(rest.get(0));
         if (outlet == null) {
-            throw new IllegalArgumentException("name an outlet; there are " + outlets.keySet());
+            throw new IllegalArgumentException("specify an outlet; known outlets: " + outlets.keySet());
         }
         return outlet;
     }
@@ -102,14 +102,14 @@ final class Orders {
     private static long number(List<String> rest, int index) {
         String word = word(rest, index);
         if (!word.matches("\\d{1,9}")) {
-            throw new IllegalArgumentException("'" + word + "' is no number; orders are:\n" + HELP);
+            throw new IllegalArgumentException("'" + word + "' is not a number; commands are:\n" + HELP);
         }
         return Long.parseLong(word);
     }
 
     private static String word(List<String> rest, int index) {
         if (rest.size() <= index) {
-            throw new IllegalArgumentException("a word is missing; orders are:\n" + HELP);
+            throw new IllegalArgumentException("an argument is missing; commands are:\n" + HELP);
         }
         return rest.get(index);
     }

@@ -103,7 +103,7 @@ public final class PowerStrip implements AutoCloseable {
     public boolean isOn(String outlet) {
         Outlet found = outlets.get(outlet);
         if (found == null) {
-            throw new IllegalArgumentException("no outlet " + outlet + "; there are " + outlets.keySet());
+            throw new IllegalArgumentException("no outlet " + outlet + "; known outlets: " + outlets.keySet());
         }
         return found.isOn();
     }

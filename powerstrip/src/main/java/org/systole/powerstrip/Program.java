@@ -35,7 +35,7 @@ final class Program {
 
     int run(List<String> words) {
         if (words.contains("--help")) {
-            out.print(Arguments.USAGE + "orders, one per line:\n" + Orders.HELP.indent(2));
+            out.print(Arguments.USAGE + "commands, one per line:\n" + Orders.HELP.indent(2));
             return 0;
         }
         try {
@@ -46,7 +46,7 @@ final class Program {
             err.println("powerstrip: " + e.getMessage() + "\n" + Arguments.USAGE);
             return 64;
         } catch (IOException e) {
-            err.println("powerstrip: cannot start: " + e + "; is the port free, and may this user take it?");
+            err.println("powerstrip: cannot start: " + e + "; is the port free, and may this user bind to it?");
             return 1;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -130,7 +130,7 @@ final class Program {
                     try {
                         reading.read();
                     } catch (IOException e) {
-                        err.println("powerstrip: orders can no longer be read: " + e);
+                        err.println("powerstrip: commands can no longer be read: " + e);
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }

@@ -31,13 +31,13 @@ public record Settings(
         addresses = List.copyOf(addresses);
         names = Collections.unmodifiableMap(new TreeMap<>(names));
         if (outlets < 1 || units < 1 || units > 1 && !family.hasUnits()) {
-            throw new IllegalArgumentException(outlets + " outlets on " + units + " units make no strip of family "
-                    + family + "; give at least 1, and several units only to masterswitch-plus and baytech");
+            throw new IllegalArgumentException(outlets + " outlets on " + units + " units are invalid for the family "
+                    + family + "; specify at least 1, and several units only for masterswitch-plus and baytech");
         }
         List<String> ids = ids(family, units, outlets);
         for (String named : names.keySet()) {
             if (!ids.contains(named)) {
-                throw new IllegalArgumentException("there is no outlet " + named + " to name; there are " + ids);
+                throw new IllegalArgumentException("there is no outlet " + named + " to name; known outlets: " + ids);
             }
         }
     }
