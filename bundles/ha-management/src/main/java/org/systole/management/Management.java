@@ -58,7 +58,7 @@ public final class Management {
     private static final Offer NOBODY = new Offer() {
         @Override
         public <T> AutoCloseable of(Class<T> type, T service) {
-            return () -> log.debug("Nobody was offered {}.", type);
+            return () -> log.debug("No service of type {} was registered.", type);
         }
     };
 
@@ -105,9 +105,9 @@ public final class Management {
             calm.await();
             openAll(node, base, server.get());
         } catch (InterruptedException e) {
-            log.debug("The node ends before management began.");
+            log.debug("The node is shutting down before management has started.");
         } catch (RuntimeException e) {
-            log.error("SY-1801 There is no management of this node: its start failed.", e);
+            log.error("SY-1801 Management failed to start and is unavailable on this node.", e);
         }
     }
 
@@ -129,7 +129,7 @@ public final class Management {
             open.push(offer.of(Logins.class, logins));
         } catch (IOException e) {
             log.error(
-                    "SY-1803 There is no Jolokia and no remote JMX, because the admin password cannot be kept: {}",
+                    "SY-1803 Jolokia and remote JMX are unavailable: cannot store the admin password: {}",
                     e.getMessage());
         }
     }
@@ -144,10 +144,10 @@ public final class Management {
                     listener.tls(true, () -> console.view().node()),
                     logins);
             open.push(endpoint);
-            log.info("Jolokia answers at {}.", endpoint.url());
+            log.info("Jolokia is listening at {}.", endpoint.url());
         } catch (IOException e) {
             log.error(
-                    "SY-1804 There is no Jolokia: port {} of {} cannot be opened ({}). See jolokia.port,"
+                    "SY-1804 Jolokia is unavailable: cannot listen on port {} of {} ({}). Check jolokia.port,"
                             + " jolokia.address and jolokia.certificate in management.conf.",
                     port,
                     listener.address().getHostAddress(),
@@ -162,11 +162,11 @@ public final class Management {
         try {
             RemoteJmx endpoint = RemoteJmx.open(port, server, logins);
             open.push(endpoint);
-            log.info("Remote JMX answers at {}.", endpoint.url());
+            log.info("Remote JMX is listening at {}.", endpoint.url());
         } catch (IOException e) {
             log.error(
-                    "SY-1805 There is no remote JMX: port {} of 127.0.0.1 cannot be opened ({}). Set jmx.port in"
-                            + " management.conf to a free one.",
+                    "SY-1805 Remote JMX is unavailable: cannot listen on port {} of 127.0.0.1 ({}). Set jmx.port in"
+                            + " management.conf to a free port.",
                     port,
                     e.getMessage());
         }
@@ -191,7 +191,7 @@ public final class Management {
             try {
                 one.close();
             } catch (Exception e) {
-                log.warn("SY-1806 {} did not end in order.", one.getClass().getSimpleName(), e);
+                log.warn("SY-1806 {} did not shut down cleanly.", one.getClass().getSimpleName(), e);
             }
         }
     }

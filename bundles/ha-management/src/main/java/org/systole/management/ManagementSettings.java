@@ -43,12 +43,13 @@ record ManagementSettings(int jolokiaPort, int jmxPort, Listener jolokia, List<S
         unknown.removeAll(KNOWN);
         // Other bundles read these, and judge them.
         unknown.removeIf(u -> u.startsWith("console.") || u.startsWith("metrics."));
-        unknown.forEach(u -> problems.add(file + ": unknown setting " + u + "; there is " + String.join(", ", KNOWN)));
+        unknown.forEach(
+                u -> problems.add(file + ": unknown setting " + u + "; valid settings: " + String.join(", ", KNOWN)));
         int jolokia = port(file, read, "jolokia.port", JOLOKIA_PORT, problems);
         int jmx = port(file, read, "jmx.port", JMX_PORT, problems);
         if (jolokia == jmx && jolokia != 0) {
-            problems.add(file + ": jolokia.port and jmx.port are both " + jmx + ", so there is no remote JMX; give it"
-                    + " another port");
+            problems.add(file + ": jolokia.port and jmx.port are both " + jmx + ", so remote JMX is disabled;"
+                    + " set jmx.port to another port");
             jmx = 0;
         }
         return new ManagementSettings(jolokia, jmx, Listener.of("jolokia", file, read, problems), problems);
@@ -59,8 +60,7 @@ record ManagementSettings(int jolokiaPort, int jmxPort, Listener jolokia, List<S
         if (value.matches("[0-9]{1,5}") && Integer.parseInt(value) <= LAST_PORT) {
             return Integer.parseInt(value);
         }
-        problems.add(
-                file + ": " + name + "=" + value + " is no port from 0 to " + LAST_PORT + "; " + usual + " is used");
+        problems.add(file + ": " + name + "=" + value + " is not a port from 0 to " + LAST_PORT + "; using " + usual);
         return usual;
     }
 }

@@ -85,7 +85,7 @@ final class GuardedServer implements InvocationHandler {
         boolean allowed = ABOUT_ALL.contains(method);
         if (arguments != null && arguments.length > 0 && arguments[0] instanceof ObjectName name) {
             if (!AccessRules.readable(name)) {
-                throw new InstanceNotFoundException(name + " is not to be seen from outside this process");
+                throw new InstanceNotFoundException(name + " is not accessible from outside this process");
             }
             allowed = READING.contains(method)
                     || method.equals("invoke") && AccessRules.invocable(name, (String) arguments[1]);
@@ -99,7 +99,7 @@ final class GuardedServer implements InvocationHandler {
     private Object pass(Method method, Object[] arguments) throws Throwable {
         String user = CallingUser.name();
         if (!user.equals("local") && !reader.test(user)) {
-            throw new SecurityException(user + " may no longer see this cluster");
+            throw new SecurityException(user + " no longer has permission to read this cluster");
         }
         try {
             return method.invoke(server, arguments);

@@ -132,7 +132,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
         try {
             jolokia.stop();
         } catch (IllegalStateException e) {
-            log.debug("Jolokia stopped while the process ends: {}", e.getMessage());
+            log.debug("Jolokia stopped during process shutdown: {}", e.getMessage());
         }
         http.stop(0);
         workers.shutdownNow();

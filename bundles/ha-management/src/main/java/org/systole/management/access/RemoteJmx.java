@@ -109,18 +109,18 @@ public final class RemoteJmx implements AutoCloseable {
         @Override
         public Subject authenticate(Object credentials) {
             if (!(credentials instanceof String[] pair) || pair.length != 2 || pair[0] == null || pair[1] == null) {
-                throw new SecurityException("user and password are needed");
+                throw new SecurityException("user name and password are required");
             }
             String from = from();
             Logins.Attempt attempt = logins.logIn(pair[0], pair[1], from, "JMX");
             if (attempt.seconds() > 0) {
-                throw new SecurityException(
-                        "after a wrong password the next try counts in " + attempt.seconds() + " s");
+                throw new SecurityException("a previous login failed; try again in " + attempt.seconds() + " s");
             }
-            Account account = attempt.account().orElseThrow(() -> new SecurityException("wrong user or password"));
+            Account account =
+                    attempt.account().orElseThrow(() -> new SecurityException("invalid user name or password"));
             if (!account.readsAll()) {
-                throw new SecurityException(
-                        account.name() + " may read only a part of the cluster, and MBeans show all of it");
+                throw new SecurityException(account.name()
+                        + " may read only part of the cluster, but JMX requires read access to all of it");
             }
             return CallingUser.subject(account.name(), from);
         }
@@ -139,12 +139,12 @@ public final class RemoteJmx implements AutoCloseable {
         try {
             connector.stop();
         } catch (IOException e) {
-            log.debug("Remote JMX did not end in order: {}", e.getMessage());
+            log.debug("Remote JMX did not shut down cleanly: {}", e.getMessage());
         }
         try {
             UnicastRemoteObject.unexportObject(registry, true);
         } catch (NoSuchObjectException e) {
-            log.debug("The registry of remote JMX was gone already: {}", e.getMessage());
+            log.debug("The remote JMX registry was already closed: {}", e.getMessage());
         }
     }
 }

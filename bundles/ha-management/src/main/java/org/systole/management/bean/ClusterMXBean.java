@@ -8,34 +8,34 @@ public interface ClusterMXBean {
     @Description("Name of the cluster; empty when it has none")
     String getName();
 
-    @Description("The node that answers")
+    @Description("Name of the local node")
     String getNode();
 
     @Description("Version of Systole on this node")
     String getVersion();
 
-    @Description("Version of configuration and status: admin_epoch.epoch.num_updates")
+    @Description("Version of the configuration and status: admin_epoch.epoch.num_updates")
     String getConfiguration();
 
-    @Description("Who changed the configuration last, and with what")
+    @Description("User and client that last changed the configuration")
     String getLastChange();
 
-    @Description("The node that plans; empty when nobody does")
+    @Description("The coordinator (DC); empty when there is none")
     String getCoordinator();
 
     @Description("Whether this node has quorum")
     boolean isQuorate();
 
-    @Description("Whether the cluster leaves all resources alone")
+    @Description("Whether the cluster is in maintenance mode")
     boolean isMaintenance();
 
-    @Description("Whether there is nothing to look at")
+    @Description("Whether the cluster has no problems")
     boolean isHealthy();
 
     @Description("OK, WARN or CRITICAL")
     String getHealthStatus();
 
-    @Description("What to look at, worst first")
+    @Description("Current problems, most severe first")
     List<String> getProblems();
 
     @Description("Failed operations")
@@ -50,7 +50,7 @@ public interface ClusterMXBean {
     @Description("Nodes in standby")
     int getStandbyNodes();
 
-    @Description("Nodes that may run something although nobody can talk to them, and wait for fencing")
+    @Description("Unclean nodes: they are unreachable, may still run resources, and must be fenced")
     int getUncleanNodes();
 
     @Description("Primitives in the configuration")
@@ -59,48 +59,48 @@ public interface ClusterMXBean {
     @Description("Primitives that are active")
     int getRunningResources();
 
-    @Description("Primitives that are stopped although nobody asked for it")
+    @Description("Primitives that are stopped but not disabled")
     int getStoppedResources();
 
     @Description("Primitives that failed")
     int getFailedResources();
 
-    @Description("Primitives the cluster gave up on")
+    @Description("Primitives that are blocked until an operator intervenes")
     int getBlockedResources();
 
-    @Description("When these values were taken, in milliseconds since the epoch")
+    @Description("When these values were collected, in milliseconds since the epoch")
     long getLastUpdated();
 
     @Description("Age of these values in seconds")
     double getSecondsSinceUpdate();
 
-    @Description("The first screen: verdict, problems, where things are")
+    @Description("Status summary: overall health, problems and resource locations")
     String status();
 
     @Description("crm_mon -1 -r, in the given format")
     String report(@Description("text, xml or json") String format);
 
-    @Description("Everything an expert would look at first")
+    @Description("Diagnostic summary for troubleshooting")
     String diagnose();
 
-    @Description("Leaves all resources as they are, until resumed")
+    @Description("Puts the cluster into maintenance mode; resources stay as they are until resume")
     String maintain();
 
-    @Description("Takes care of the resources again")
+    @Description("Takes the cluster out of maintenance mode")
     String resume();
 
-    @Description("Stops everything on all nodes and lets them leave")
+    @Description("Drains all nodes: stops all resources so that the nodes can leave")
     String drainAll();
 
-    @Description("What an operation of this bean would lead to, without doing it")
+    @Description("Shows the effect of an operation of this MBean without executing it")
     String dryRun(@Description("maintain, resume or drainAll") String verb);
 
-    @Description("Who asked for which change lately, at any node, and what came of it")
+    @Description("Recent audit log records of all nodes: who requested which change, and the result")
     String audit();
 
-    @Description("Makes an archive of logs, states and plans of all nodes, without secrets, and says where it is")
+    @Description("Creates an archive of all nodes' logs, states and plans, without secrets, and returns its path")
     String collect();
 
-    @Description("Runs a command as the command line would")
-    String run(@Description("the program, then its words") List<String> words);
+    @Description("Runs a command as on the command line")
+    String run(@Description("the command name, followed by its arguments") List<String> words);
 }

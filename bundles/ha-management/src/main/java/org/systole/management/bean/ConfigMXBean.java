@@ -9,34 +9,34 @@ public interface ConfigMXBean {
     @Description("Version: admin_epoch.epoch.num_updates")
     String getVersion();
 
-    @Description("Who changed it last, and with what")
+    @Description("User and client that last changed the configuration")
     String getLastChange();
 
     @Description("The part that an XPath selects, such as //group")
     String query(@Description("XPath; empty for everything") String xpath);
 
-    @Description("What is wrong with the running configuration")
+    @Description("Checks the current configuration and returns its errors and warnings")
     String verify();
 
-    @Description("Merges XML into what has its name and id, and adds what is not there")
+    @Description("Merges XML into the element with the same name and id, and adds missing elements")
     String modify(@Description("XML") String xml);
 
     @Description("Removes the first object with this name and these attributes")
     String delete(@Description("XML, such as <primitive id=\"old\"/>") String xml);
 
-    @Description("The versions this node remembers, newest first, at most 60; times in seconds since the epoch")
+    @Description("Configuration versions stored on this node, newest first, at most 60; times in epoch seconds")
     List<Version> getVersions();
 
-    @Description("The configuration as it was in a version")
+    @Description("The configuration at the given version")
     String show(@Description("a version, such as 0.12") String version);
 
-    @Description("What has changed since a version")
+    @Description("Changes since the given version")
     String difference(@Description("a version, such as 0.12") String version);
 
-    @Description("Makes the configuration what it was in a version; refused if running services would stop")
+    @Description("Rolls the configuration back to the given version; refused if running services would stop")
     String rollback(@Description("a version, such as 0.12") String version);
 
-    @Description("What modify, delete or rollback would lead to, without doing it")
+    @Description("Shows the effect of modify, delete or rollback without executing it")
     String dryRun(
             @Description("modify, delete or rollback") String verb,
             @Description("XML; for rollback the version") String argument);

@@ -4,7 +4,7 @@ import java.util.List;
 import org.systole.management.event.Event;
 
 /** What happened. */
-@Description("What happened, as notifications and for asking later")
+@Description("Cluster events, as notifications and as a history that can be queried")
 public interface EventsMXBean {
     @Description("Number of the newest event on this node; 0 before the first")
     long getLastEvent();
@@ -13,5 +13,5 @@ public interface EventsMXBean {
     List<Event> getRecent();
 
     @Description("Events with a higher number, oldest first; the newest 1000 are kept")
-    List<Event> eventsSince(@Description("number of the last event known") long id);
+    List<Event> eventsSince(@Description("number of the last known event") long id);
 }

@@ -168,9 +168,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
             server.registerMBean(new DescribedBean<>(bean, type, notices.emitter()), name);
             registered.add(name);
         } catch (InstanceAlreadyExistsException e) {
-            log.error(
-                    "SY-1810 MBean {} is there already, so this bundle's is not registered; is it started twice?",
-                    name);
+            log.error("SY-1810 Cannot register MBean {}: it is already registered. Is the bundle started twice?", name);
         } catch (JMException e) {
             throw new IllegalStateException("MBean " + name + " cannot be registered", e);
         }
@@ -182,7 +180,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
                 server.unregisterMBean(name);
             }
         } catch (InstanceNotFoundException e) {
-            log.debug("MBean {} was gone before it was removed.", name);
+            log.debug("MBean {} was already unregistered.", name);
         } catch (JMException e) {
             log.warn("SY-1811 MBean {} cannot be removed: {}", name, e.getMessage());
         }

@@ -3,20 +3,20 @@ package org.systole.management.bean;
 import java.util.List;
 
 /** Who is here. */
-@Description("The nodes this node hears")
+@Description("The nodes that this node can reach")
 public interface MembershipMXBean {
-    @Description("Nodes this node hears, itself among them")
+    @Description("Reachable nodes, including this one")
     List<String> getPresent();
 
-    @Description("Configured nodes it does not hear")
+    @Description("Configured nodes that are unreachable")
     List<String> getAbsent();
 
-    @Description("How many it hears")
+    @Description("Number of reachable nodes")
     int getPresentNodes();
 
-    @Description("The node that plans; empty when nobody does")
+    @Description("The coordinator (DC); empty when there is none")
     String getCoordinator();
 
-    @Description("Term of the leadership; only grows")
+    @Description("Raft term; it never decreases")
     long getTerm();
 }

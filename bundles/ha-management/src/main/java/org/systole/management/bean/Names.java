@@ -32,7 +32,7 @@ final class Names {
         try {
             return new ObjectName(text);
         } catch (MalformedObjectNameException e) {
-            throw new IllegalArgumentException(text + " is no object name", e);
+            throw new IllegalArgumentException(text + " is not a valid object name", e);
         }
     }
 }

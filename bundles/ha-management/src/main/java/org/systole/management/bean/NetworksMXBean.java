@@ -6,9 +6,9 @@ import java.util.Map;
 /** The ways between the nodes. */
 @Description("The networks between the nodes, as this node sees them")
 public interface NetworksMXBean {
-    @Description("Whether every network connects this node with all that are present")
+    @Description("Whether every network connects this node to all reachable nodes")
     boolean isWhole();
 
-    @Description("By name of a network, the present nodes that it does not connect with this one")
+    @Description("For each network, the reachable nodes that cannot be reached over that network")
     Map<String, List<String>> getLost();
 }

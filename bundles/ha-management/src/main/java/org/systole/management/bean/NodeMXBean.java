@@ -6,72 +6,72 @@ import java.util.SortedMap;
 /** One node. */
 @Description("A node of the cluster")
 public interface NodeMXBean {
-    @Description("Its name")
+    @Description("Name of the node")
     String getName();
 
-    @Description("Its id in the configuration")
+    @Description("Id of the node in the configuration")
     String getId();
 
-    @Description("Its state in the words of crm_mon, such as online, standby, UNCLEAN (offline)")
+    @Description("State as crm_mon shows it, such as online, standby, UNCLEAN (offline)")
     String getState();
 
-    @Description("Whether it is a member")
+    @Description("Whether the node is a member")
     boolean isOnline();
 
-    @Description("Whether it is in standby, and so runs nothing")
+    @Description("Whether the node is in standby, in which it runs no resources")
     boolean isStandby();
 
-    @Description("Whether its resources are left alone")
+    @Description("Whether the node is in maintenance mode")
     boolean isMaintenance();
 
-    @Description("Whether it may run something although nobody can talk to it")
+    @Description("Whether the node is unclean: it is unreachable and may still run resources")
     boolean isUnclean();
 
-    @Description("Whether it is joining")
+    @Description("Whether the node is joining")
     boolean isPending();
 
-    @Description("Whether it plans for the cluster")
+    @Description("Whether the node is the coordinator (DC)")
     boolean isCoordinator();
 
-    @Description("Whether the answering node hears it")
+    @Description("Whether the local node can reach the node")
     boolean isPresent();
 
-    @Description("Whether it is the answering node")
+    @Description("Whether this is the local node")
     boolean isLocal();
 
-    @Description("Primitives active on it")
+    @Description("Primitives that are active on the node")
     List<String> getResources();
 
-    @Description("Its attributes")
+    @Description("Node attributes")
     SortedMap<String, String> getAttributes();
 
-    @Description("Agents it offers")
+    @Description("Resource agents available on the node")
     List<String> getAgents();
 
-    @Description("Lets it run nothing")
+    @Description("Puts the node into standby")
     String standby();
 
-    @Description("Lets it run things again")
+    @Description("Takes the node out of standby")
     String online();
 
-    @Description("Stops everything on it and lets it leave")
+    @Description("Drains the node: stops or moves its resources so that it can leave")
     String drain();
 
-    @Description("Switches it off and leaves it off")
+    @Description("Fences the node and leaves it powered off")
     String fence();
 
-    @Description("Switches it off and on again")
+    @Description("Fences the node and powers it on again")
     String reboot();
 
-    @Description("Vouches that it is down and runs nothing; wrong, this costs data")
+    @Description("Confirms that the node is down and runs nothing; a false confirmation can corrupt data")
     String confirmDown();
 
-    @Description("Leaves everything on it as it is, until resumed")
+    @Description("Puts the node into maintenance mode; its resources stay as they are until resume")
     String maintain();
 
-    @Description("Takes care of it again")
+    @Description("Takes the node out of maintenance mode")
     String resume();
 
-    @Description("What an operation of this bean would lead to, without doing it")
+    @Description("Shows the effect of an operation of this MBean without executing it")
     String dryRun(@Description("standby, online, drain, fence, reboot, confirmDown, maintain or resume") String verb);
 }

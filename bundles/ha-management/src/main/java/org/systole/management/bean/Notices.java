@@ -23,8 +23,8 @@ final class Notices {
                 new MBeanNotificationInfo(
                         ViewChanges.TYPES.toArray(String[]::new),
                         Notification.class.getName(),
-                        "Something happened; the sequence number is the number of the event on this node, and the user"
-                                + " data the node or resource concerned")));
+                        "A cluster event; the sequence number is the event's number on this node, and the user"
+                                + " data is the affected node or resource")));
     }
 
     /** For a bean that sends nothing. */

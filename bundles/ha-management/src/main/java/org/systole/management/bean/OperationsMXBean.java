@@ -4,11 +4,11 @@ import java.util.List;
 import org.systole.core.console.Instruments.Activity;
 
 /** What agents are doing now. */
-@Description("The operations that agents are carrying out now, on all nodes")
+@Description("Resource operations in progress on all nodes")
 public interface OperationsMXBean {
-    @Description("Operations under way; times in seconds since the epoch")
+    @Description("Operations in progress; times in seconds since the epoch")
     List<Activity> getUnderWay();
 
-    @Description("How many are under way")
+    @Description("Number of operations in progress")
     int getNumber();
 }

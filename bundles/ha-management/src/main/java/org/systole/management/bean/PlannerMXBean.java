@@ -3,26 +3,26 @@ package org.systole.management.bean;
 import java.util.List;
 
 /** What the cluster is about to do. */
-@Description("The plan")
+@Description("The scheduler's current plan")
 public interface PlannerMXBean {
-    @Description("Whether nothing is left to do")
+    @Description("Whether the plan has no remaining steps")
     boolean isIdle();
 
-    @Description("What is done or about to be done, in a possible order")
+    @Description("Steps that are in progress or pending, in a possible order")
     List<String> getSteps();
 
-    @Description("What should be done but cannot, and why")
+    @Description("Steps that are blocked, with the reasons")
     List<String> getBlocked();
 
-    @Description("What the planner warns of")
+    @Description("Scheduler warnings")
     List<String> getWarnings();
 
-    @Description("Why a resource is where it is, or is not running")
+    @Description("Explains where a resource runs, or why it is not running")
     String why(@Description("id of the resource") String resource);
 
-    @Description("The same for one node")
+    @Description("Explains why a resource does or does not run on the given node")
     String whyOn(@Description("id of the resource") String resource, @Description("name of the node") String node);
 
-    @Description("What a command would lead to, without doing it")
-    String forecast(@Description("the program, then its words") List<String> words);
+    @Description("Shows the effect of a command without executing it")
+    String forecast(@Description("the command name, followed by its arguments") List<String> words);
 }

@@ -5,87 +5,86 @@ import java.util.List;
 /** One primitive, group or clone. */
 @Description("A resource of the cluster: a primitive, group or clone")
 public interface ResourceMXBean {
-    @Description("Its id")
+    @Description("Id of the resource")
     String getId();
 
     @Description("primitive, group or clone")
     String getKind();
 
-    @Description("The group or clone around it; empty for none")
+    @Description("The group or clone that contains the resource; empty for none")
     String getParent();
 
     @Description("The agent of a primitive, class:provider:type")
     String getAgent();
 
-    @Description(
-            "Its role: Started, Stopped, Promoted, Unpromoted, Starting, Stopping, Unknown; of a group also Partial")
+    @Description("Role: Started, Stopped, Promoted, Unpromoted, Starting, Stopping, Unknown; for a group also Partial")
     String getRole();
 
-    @Description("Whether it is active somewhere")
+    @Description("Whether the resource is active on any node")
     boolean isRunning();
 
-    @Description("Where it is active")
+    @Description("Nodes on which the resource is active")
     List<String> getNodes();
 
-    @Description("Whether the cluster starts and stops it")
+    @Description("Whether the resource is managed: the cluster starts and stops it")
     boolean isManaged();
 
-    @Description("Whether it is stopped on purpose")
+    @Description("Whether the resource is disabled (stopped by an operator)")
     boolean isDisabled();
 
-    @Description("Whether it failed")
+    @Description("Whether the resource has failed")
     boolean isFailed();
 
-    @Description("Whether the cluster gave up on it until someone helps")
+    @Description("Whether the resource is blocked until an operator intervenes")
     boolean isBlocked();
 
-    @Description("Why it is not running, in a few words")
+    @Description("Short reason why the resource is not running")
     String getNote();
 
-    @Description("Failures counted on all nodes")
+    @Description("Fail count, summed over all nodes")
     long getFailCount();
 
-    @Description("Ids of what is in it")
+    @Description("Ids of the member resources")
     List<String> getMembers();
 
-    @Description("Lets it run")
+    @Description("Enables the resource so that the cluster starts it")
     String start();
 
-    @Description("Stops it and keeps it stopped")
+    @Description("Stops the resource and keeps it stopped")
     String stop();
 
-    @Description("Moves it; leaves no constraint behind if it stays by itself. Waits until it is there")
+    @Description("Moves the resource and waits for the move; leaves no constraint if it stays there without one")
     String move(@Description("name of the node") String node);
 
-    @Description("Removes what moves and bans left behind")
+    @Description("Removes the constraints that move and ban created")
     String clear();
 
-    @Description("Forgets failures, so that it is tried again")
+    @Description("Clears the resource's failures so that the cluster retries it")
     String cleanup();
 
-    @Description("Lets the cluster start and stop it")
+    @Description("Makes the resource managed: the cluster starts and stops it")
     String manage();
 
-    @Description("Keeps the cluster from starting and stopping it")
+    @Description("Makes the resource unmanaged: the cluster does not start or stop it")
     String unmanage();
 
-    @Description("Keeps it off a node, until clear")
+    @Description("Bans the resource from a node until clear is called")
     String ban(@Description("name of the node") String node);
 
-    @Description("Forgets what is known about it, so that it is looked at again")
+    @Description("Discards the resource's recorded state so that it is probed again")
     String refresh();
 
-    @Description("Takes it for failed on a node, so that the cluster recovers it")
+    @Description("Marks the resource as failed on a node so that the cluster recovers it")
     String fail(@Description("name of the node") String node);
 
-    @Description("Why it is where it is, or is not running")
+    @Description("Explains where the resource runs, or why it is not running")
     String why();
 
-    @Description("The same for one node")
+    @Description("Explains why the resource does or does not run on the given node")
     String whyOn(@Description("name of the node") String node);
 
-    @Description("What an operation of this bean would lead to, without doing it")
+    @Description("Shows the effect of an operation of this MBean without executing it")
     String dryRun(
             @Description("start, stop, move, clear, cleanup, manage, unmanage, ban, refresh or fail") String verb,
-            @Description("name of the node for move, ban and fail, else empty") String node);
+            @Description("name of the node for move, ban and fail; otherwise empty") String node);
 }

@@ -10,7 +10,7 @@ final class Verbs {
     static String known(String verb, String... all) {
         if (!List.of(all).contains(verb)) {
             throw new IllegalArgumentException(
-                    "'" + verb + "' is no operation of this bean; there is: " + String.join(", ", all));
+                    "'" + verb + "' is not an operation of this MBean; valid operations: " + String.join(", ", all));
         }
         return verb;
     }

@@ -60,7 +60,7 @@ public final class ClusterWatch implements AutoCloseable {
         try {
             return console.view();
         } catch (IllegalStateException e) {
-            log.warn("SY-1812 There is no cluster to look at: {}", e.getMessage());
+            log.warn("SY-1812 The cluster state is unavailable: {}", e.getMessage());
             return ClusterView.unknown(e.getMessage(), System.currentTimeMillis());
         }
     }
@@ -107,7 +107,9 @@ public final class ClusterWatch implements AutoCloseable {
         } catch (RuntimeException e) {
             // One bad look must not end all others: the executor drops a task that throws.
             if (!failing) {
-                log.warn("SY-1813 The cluster cannot be looked at; MBeans keep their last values until it can.", e);
+                log.warn(
+                        "SY-1813 Cannot read the cluster state; MBeans keep their last values until a read succeeds.",
+                        e);
             }
             failing = true;
         }

@@ -72,21 +72,28 @@ public final class ViewChanges {
             add(
                     after.quorate() ? "cluster.quorum.regained" : "cluster.quorum.lost",
                     "",
-                    after.quorate() ? "This node has quorum." : "This node has no quorum: nothing new is started.");
+                    after.quorate()
+                            ? "This node has quorum."
+                            : "This node has no quorum: no resources will be started.");
         }
         if (!before.coordinator().equals(after.coordinator())) {
             add(
                     "cluster.coordinator.changed",
                     after.coordinator(),
-                    after.coordinator().isEmpty() ? "Nobody coordinates." : after.coordinator() + " coordinates now.");
+                    after.coordinator().isEmpty()
+                            ? "There is no coordinator."
+                            : after.coordinator() + " is now the coordinator.");
         }
         if (before.maintenance() != after.maintenance()) {
-            add("cluster.maintenance.changed", "", after.maintenance() ? "Maintenance begins." : "Maintenance ends.");
+            add(
+                    "cluster.maintenance.changed",
+                    "",
+                    after.maintenance() ? "Maintenance mode is on." : "Maintenance mode is off.");
         }
         String version = configuration(after);
         if (!configuration(before).equals(version)) {
             String by = after.changedBy().isEmpty() ? "" : " by " + after.changedBy();
-            add("config.changed", "", "The configuration is at " + version + by + ".");
+            add("config.changed", "", "The configuration was changed to version " + version + by + ".");
         }
     }
 
@@ -111,7 +118,7 @@ public final class ViewChanges {
             }
             String offline = node.drained() ? "node.left" : "node.lost";
             String type = node.online() == was.online() ? "node.changed" : node.online() ? "node.online" : offline;
-            add(type, node.name(), node.name() + " was " + was.state() + " and is " + node.state() + ".");
+            add(type, node.name(), node.name() + " changed from " + was.state() + " to " + node.state() + ".");
         }
     }
 
@@ -164,13 +171,13 @@ public final class ViewChanges {
                         && !now.nodes().isEmpty()) {
             add("resource.started", id, id + " is " + now.role() + " on " + String.join(" and ", now.nodes()) + ".");
         } else if (!was.nodes().isEmpty() && now.nodes().isEmpty()) {
-            add("resource.stopped", id, id + " is stopped; it was on " + String.join(" and ", was.nodes()) + ".");
+            add("resource.stopped", id, id + " stopped on " + String.join(" and ", was.nodes()) + ".");
         } else if (!was.nodes().equals(now.nodes()) && settled(now)) {
             add(
                     "resource.moved",
                     id,
-                    id + " was on " + String.join(" and ", was.nodes()) + " and is on "
-                            + String.join(" and ", now.nodes()) + ".");
+                    id + " moved from " + String.join(" and ", was.nodes()) + " to " + String.join(" and ", now.nodes())
+                            + ".");
         } else if (!Objects.equals(was.role(), now.role())
                 || was.failed() != now.failed()
                 || was.managed() != now.managed()) {

@@ -42,14 +42,12 @@ public final class AdminPassword {
             String password = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
             Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
             Files.writeString(file, password + "\n", StandardOpenOption.WRITE);
-            log.info("A password for the user {} was made; it stands in {}.", Logins.ADMIN, file);
+            log.info("Generated a password for user {}; it is stored in {}.", Logins.ADMIN, file);
         } catch (FileAlreadyExistsException e) {
-            log.debug("The password for the user {} stands in {}.", Logins.ADMIN, file);
+            log.debug("The password for user {} is stored in {}.", Logins.ADMIN, file);
         }
         if (!Files.getPosixFilePermissions(file).equals(OWNER_ONLY)) {
-            log.warn(
-                    "SY-1814 {} could be read by others than its owner; its mode is 0600 now. Change the password.",
-                    file);
+            log.warn("SY-1814 {} was readable by other users; its mode is now 0600. Change the password.", file);
             Files.setPosixFilePermissions(file, OWNER_ONLY);
         }
         return new AdminPassword(file);
@@ -77,7 +75,7 @@ public final class AdminPassword {
                     real.getBytes(StandardCharsets.UTF_8), password.getBytes(StandardCharsets.UTF_8));
             return !real.isEmpty() & same & Logins.ADMIN.equals(user);
         } catch (IOException e) {
-            log.error("SY-1815 {} cannot be read, so nobody can log in: {}", file, e.getMessage());
+            log.error("SY-1815 Cannot read {}, so admin cannot log in: {}", file, e.getMessage());
             return false;
         }
     }

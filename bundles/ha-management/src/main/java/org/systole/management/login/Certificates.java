@@ -57,24 +57,24 @@ public final class Certificates {
             Certificate[] chain = CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
                     .toArray(Certificate[]::new);
             if (chain.length == 0) {
-                throw new IOException(certificate + " holds no certificate");
+                throw new IOException(certificate + " contains no certificate");
             }
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
             store.setKeyEntry("console", key(key, chain[0].getPublicKey().getAlgorithm()), STORE.toCharArray(), chain);
             return context(store);
         } catch (NoSuchFileException e) {
-            throw new IOException("there is no file " + e.getFile(), e);
+            throw new IOException("file not found: " + e.getFile(), e);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(
-                    certificate + " and " + key + " make no certificate with its key: " + e.getMessage(), e);
+                    certificate + " and " + key + " are not a valid certificate and key: " + e.getMessage(), e);
         }
     }
 
     private static PrivateKey key(Path file, String algorithm) throws IOException, GeneralSecurityException {
         Matcher found = KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
         if (!found.find()) {
-            throw new InvalidKeySpecException("the key is not in the form PKCS#8 without a password; this makes it so:"
+            throw new InvalidKeySpecException("the key is not an unencrypted PKCS#8 key; convert it with:"
                     + " openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW");
         }
         byte[] encoded = Base64.getMimeDecoder().decode(found.group(1));
@@ -96,16 +96,16 @@ public final class Certificates {
             byte[] digest = MessageDigest.getInstance("SHA-256")
                     .digest(store.getCertificate("console").getEncoded());
             log.info(
-                    "{} is a certificate of the node's own; browsers ask whether to trust it. Its fingerprint"
+                    "{} is a self-signed certificate; browsers will ask whether to trust it. Its fingerprint"
                             + " (SHA-256) is {}.",
                     file,
                     HexFormat.ofDelimiter(":").withUpperCase().formatHex(digest));
             return context(store);
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + " cannot be used: " + e.getMessage() + "; delete it for a new one", e);
+            throw new IOException(file + " cannot be used: " + e.getMessage() + "; delete it to generate a new one", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("the node ends", e);
+            throw new IOException("the node is shutting down", e);
         }
     }
 
@@ -160,7 +160,7 @@ public final class Certificates {
         String words = Files.readString(said).strip();
         try {
             if (!ended || !Files.exists(fresh)) {
-                throw new IOException("keytool made no certificate: " + words);
+                throw new IOException("keytool failed to create a certificate: " + words);
             }
             Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-------"));
             Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);

@@ -30,15 +30,15 @@ public record Listener(String name, InetAddress address, String certificate, Str
     public static Listener of(String name, Path file, Properties read, List<String> problems) {
         String value = read.getProperty(name + ".address", "127.0.0.1").strip();
         InetAddress address = literal(value).orElseGet(() -> {
-            problems.add(file + ": " + name + ".address=" + value + " is no address, such as 192.0.2.7, or 0.0.0.0 for"
-                    + " every one of this node; 127.0.0.1 is used");
+            problems.add(file + ": " + name + ".address=" + value + " is not an IP address (such as 192.0.2.7, or"
+                    + " 0.0.0.0 for all addresses); using 127.0.0.1");
             return InetAddress.getLoopbackAddress();
         });
         String certificate = read.getProperty(name + ".certificate", "").strip();
         String key = read.getProperty(name + ".key", "").strip();
         if (certificate.isEmpty() != key.isEmpty()) {
-            problems.add(file + ": " + name + ".certificate and " + name + ".key belong together; the node uses a"
-                    + " certificate of its own");
+            problems.add(file + ": " + name + ".certificate and " + name + ".key must be set together; using a"
+                    + " self-signed certificate");
         }
         return new Listener(
                 name, address, certificate, key, file.toAbsolutePath().getParent());

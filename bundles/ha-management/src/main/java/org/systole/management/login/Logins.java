@@ -83,7 +83,7 @@ public final class Logins {
                 : accounts.logIn(user, password);
         if (account.isEmpty()) {
             throttle.failed(who);
-            log.warn("SY-1807 A login to {} from {} with a wrong user or password was refused.", entrance, from);
+            log.warn("SY-1807 Refused a login to {} from {}: invalid user name or password.", entrance, from);
         } else {
             throttle.passed(who);
             seal.ifPresent(s -> remember(known, s));

@@ -26,7 +26,7 @@ record PasswordSeal(SecretKeySpec key) {
                     .withoutPadding()
                     .encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no " + FUNCTION, e);
+            throw new IllegalStateException("this Java runtime does not support " + FUNCTION, e);
         }
     }
 

@@ -48,7 +48,7 @@ class ViewChangesTest {
     @Test
     void aMoveNamesBothNodes() {
         assertThat(ViewChanges.between(web("Started", "node1"), web("Started", "node2")))
-                .containsExactly(new Change("org.systole.resource.moved", "web", "web was on node1 and is on node2."));
+                .containsExactly(new Change("org.systole.resource.moved", "web", "web moved from node1 to node2."));
     }
 
     @Test
