@@ -1,4 +1,4 @@
-# promtool test rules alerts-test.yml: each alert comes when it should, and none comes from a healthy cluster.
+# promtool test rules alerts-test.yml: each alert fires when it should, and none fires for a healthy cluster.
 rule_files: [alerts.yml]
 evaluation_interval: 1m
 tests:
@@ -11,7 +11,7 @@ tests:
         alertname: SystoleNodeSilent
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', job: 'systole', instance: 'node1:9664', severity: 'critical'}
-            exp_annotations: {summary: 'node1:9664 gives no metrics', runbook: 'docs/monitoring.md#systolenodesilent'}
+            exp_annotations: {summary: 'node1:9664 cannot be scraped', runbook: 'docs/monitoring.md#systolenodesilent'}
   - name: SystoleStateOld
     interval: 1m
     input_series:
@@ -43,7 +43,7 @@ tests:
         alertname: SystoleNoSpareNode
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', severity: 'warning'}
-            exp_annotations: {summary: 'A node is missing, and the next that is lost takes the quorum with it', runbook: 'docs/monitoring.md#systolenosparenode'}
+            exp_annotations: {summary: 'A node is missing; one more node failure will cause quorum loss', runbook: 'docs/monitoring.md#systolenosparenode'}
   - name: SystoleNodeOffline
     interval: 1m
     input_series:
@@ -64,7 +64,7 @@ tests:
         alertname: SystoleNodeUnclean
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', node: 'node2', severity: 'critical'}
-            exp_annotations: {summary: 'node2 may still run something, and nobody can tell', runbook: 'docs/monitoring.md#systolenodeunclean'}
+            exp_annotations: {summary: 'node2 is unclean and may still be running resources', runbook: 'docs/monitoring.md#systolenodeunclean'}
   - name: SystoleNodeStandby
     interval: 1m
     input_series:
@@ -105,7 +105,7 @@ tests:
         alertname: SystoleServiceDown
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', resource: 'web', severity: 'critical'}
-            exp_annotations: {summary: 'web runs nowhere', runbook: 'docs/monitoring.md#systoleservicedown'}
+            exp_annotations: {summary: 'web is not running on any node', runbook: 'docs/monitoring.md#systoleservicedown'}
   - name: SystoleServiceFailed
     interval: 1m
     input_series:
@@ -115,7 +115,7 @@ tests:
         alertname: SystoleServiceFailed
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', resource: 'web', severity: 'critical'}
-            exp_annotations: {summary: 'web failed, and the cluster does not mend it', runbook: 'docs/monitoring.md#systoleservicefailed'}
+            exp_annotations: {summary: 'web has failed and has not been recovered', runbook: 'docs/monitoring.md#systoleservicefailed'}
   - name: SystoleServiceUnmanaged
     interval: 1m
     input_series:
@@ -125,7 +125,7 @@ tests:
         alertname: SystoleServiceUnmanaged
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', resource: 'web', severity: 'warning'}
-            exp_annotations: {summary: 'Nobody looks after web', runbook: 'docs/monitoring.md#systoleserviceunmanaged'}
+            exp_annotations: {summary: 'web is unmanaged', runbook: 'docs/monitoring.md#systoleserviceunmanaged'}
   - name: SystoleFailuresRise
     interval: 1m
     input_series:
@@ -135,7 +135,7 @@ tests:
         alertname: SystoleFailuresRise
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', node: 'node2', resource: 'web', severity: 'warning'}
-            exp_annotations: {summary: 'web fails again and again on node2', runbook: 'docs/monitoring.md#systolefailuresrise'}
+            exp_annotations: {summary: 'web fails repeatedly on node2', runbook: 'docs/monitoring.md#systolefailuresrise'}
   - name: SystoleOperationSlow
     interval: 1m
     input_series:
@@ -146,7 +146,7 @@ tests:
         alertname: SystoleOperationSlow
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', job: 'systole', instance: 'node1:9664', interval: '10.0', operation: 'monitor', resource: 'web', severity: 'warning'}
-            exp_annotations: {summary: 'monitor of web takes 90% of its limit', runbook: 'docs/monitoring.md#systoleoperationslow'}
+            exp_annotations: {summary: 'monitor of web takes 90% of its timeout', runbook: 'docs/monitoring.md#systoleoperationslow'}
   - name: SystoleFencingFails
     interval: 1m
     input_series:
@@ -166,7 +166,7 @@ tests:
         alertname: SystoleFencingDisabled
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', severity: 'warning'}
-            exp_annotations: {summary: 'Fencing is switched off', runbook: 'docs/monitoring.md#systolefencingdisabled'}
+            exp_annotations: {summary: 'Fencing is disabled', runbook: 'docs/monitoring.md#systolefencingdisabled'}
   - name: SystoleNetworkLost
     interval: 1m
     input_series:
@@ -176,7 +176,7 @@ tests:
         alertname: SystoleNetworkLost
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', node: 'node2', severity: 'warning'}
-            exp_annotations: {summary: 'A network does not reach node2', runbook: 'docs/monitoring.md#systolenetworklost'}
+            exp_annotations: {summary: 'node2 is unreachable on at least one network', runbook: 'docs/monitoring.md#systolenetworklost'}
   - name: SystoleClockWrong
     interval: 1m
     input_series:
@@ -196,7 +196,7 @@ tests:
         alertname: SystolePauses
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', job: 'systole', instance: 'node1:9664', severity: 'warning'}
-            exp_annotations: {summary: 'node1:9664 stands still now and then', runbook: 'docs/monitoring.md#systolepauses'}
+            exp_annotations: {summary: 'node1:9664 has long or frequent process pauses', runbook: 'docs/monitoring.md#systolepauses'}
   - name: SystoleElections
     interval: 1m
     input_series:
@@ -206,7 +206,7 @@ tests:
         alertname: SystoleElections
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', severity: 'warning'}
-            exp_annotations: {summary: 'The nodes elect a leader again and again', runbook: 'docs/monitoring.md#systoleelections'}
+            exp_annotations: {summary: 'Leader elections are too frequent', runbook: 'docs/monitoring.md#systoleelections'}
   - name: SystoleLeftoverMove
     interval: 1m
     input_series:
@@ -226,7 +226,7 @@ tests:
         alertname: SystoleFailover
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', cause: 'node', severity: 'info'}
-            exp_annotations: {summary: 'Services came back after the loss of a node', runbook: 'docs/monitoring.md#systolefailover'}
+            exp_annotations: {summary: 'Services were recovered after the failure of a node', runbook: 'docs/monitoring.md#systolefailover'}
   - name: a healthy cluster
     interval: 1m
     input_series:

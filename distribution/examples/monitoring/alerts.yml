@@ -1,5 +1,5 @@
-# Alerts of a Systole cluster, for Prometheus (rule_files). docs/monitoring.md says what to do about each.
-# Every node tells of the whole cluster, so most of them take the highest of what the nodes say.
+# Alerts of a Systole cluster, for Prometheus (rule_files). docs/monitoring.md has a runbook for each alert.
+# Every node reports the state of the whole cluster, so most rules take the maximum over all nodes.
 groups:
   - name: systole
     rules:
@@ -8,7 +8,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.instance }} gives no metrics'
+          summary: '{{ $labels.instance }} cannot be scraped'
           runbook: docs/monitoring.md#systolenodesilent
       - alert: SystoleStateOld
         expr: 'systole_state_age_seconds > 30'
@@ -29,7 +29,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'A node is missing, and the next that is lost takes the quorum with it'
+          summary: 'A node is missing; one more node failure will cause quorum loss'
           runbook: docs/monitoring.md#systolenosparenode
       - alert: SystoleNodeOffline
         expr: 'max by (cluster, node) (ha_cluster_pacemaker_nodes{status="online"}) == 0'
@@ -43,7 +43,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.node }} may still run something, and nobody can tell'
+          summary: '{{ $labels.node }} is unclean and may still be running resources'
           runbook: docs/monitoring.md#systolenodeunclean
       - alert: SystoleNodeStandby
         expr: 'max by (cluster, node) (ha_cluster_pacemaker_nodes{status="standby"}) == 1'
@@ -71,35 +71,35 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.resource }} runs nowhere'
+          summary: '{{ $labels.resource }} is not running on any node'
           runbook: docs/monitoring.md#systoleservicedown
       - alert: SystoleServiceFailed
         expr: 'max by (cluster, resource) (ha_cluster_pacemaker_resources{status=~"failed|blocked"}) == 1'
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.resource }} failed, and the cluster does not mend it'
+          summary: '{{ $labels.resource }} has failed and has not been recovered'
           runbook: docs/monitoring.md#systoleservicefailed
       - alert: SystoleServiceUnmanaged
         expr: 'max by (cluster, resource) (ha_cluster_pacemaker_resources{managed="false",status="active"}) == 1'
         for: 4h
         labels: {severity: warning}
         annotations:
-          summary: 'Nobody looks after {{ $labels.resource }}'
+          summary: '{{ $labels.resource }} is unmanaged'
           runbook: docs/monitoring.md#systoleserviceunmanaged
       - alert: SystoleFailuresRise
         expr: 'max by (cluster, node, resource) (delta(ha_cluster_pacemaker_fail_count[1h])) >= 3'
         for: 0m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.resource }} fails again and again on {{ $labels.node }}'
+          summary: '{{ $labels.resource }} fails repeatedly on {{ $labels.node }}'
           runbook: docs/monitoring.md#systolefailuresrise
       - alert: SystoleOperationSlow
         expr: 'systole_operation_duration_seconds / systole_operation_timeout_seconds > 0.8'
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.operation }} of {{ $labels.resource }} takes {{ $value | humanizePercentage }} of its limit'
+          summary: '{{ $labels.operation }} of {{ $labels.resource }} takes {{ $value | humanizePercentage }} of its timeout'
           runbook: docs/monitoring.md#systoleoperationslow
       - alert: SystoleFencingFails
         expr: 'max by (cluster, node) (increase(systole_fencing_total{outcome=~"failed|unknown"}[15m])) > 0'
@@ -113,14 +113,14 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: 'Fencing is switched off'
+          summary: 'Fencing is disabled'
           runbook: docs/monitoring.md#systolefencingdisabled
       - alert: SystoleNetworkLost
         expr: 'max by (cluster, node) (systole_networks_lost) > 0'
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: 'A network does not reach {{ $labels.node }}'
+          summary: '{{ $labels.node }} is unreachable on at least one network'
           runbook: docs/monitoring.md#systolenetworklost
       - alert: SystoleClockWrong
         expr: 'abs(systole_clock_offset_seconds) > 5'
@@ -134,14 +134,14 @@ groups:
         for: 0m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.instance }} stands still now and then'
+          summary: '{{ $labels.instance }} has long or frequent process pauses'
           runbook: docs/monitoring.md#systolepauses
       - alert: SystoleElections
         expr: 'max by (cluster) (increase(systole_elections_total[30m])) > 3'
         for: 0m
         labels: {severity: warning}
         annotations:
-          summary: 'The nodes elect a leader again and again'
+          summary: 'Leader elections are too frequent'
           runbook: docs/monitoring.md#systoleelections
       - alert: SystoleLeftoverMove
         expr: 'max by (cluster) (systole_leftover_constraints) > 0'
@@ -155,5 +155,5 @@ groups:
         for: 0m
         labels: {severity: info}
         annotations:
-          summary: 'Services came back after the loss of a {{ $labels.cause }}'
+          summary: 'Services were recovered after the failure of a {{ $labels.cause }}'
           runbook: docs/monitoring.md#systolefailover

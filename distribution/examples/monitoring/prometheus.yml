@@ -1,4 +1,4 @@
-# Scrapes the nodes of one cluster, and alerts. The label "cluster" tells several clusters apart.
+# Scrapes the nodes of one cluster and loads the alert rules. The "cluster" label distinguishes clusters.
 global:
   scrape_interval: 15s
 rule_files: [alerts.yml]

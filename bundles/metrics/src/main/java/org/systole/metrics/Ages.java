@@ -39,12 +39,16 @@ final class Ages {
 
     synchronized List<MetricSnapshot> families(long seconds) {
         Family nodes = new Family(
-                "systole_node_maintenance_age_seconds", "How long a node is in maintenance; 0 if it is not", "node");
+                "systole_node_maintenance_age_seconds",
+                "How long a node has been in maintenance mode; 0 if it is not",
+                "node");
         maintained.keySet().stream()
                 .filter(who -> !who.equals(CLUSTER))
                 .forEach(who -> nodes.with(age(who, seconds), who));
         return List.of(
-                new Family("systole_maintenance_age_seconds", "How long the cluster is in maintenance; 0 if it is not")
+                new Family(
+                                "systole_maintenance_age_seconds",
+                                "How long the cluster has been in maintenance mode; 0 if it is not")
                         .with(age(CLUSTER, seconds))
                         .gauge(),
                 nodes.gauge());

@@ -53,7 +53,7 @@ final class Counts {
     synchronized List<MetricSnapshot> families() {
         Family ended = new Family(
                 "systole_fencing",
-                "Attempts to fence a node, by outcome, since this node's process began",
+                "Fencing attempts by node and outcome since this node's process started",
                 "node",
                 "outcome");
         Family now = new Family("systole_fencing_running", "Whether a node is being fenced", "node");
@@ -64,7 +64,7 @@ final class Counts {
         return List.of(
                 ended.counter(),
                 now.gauge(),
-                new Family("systole_elections", "Elections of a leader since this node's process began")
+                new Family("systole_elections", "Leader elections since this node's process started")
                         .with(elections)
                         .counter());
     }

@@ -32,8 +32,8 @@ final class Endpoint implements AutoCloseable {
     private static final String INDEX =
             """
             /metrics              for Prometheus
-            /health/live          200 while this node goes on
-            /health/ready         200 while it takes part and may run services
+            /health/live          200 while this node is responsive
+            /health/ready         200 while this node is online with quorum and may run services
             /health/group/NAME    200 if the group, clone or resource runs here; ?role=promoted
             """;
 
@@ -81,9 +81,8 @@ final class Endpoint implements AutoCloseable {
             try {
                 respond(exchange);
             } catch (RuntimeException e) {
-                log.error(
-                        "SY-1816 A request for {} failed; this is a mistake in Systole.", exchange.getRequestURI(), e);
-                say(exchange, new Health(500, "this failed by a mistake in Systole, which the node's log has"));
+                log.error("SY-1816 A request for {} failed; this is a bug in Systole.", exchange.getRequestURI(), e);
+                say(exchange, new Health(500, "internal error in Systole; see the node's log file"));
             }
         }
     }
@@ -92,7 +91,7 @@ final class Endpoint implements AutoCloseable {
         String path = exchange.getRequestURI().getPath();
         if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
             exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-            say(exchange, new Health(405, "nothing can be changed here"));
+            say(exchange, new Health(405, "method not allowed; use GET or HEAD"));
         } else if (path.equals("/metrics")) {
             metrics(exchange);
         } else {
@@ -114,12 +113,12 @@ final class Endpoint implements AutoCloseable {
             String query =
                     Optional.ofNullable(exchange.getRequestURI().getQuery()).orElse("");
             if (!query.isEmpty() && !query.startsWith("role=")) {
-                return new Health(400, "'" + query + "' is no question; there is role=promoted");
+                return new Health(400, "invalid query '" + query + "'; expected role=ROLE, such as role=promoted");
             }
             String role = query.isEmpty() ? "" : query.substring("role=".length());
             return known(reading -> Health.of(reading, path.substring(GROUP.length()), role));
         }
-        return new Health(404, "there is no " + path + " here, but:\n" + INDEX.strip());
+        return new Health(404, path + " not found; available paths:\n" + INDEX.strip());
     }
 
     /** What is known of a state that cannot be read any more is no answer. */
@@ -138,11 +137,12 @@ final class Endpoint implements AutoCloseable {
 
     private static Optional<Health> refusal(Logins known, HttpExchange exchange) {
         if (known == null) {
-            return Optional.of(new Health(503, "nobody can log in before the node's management has opened"));
+            return Optional.of(new Health(503, "login is unavailable until the node's management has started"));
         }
         return new HttpLogin(known, "the metrics", (user, from) -> {}).authenticate(exchange)
                         instanceof Authenticator.Failure failure
-                ? Optional.of(new Health(failure.getResponseCode(), "log in as a user who may see all of the cluster"))
+                ? Optional.of(
+                        new Health(failure.getResponseCode(), "log in as a user with read access to the whole cluster"))
                 : Optional.empty();
     }
 

@@ -165,7 +165,7 @@ final class Failovers {
         return new HistogramSnapshot(
                 new MetricMetadata(
                         "systole_failover_duration_seconds",
-                        "How long services were away after the loss of their node, or a failure of their own"),
+                        "Service downtime after the loss of a node or the failure of a resource"),
                 points);
     }
 }

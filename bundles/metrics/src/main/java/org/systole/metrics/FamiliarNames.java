@@ -66,7 +66,7 @@ final class FamiliarNames {
     private MetricSnapshot memberVotes() {
         Family votes = new Family(
                 COROSYNC + "member_votes",
-                "The vote of each node; 0 while it is not heard",
+                "The vote of each node; 0 while the node is unreachable",
                 "local",
                 "node",
                 "node_id");
@@ -79,7 +79,8 @@ final class FamiliarNames {
     }
 
     private MetricSnapshot lastChange() {
-        return new Family(PACEMAKER + "config_last_change", "When the configuration was changed last, as a Unix time")
+        return new Family(
+                        PACEMAKER + "config_last_change", "Time of the last configuration change, as a Unix timestamp")
                 .with(lastChange(reading))
                 .gauge();
     }

@@ -42,7 +42,7 @@ record Health(int status, String text) {
     static Health of(Reading reading, String name, String role) {
         String wanted = role.toLowerCase(Locale.ROOT);
         if (!wanted.isEmpty() && !ROLES.contains(wanted)) {
-            return new Health(NONSENSE, "'" + role + "' is no role; there are " + new TreeSet<>(ROLES));
+            return new Health(NONSENSE, "invalid role '" + role + "'; valid roles: " + new TreeSet<>(ROLES));
         }
         List<Copy> copies = reading.copies().stream()
                 .filter(c -> c.copyOf().equals(name)
@@ -51,10 +51,10 @@ record Health(int status, String text) {
                         || c.primitive().equals(name))
                 .toList();
         if (copies.isEmpty()) {
-            return new Health(UNKNOWN, "there is no resource " + name);
+            return new Health(UNKNOWN, "resource " + name + " not found");
         }
         if (isGivenUp(reading, wanted)) {
-            return new Health(NO, reading.self() + " has no quorum, and so ends what it runs");
+            return new Health(NO, reading.self() + " has no quorum and stops its resources");
         }
         Set<String> missing = new TreeSet<>();
         copies.forEach(c -> missing.add(c.primitive()));
@@ -62,7 +62,7 @@ record Health(int status, String text) {
         String as = wanted.isEmpty() ? "" : " as " + wanted;
         return missing.isEmpty()
                 ? new Health(YES, name + " runs on " + reading.self() + as)
-                : new Health(NO, String.join(", ", missing) + " does not run on " + reading.self() + as);
+                : new Health(NO, "not running on " + reading.self() + as + ": " + String.join(", ", missing));
     }
 
     private static boolean runs(Copy copy, String node, String role) {

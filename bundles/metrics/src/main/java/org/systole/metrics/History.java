@@ -116,7 +116,11 @@ final class History {
                 "operation",
                 "interval");
         Family limit = new Family(
-                "systole_operation_timeout_seconds", "How long it may take", "resource", "operation", "interval");
+                "systole_operation_timeout_seconds",
+                "Configured timeout of the operation",
+                "resource",
+                "operation",
+                "interval");
         operations.forEach((w, t) -> {
             took.with(t.seconds(), w.resource(), w.operation(), w.interval());
             limit.with(t.limit(), w.resource(), w.operation(), w.interval());

@@ -80,7 +80,7 @@ public final class Metrics {
                 }
             }
         } catch (InterruptedException e) {
-            log.debug("The node ends, and its metrics.");
+            log.debug("Stopping the metrics endpoint: the node is shutting down.");
         }
     }
 
@@ -101,16 +101,16 @@ public final class Metrics {
                     settings.guests() ? Optional.empty() : Optional.of(() -> logins),
                     watch);
             log.info(
-                    "Metrics are at port {} of {}.",
+                    "Serving metrics on port {} of {}.",
                     settings.port(),
                     settings.address().getHostAddress());
             return true;
         } catch (IOException e) {
             if (!told) {
                 log.error(
-                        "SY-1818 There are no metrics: port {} of {} cannot be opened ({}). It is tried again; end what has it,"
-                                + " such as ha_cluster_exporter, or set metrics.port and metrics.address in"
-                                + " management.conf.",
+                        "SY-1818 Metrics are unavailable: cannot listen on port {} of {} ({}). Retrying; stop the process"
+                                + " that uses the port, such as ha_cluster_exporter, or set metrics.port and"
+                                + " metrics.address in management.conf.",
                         settings.port(),
                         settings.address().getHostAddress(),
                         e.getMessage());

@@ -46,7 +46,7 @@ record MetricsSettings(int port, Listener listener, boolean guests, List<String>
                 .stream()
                         .filter(name -> name.startsWith("metrics.") && !KNOWN.contains(name))
                         .forEach(name -> problems.add(
-                                file + ": unknown setting " + name + "; there is " + String.join(", ", KNOWN)));
+                                file + ": unknown setting " + name + "; valid settings: " + String.join(", ", KNOWN)));
         return new MetricsSettings(
                 port(file, read, problems),
                 Listener.of("metrics", file, read, problems),
@@ -59,15 +59,14 @@ record MetricsSettings(int port, Listener listener, boolean guests, List<String>
         if (value.matches("[0-9]{1,5}") && Integer.parseInt(value) <= LAST_PORT) {
             return Integer.parseInt(value);
         }
-        problems.add(
-                file + ": metrics.port=" + value + " is no port from 0 to " + LAST_PORT + "; " + PORT + " is used");
+        problems.add(file + ": metrics.port=" + value + " is not a port from 0 to " + LAST_PORT + "; using " + PORT);
         return PORT;
     }
 
     private static boolean guests(Path file, Properties read, List<String> problems) {
         String guests = read.getProperty("metrics.guests", "yes").strip();
         if (!guests.matches("yes|no")) {
-            problems.add(file + ": metrics.guests=" + guests + " is neither yes nor no; no is used");
+            problems.add(file + ": metrics.guests=" + guests + " is invalid (expected yes or no); using no");
         }
         return guests.equals("yes");
     }

@@ -23,7 +23,9 @@ final class OwnNames {
                                 reading.self(),
                                 version())
                         .gauge(),
-                new Family("systole_quorum_margin", "How many more nodes may be lost before quorum is; -1 without it")
+                new Family(
+                                "systole_quorum_margin",
+                                "How many more nodes can fail without losing quorum; -1 without quorum")
                         .with(
                                 reading.snapshot().quorate()
                                         ? Math.max(0, reading.snapshot().votes().margin())
@@ -43,7 +45,7 @@ final class OwnNames {
     }
 
     private static MetricSnapshot running(Reading reading) {
-        Family running = new Family("systole_resource_running", "On how many nodes a resource runs", "resource");
+        Family running = new Family("systole_resource_running", "Number of nodes on which a resource runs", "resource");
         reading.copies().stream()
                 .collect(Collectors.groupingBy(Copy::primitive, Collectors.summingLong(OwnNames::places)))
                 .forEach((id, count) -> running.with(count, id));
@@ -58,9 +60,7 @@ final class OwnNames {
 
     private static MetricSnapshot wanted(Reading reading) {
         Family wanted = new Family(
-                "systole_resource_wanted",
-                "Whether a resource is meant to run: 0 if it is stopped on purpose",
-                "resource");
+                "systole_resource_wanted", "Whether a resource should be running; 0 if it is disabled", "resource");
         reading.copies()
                 .forEach(c ->
                         wanted.with(!c.instance().disabled() && !c.instance().orphaned(), c.primitive()));
@@ -70,7 +70,7 @@ final class OwnNames {
     /** What this node measures beside the state of the cluster. */
     static List<MetricSnapshot> of(Reading reading, Measures measures) {
         Family lost = new Family(
-                "systole_networks_lost", "How many networks do not connect this node with another member", "node");
+                "systole_networks_lost", "Number of networks over which this node cannot reach a member", "node");
         for (NodeLine node : reading.report().nodes()) {
             lost.with(
                     measures.lostNetworks().values().stream()
@@ -85,7 +85,7 @@ final class OwnNames {
                         .gauge(),
                 new Family(
                                 "systole_clock_offset_seconds",
-                                "How far this node's clock is ahead of cluster time, to about two seconds")
+                                "How far this node's clock is ahead of cluster time, accurate to about two seconds")
                         .with(measures.clockAheadSeconds())
                         .gauge());
     }

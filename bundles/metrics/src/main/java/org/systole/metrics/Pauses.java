@@ -22,10 +22,10 @@ final class Pauses {
 
     synchronized List<MetricSnapshot> families() {
         return List.of(
-                new Family("systole_pause_seconds", "How long this node's process stood still, all pauses together")
+                new Family("systole_pause_seconds", "Total time for which this node's process was paused")
                         .with(total.toMillis() / 1000.0)
                         .counter(),
-                new Family("systole_longest_pause_seconds", "The longest of them since the process began")
+                new Family("systole_longest_pause_seconds", "Longest pause since this node's process started")
                         .with(longest.toMillis() / 1000.0)
                         .gauge());
     }

@@ -54,7 +54,7 @@ final class Sheet {
             try {
                 writer.write(out, new MetricSnapshots(families));
             } catch (IOException e) {
-                throw new UncheckedIOException("memory cannot be written to", e);
+                throw new UncheckedIOException("cannot write to an in-memory buffer", e);
             }
             return out.toByteArray();
         }

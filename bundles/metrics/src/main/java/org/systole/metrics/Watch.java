@@ -71,12 +71,14 @@ final class Watch {
             return news;
         } catch (IllegalStateException e) {
             // The node did not start and says so itself.
-            log.debug("There is no cluster to look at: {}", e.getMessage());
+            log.debug("The cluster state is unavailable: {}", e.getMessage());
             return false;
         } catch (RuntimeException e) {
             // One bad look must not end all others; what was known goes on being told.
             if (!failing) {
-                log.warn("SY-1819 The cluster cannot be looked at; metrics keep their last values until it can.", e);
+                log.warn(
+                        "SY-1819 Cannot read the cluster state; metrics keep their last values until a read succeeds.",
+                        e);
             }
             failing = true;
             return false;
@@ -129,7 +131,7 @@ final class Watch {
         moving.addAll(counts.families());
         moving.addAll(pauses.families());
         moving.add(failovers.family());
-        moving.add(new Family("systole_state_age_seconds", "How long ago this node's state was looked at")
+        moving.add(new Family("systole_state_age_seconds", "Time since this node's state was last read")
                 .with(sinceLook().toMillis() / 1000.0)
                 .gauge());
         Family success = new Family("ha_cluster_scrape_success", "Whether a collector succeeded.", "collector");
@@ -147,7 +149,7 @@ final class Watch {
         try {
             return cluster.measures();
         } catch (IllegalStateException e) {
-            log.debug("The node is ending: {}", e.getMessage());
+            log.debug("The node is shutting down: {}", e.getMessage());
             return Measures.NONE;
         }
     }

@@ -23,12 +23,12 @@ class HealthTest {
     @Test
     void aGroupIsHereWhenAllOfItRuns() {
         assertThat(group("web", "")).isEqualTo(new Health(200, "web runs on node1"));
-        assertThat(group("mail", "")).isEqualTo(new Health(503, "mail-fs, mail-ip does not run on node1"));
+        assertThat(group("mail", "")).isEqualTo(new Health(503, "not running on node1: mail-fs, mail-ip"));
         assertThat(group("web-fs", "").status()).isEqualTo(200);
 
         cluster.failed("web-fs", true);
 
-        assertThat(group("web", "")).isEqualTo(new Health(503, "web-fs does not run on node1"));
+        assertThat(group("web", "")).isEqualTo(new Health(503, "not running on node1: web-fs"));
         assertThat(group("web-ip", "").status()).isEqualTo(200);
     }
 
@@ -38,7 +38,7 @@ class HealthTest {
         assertThat(group("db", "Promoted").status()).isEqualTo(200);
         assertThat(group("db", "unpromoted").status()).isEqualTo(503);
         cluster.on("node1", "db");
-        assertThat(group("db", "promoted").text()).isEqualTo("db does not run on node1 as promoted");
+        assertThat(group("db", "promoted").text()).isEqualTo("not running on node1 as promoted: db");
         assertThat(group("db", "").status()).isEqualTo(200);
         assertThat(group("db", "king").status()).isEqualTo(400);
         assertThat(group("dbs", "").status()).isEqualTo(404);

@@ -180,14 +180,14 @@ class MetricsTest {
         assertThat(MetricsSettings.of(file).problems())
                 .singleElement()
                 .asString()
-                .contains("no is used");
+                .contains("using no");
         cluster.group("web", "node1");
         Metrics closed = new Metrics(cluster, MetricsSettings.of(file));
         try {
             await().atMost(SOON)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> Scraped.of(port, "/health/ready").status() == 200);
-            assertThat(Scraped.of(port, "/metrics").text()).startsWith("nobody can log in");
+            assertThat(Scraped.of(port, "/metrics").text()).startsWith("login is unavailable");
         } finally {
             closed.end();
         }
