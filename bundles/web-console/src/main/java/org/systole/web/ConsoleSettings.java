@@ -78,11 +78,11 @@ record ConsoleSettings(
             read.stringPropertyNames().stream()
                     .filter(n -> n.startsWith("console.") && !KNOWN.contains(n))
                     .sorted()
-                    .forEach(n -> problem("unknown setting " + n + "; there is " + String.join(", ", KNOWN)));
+                    .forEach(n -> problem("unknown setting " + n + "; valid settings: " + String.join(", ", KNOWN)));
             String certificate = value("console.certificate", "");
             String key = value("console.key", "");
             if (certificate.isEmpty() != key.isEmpty()) {
-                problem("console.certificate and console.key belong together; the node uses a certificate of its own");
+                problem("console.certificate and console.key must be set together; using a self-signed certificate");
                 certificate = "";
                 key = "";
             }
@@ -102,7 +102,7 @@ record ConsoleSettings(
             if (value.matches("[0-9]{1,5}") && Integer.parseInt(value) <= LAST_PORT) {
                 return Integer.parseInt(value);
             }
-            problem("console.port=" + value + " is no port from 0 to " + LAST_PORT + "; " + PORT + " is used");
+            problem("console.port=" + value + " is not a port from 0 to " + LAST_PORT + "; using " + PORT);
             return PORT;
         }
 
@@ -112,15 +112,15 @@ record ConsoleSettings(
             if (value.matches("((25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})(\\.(?!$)|$)){4}")) {
                 return value;
             }
-            problem("console.address=" + value + " is no address, such as 10.0.0.1, or 0.0.0.0 for all; " + LOOPBACK
-                    + " is used");
+            problem("console.address=" + value + " is not an IPv4 address (such as 10.0.0.1, or 0.0.0.0 for all"
+                    + " addresses); using " + LOOPBACK);
             return LOOPBACK;
         }
 
         private boolean guests() {
             String value = value("console.guests", "yes");
             if (!value.matches("yes|no")) {
-                problem("console.guests=" + value + " is neither yes nor no; no is used");
+                problem("console.guests=" + value + " is invalid (expected yes or no); using no");
             }
             return value.equals("yes");
         }
@@ -131,7 +131,7 @@ record ConsoleSettings(
                 if (url.matches("https?://([A-Za-z0-9._-]+|\\[[0-9a-fA-F:]+])(:[0-9]{1,5})?")) {
                     nodes.add(URI.create(url).toString());
                 } else if (!url.isEmpty()) {
-                    problem("console.nodes: " + url + " is no address of a console, such as https://node1:7630");
+                    problem("console.nodes: " + url + " is not a console URL (such as https://node1:7630)");
                 }
             }
             return nodes;

@@ -105,7 +105,7 @@ final class ConsoleSite implements WebServer.Site {
         if (!path.startsWith("/api/")) {
             return Assets.file(path)
                     .map(r -> r.with("Content-Security-Policy", policy()))
-                    .orElseGet(() -> says(NOT_FOUND, "There is nothing at " + path + "."));
+                    .orElseGet(() -> says(NOT_FOUND, "Not found: " + path));
         }
         if (path.equals("/api/session")) {
             return Response.json(OK, session(request));
@@ -136,7 +136,7 @@ final class ConsoleSite implements WebServer.Site {
                     .with("Content-Disposition", "attachment; filename=\"systole-events.csv\"");
             default -> screens.read(path)
                     .map(json -> Response.json(OK, json))
-                    .orElseGet(() -> says(NOT_FOUND, "There is nothing at " + path + "."));
+                    .orElseGet(() -> says(NOT_FOUND, "Not found: " + path));
         };
     }
 
@@ -145,7 +145,7 @@ final class ConsoleSite implements WebServer.Site {
             return Response.of(OK, "application/gzip", Files.readAllBytes(reports.resolve(name)))
                     .with("Content-Disposition", "attachment; filename=\"" + name + "\"");
         } catch (NoSuchFileException e) {
-            return says(NOT_FOUND, "This node has no " + name + "; it keeps only its newest reports. Make another.");
+            return says(NOT_FOUND, name + " was not found; this node keeps only its newest reports. Create a new one.");
         }
     }
 
@@ -181,7 +181,7 @@ final class ConsoleSite implements WebServer.Site {
                 Optional<Account> account = entrance.mayChange(request);
                 yield account.isPresent()
                         ? ordered(request, account.get())
-                        : says(FORBIDDEN, "Your login has ended. Log in again; nothing was changed.");
+                        : says(FORBIDDEN, "Your session has expired. Log in again; nothing was changed.");
             }
         };
     }
@@ -197,7 +197,7 @@ final class ConsoleSite implements WebServer.Site {
         }
         return screens.ask(request.path(), request.form(Screens.LONGEST_FORM), runner)
                 .map(json -> Response.json(OK, json))
-                .orElseGet(() -> says(NOT_FOUND, "There is nothing to change at " + request.path() + "."));
+                .orElseGet(() -> says(NOT_FOUND, "Not found: " + request.path()));
     }
 
     /** Does what is ordered, or says what it would lead to, by the command that a person would type. */
@@ -207,7 +207,7 @@ final class ConsoleSite implements WebServer.Site {
                 Stream.of(Order.Kind.values())
                         .filter(k -> k.name().equals(kind))
                         .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("There are no orders for '" + kind + "'.")),
+                        .orElseThrow(() -> new IllegalArgumentException("Unknown object kind '" + kind + "'.")),
                 form.getOrDefault("object", ""),
                 form.getOrDefault("verb", ""),
                 form.getOrDefault("node", ""));

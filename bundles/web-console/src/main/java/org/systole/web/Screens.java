@@ -37,8 +37,8 @@ final class Screens {
     private static final Set<String> WITH_SECRETS = Set.of("/api/configuration", "/api/review", "/api/report");
 
     static final String CLOSED =
-            "Only administrators make reports and edit the configuration here; 'cibadmin --query' shows the part"
-                    + " that others may see.";
+            "Only administrators can create reports and edit the configuration in the console. Other users can run"
+                    + " 'cibadmin --query' to see the part that they may read.";
 
     private final Insight insight;
     private final EventLog events;
@@ -94,7 +94,7 @@ final class Screens {
 
     private static String report(Map<String, String> form, Runner runner) {
         List<String> words = List.of("systole", "report", "--output", archive(form.getOrDefault("name", "")));
-        String plan = "Collects logs, states and plans of the last three hours from every node that answers, with"
+        String plan = "Collects logs, states and plans of the last three hours from every reachable node, with"
                 + " known secrets masked. The cluster is not changed.";
         return answer(
                 Order.line(words),
@@ -104,7 +104,7 @@ final class Screens {
     /** The name, if it is that of a report and of nothing else. */
     static String archive(String name) {
         if (!name.matches("systole-report-[0-9-]{1,40}\\.tar\\.gz")) {
-            throw new IllegalArgumentException("'" + name + "' is no name of a report.");
+            throw new IllegalArgumentException("'" + name + "' is not a valid report name.");
         }
         return name;
     }
@@ -112,7 +112,7 @@ final class Screens {
     private static String version(Map<String, String> form) {
         String version = form.getOrDefault("version", "");
         if (!VERSION.matcher(version).matches()) {
-            throw new IllegalArgumentException("'" + version + "' is no version of a configuration, such as 0.12.");
+            throw new IllegalArgumentException("'" + version + "' is not a valid configuration version, such as 0.12.");
         }
         return version;
     }
@@ -120,7 +120,7 @@ final class Screens {
     private static String apply(Map<String, String> form, Runner runner) {
         String text = form.getOrDefault("text", "");
         if (text.isBlank()) {
-            throw new IllegalArgumentException("An empty text is no configuration.");
+            throw new IllegalArgumentException("The configuration must not be empty.");
         }
         return carry(
                 List.of("systole", "apply", "--file", "-", "--prune", "--since", version(form)), text, form, runner);

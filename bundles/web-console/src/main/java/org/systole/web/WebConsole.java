@@ -64,7 +64,7 @@ public final class WebConsole {
             return Optional.of(server);
         } catch (IOException e) {
             log.error(
-                    "SY-1821 There is no console at port {} of {}: {}. Its settings stand in management.conf.",
+                    "SY-1821 Cannot start the console on port {} of {}: {}. Check its settings in management.conf.",
                     settings.port(),
                     settings.address(),
                     e.getMessage());

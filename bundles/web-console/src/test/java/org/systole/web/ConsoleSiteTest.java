@@ -149,7 +149,7 @@ class ConsoleSiteTest {
 
             assertThat(seen)
                     .contains("event: change")
-                    .contains("something keeps node1 from taking part")
+                    .contains("node1 cannot participate in the cluster")
                     .contains("it's \\u003cb>\\\"größer\\\"\\u003c/b>")
                     .contains("\"object\":\"likes\"")
                     .doesNotContain("hunter2")
@@ -299,8 +299,9 @@ class ConsoleSiteTest {
                                 "<größer/>"),
                         new Call(and(apply, "--yes"), "admin", "web", "127.0.0.1", "<größer/>"),
                         new Call(List.of("systole", "config", "rollback", "0.12"), "admin", "web", "127.0.0.1"));
-        assertThat(post("/api/apply", login, "version=--yes&text=x")).contains("400", "is no version");
-        assertThat(post("/api/apply", login, "version=0.13&text=")).contains("An empty text is no configuration.");
+        assertThat(post("/api/apply", login, "version=--yes&text=x"))
+                .contains("400", "is not a valid configuration version");
+        assertThat(post("/api/apply", login, "version=0.13&text=")).contains("The configuration must not be empty.");
         assertThat(post("/api/apply", "\r\nCookie: " + cookie, form)).contains("403");
     }
 
@@ -312,7 +313,7 @@ class ConsoleSiteTest {
         assertThat(post("/api/review", login, "version=0.13&text=" + "x".repeat(3_000_000)))
                 .contains("200 OK");
         assertThat(post("/api/review", login, "version=0.13&text=" + "x".repeat(Screens.LONGEST_FORM)))
-                .contains("400 Bad Request", "more than");
+                .contains("400 Bad Request", "exceeds");
     }
 
     @Test
@@ -364,13 +365,13 @@ class ConsoleSiteTest {
     void aNameThatAStrangerLedHereGetsNothing() throws IOException {
         assertThat(ask("GET /api/live HTTP/1.1\r\nHost: evil.example:7630", ""))
                 .contains("421")
-                .contains("does not know itself as 'evil.example'");
+                .contains("Unknown host name 'evil.example'");
         assertThat(ask("GET /api/session HTTP/1.1\r\nHost: node2:7630", "")).contains("200 OK");
     }
 
     @Test
     void wrongPasswordsAreSlowedDown() throws IOException {
-        assertThat(post("/api/login", "", "password=wrong")).contains("403").contains("not the password");
+        assertThat(post("/api/login", "", "password=wrong")).contains("403").contains("invalid user name or password");
         assertThat(post("/api/login", "", "password=" + right)).contains("429").contains("Retry-after: ");
     }
 
@@ -439,7 +440,7 @@ class ConsoleSiteTest {
         assertThat(get(address, cookie)).contains("attachment").endsWith("packed");
         assertThat(get(address, "")).contains("403 Forbidden");
         assertThat(get(address, logIn("user=vic&password=correct+horse"))).contains("403 Forbidden");
-        assertThat(get(address.replace('1', '2'), cookie)).contains("Make another");
-        assertThat(get("/api/report?name=../admin.password", cookie)).contains("is no name of a report");
+        assertThat(get(address.replace('1', '2'), cookie)).contains("Create a new one");
+        assertThat(get("/api/report?name=../admin.password", cookie)).contains("is not a valid report name");
     }
 }

@@ -82,7 +82,7 @@ public final class Request {
         byte[] body = exchange.getRequestBody().readNBytes(longest + 1);
         watch.forget();
         if (body.length > longest) {
-            throw new IllegalArgumentException("The form has more than " + longest + " bytes.");
+            throw new IllegalArgumentException("The form data exceeds " + longest + " bytes.");
         }
         return values(new String(body, StandardCharsets.UTF_8));
     }

@@ -102,10 +102,10 @@ public final class WebServer implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            log.debug("A browser went away or did not read: {}", e.toString());
+            log.debug("A browser disconnected or stopped reading: {}", e.toString());
         } catch (RuntimeException e) {
             log.error(
-                    "SY-1822 The console failed on {}.",
+                    "SY-1822 The console failed to handle a request for {}.",
                     exchange.getRequestURI().getPath(),
                     e);
         }

@@ -46,13 +46,13 @@ public final class Entrance {
         if (!name.matches("[0-9.]+|\\[[0-9a-fA-F:.]+]|localhost") && !ownName.test(name)) {
             return Optional.of(says(
                     MISDIRECTED,
-                    "This console does not know itself as '" + name + "'. Use its address, or put the name into"
+                    "Unknown host name '" + name + "'. Use the console's IP address, or add the name to"
                             + " console.nodes in management.conf."));
         }
         boolean changes = !request.method().matches("GET|HEAD");
         String own = (request.secure() ? "https://" : "http://") + host;
         if (changes && !request.header("Origin").orElse("").equals(own)) {
-            return Optional.of(says(FORBIDDEN, "Only pages of " + own + " may ask for this."));
+            return Optional.of(says(FORBIDDEN, "Cross-origin request refused: the origin must be " + own + "."));
         }
         return Optional.empty();
     }
@@ -109,28 +109,28 @@ public final class Entrance {
                         tickets.end(form.get("passage"));
                         return letIn(request, ticket);
                     })
-                    .orElseGet(() -> says(FORBIDDEN, "This node does not know your login; log in again."));
+                    .orElseGet(() -> says(FORBIDDEN, "Your session is not valid on this node; log in again."));
         }
         String user = form.getOrDefault("user", Logins.ADMIN).strip();
         String given = form.getOrDefault("password", "");
         if (given.isEmpty() || user.isEmpty()) {
-            return says(BAD_REQUEST, "Type a user and his password.");
+            return says(BAD_REQUEST, "Enter a user name and a password.");
         }
         Logins.Attempt attempt = logins.logIn(user, given, request.from().getHostAddress(), "the console");
         if (attempt.seconds() > 0) {
-            return says(TOO_MANY, "After a wrong password the next try counts in " + attempt.seconds() + " s.")
+            return says(TOO_MANY, "A previous login failed. Try again in " + attempt.seconds() + " s.")
                     .with("Retry-After", String.valueOf(attempt.seconds()));
         }
         return attempt.account()
                 .map(account -> letIn(
                         request, new Ticket(account.name(), clock.instant().getEpochSecond() + LONGEST_SECONDS)))
-                .orElseGet(() -> says(FORBIDDEN, "This is not the password of a user '" + user + "' here."));
+                .orElseGet(() -> says(FORBIDDEN, "Login as '" + user + "' failed: invalid user name or password."));
     }
 
     private Response letIn(Request request, Ticket ticket) {
         return tickets.issue(Purpose.LOGIN, ticket)
                 .map(cookie -> Response.json(200, "{}").with("Set-Cookie", set(request, cookie, "")))
-                .orElseGet(() -> says(FORBIDDEN, "The user was just removed."));
+                .orElseGet(() -> says(FORBIDDEN, "The user has been removed."));
     }
 
     /** Ends the login. */

@@ -99,9 +99,8 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
             out.add(Json.object(
                     "critical", problem.critical(),
                     "object", problem.object(),
-                    "sentence",
-                            shown ? problem.sentence() : "something keeps " + problem.object() + " from taking part",
-                    "advice", shown ? problem.advice() : "Log in to read what.",
+                    "sentence", shown ? problem.sentence() : problem.object() + " cannot participate in the cluster",
+                    "advice", shown ? problem.advice() : "Log in to see the reason.",
                     "remedies", problem.remedies().stream().map(Board::order).toList()));
         }
         return out;

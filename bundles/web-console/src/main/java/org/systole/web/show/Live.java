@@ -152,7 +152,8 @@ public final class Live implements AutoCloseable {
                 failing = false;
             } catch (RuntimeException e) {
                 if (!failing) {
-                    log.warn("SY-1824 The cluster cannot be looked at; open pages say how old what they show is.", e);
+                    log.warn(
+                            "SY-1824 Cannot read the cluster state; open console pages show the age of their data.", e);
                 }
                 failing = true;
             }
@@ -182,12 +183,12 @@ public final class Live implements AutoCloseable {
                 try {
                     outlook.look(now, known(), this::tell);
                 } catch (RuntimeException e) {
-                    log.warn("SY-1825 Where things would go cannot be told.", e);
+                    log.warn("SY-1825 Cannot compute the failover forecast.", e);
                 }
                 Thread.sleep(LOOK_MILLIS);
             }
         } catch (InterruptedException e) {
-            log.debug("Nobody looks any more.");
+            log.debug("Stopped updating the console.");
         }
     }
 

@@ -43,11 +43,11 @@ function editor() {
   return el("div", {},
     el("p", { id: "base", class: "quiet" }),
     el("div", { class: "editor" }, el("pre", { id: "lines", "aria-hidden": "true" }), text),
-    el("div", { id: "review" }, el("p", { role: "status" }), el("ul", { class: "findings" }), el("pre", { tabindex: "0", "aria-label": "What would change", hidden: true })),
+    el("div", { id: "review" }, el("p", { role: "status" }), el("ul", { class: "findings" }), el("pre", { tabindex: "0", "aria-label": "Pending changes", hidden: true })),
     el("div", { class: "bar apply" },
-      el("label", { for: "reason" }, "Why"), el("input", { id: "reason", autocomplete: "off", placeholder: "for those who read the history" }),
+      el("label", { for: "reason" }, "Reason"), el("input", { id: "reason", autocomplete: "off", placeholder: "Recorded in the configuration history" }),
       el("button", { type: "button", id: "discard", onclick: discard }, "Discard"),
-      el("button", { type: "button", id: "apply", class: "main", onclick: apply }, "See the plan")));
+      el("button", { type: "button", id: "apply", class: "main", onclick: apply }, "Preview")));
 }
 
 /** Begins with what is in force. */
@@ -85,7 +85,7 @@ function base() {
   const now = inForce();
   const overtaken = now && draft && now !== draft.version;
   byId("base").textContent = !draft ? "" : overtaken
-    ? `Made of version ${draft.version}. Version ${now} by ${part("change").by} is in force; what it changed stays.` : `Version ${draft.version}, in force.`;
+    ? `Based on version ${draft.version}. The current version is ${now}, by ${part("change").by}; its changes will be kept.` : `Version ${draft.version} (current).`;
 }
 
 /** Numbers the lines, which findings name. */
@@ -123,7 +123,7 @@ function tell({ findings, differences }) {
   const errors = findings.filter((f) => f.error).length;
   const verdict = errors ? plural(errors, "error") : "Valid";
   const warnings = findings.length - errors;
-  say(`${verdict}${warnings ? `, ${plural(warnings, "warning")}` : ""}. ${edited() ? "" : "Nothing is changed."}`);
+  say(`${verdict}${warnings ? `, ${plural(warnings, "warning")}` : ""}. ${edited() ? "" : "No changes."}`);
   const list = (shown) => shown.map((f) => el("li", { class: f.error ? "bad" : "" },
     f.line ? el("button", { type: "button", class: "link", onclick: () => go(f) }, `Line ${f.line}`) : "",
     el("span", {}, f.sentence, f.remedy ? el("em", {}, `; ${f.remedy}`) : "")));
@@ -153,19 +153,19 @@ async function versions() {
   const box = byId("versions");
   try {
     const all = await read("api/changes");
-    box?.replaceChildren(some(all, VERSIONS, (shown) => table(["Version", "When", "Who", "What", "Why", "Then"], shown.map((v, i) => line(
-      v.version, el("time", { title: clock(v.at) }, `${ago(v.at)} ago`), `${v.user} ${v.client}`, v.what || "not known here", v.reason,
-      i === 0 ? "in force" : el("span", { class: "together" },
+    box?.replaceChildren(some(all, VERSIONS, (shown) => table(["Version", "When", "User", "Changes", "Reason", "Actions"], shown.map((v, i) => line(
+      v.version, el("time", { title: clock(v.at) }, `${ago(v.at)} ago`), `${v.user} ${v.client}`, v.what || "unknown on this node", v.reason,
+      i === 0 ? "current" : el("span", { class: "together" },
         el("button", { type: "button", class: "small", "aria-label": `Compare version ${v.version}`, onclick: () => compare(v.version) }, "Compare"),
-        el("button", { type: "button", class: "small", "aria-label": `Go back to version ${v.version}`, onclick: () => back(v.version) }, "Go back")))))));
+        el("button", { type: "button", class: "small", "aria-label": `Roll back to version ${v.version}`, onclick: () => back(v.version) }, "Roll back")))))));
   } catch (refusal) {
     box?.replaceChildren(el("p", { class: "problem" }, refusal.message));
   }
 }
 
 async function compare(version) {
-  const text = el("pre", { tabindex: "0", "aria-label": "What changed since" }, "Asking…");
-  show(`Since version ${version}`, text);
+  const text = el("pre", { tabindex: "0", "aria-label": "Changes since this version" }, "Loading…");
+  show(`Changes since version ${version}`, text);
   try {
     text.textContent = (await post("api/difference", { version })).text;
   } catch (refusal) {
@@ -173,7 +173,7 @@ async function compare(version) {
   }
 }
 
-const back = (version) => propose(`Go back to version ${version}`, "api/rollback", { version, reason: byId("reason").value });
+const back = (version) => propose(`Roll back to version ${version}`, "api/rollback", { version, reason: byId("reason").value });
 
 export function changed(names) {
   if (!names.has("change") || !draft || inForce() === seen) return;

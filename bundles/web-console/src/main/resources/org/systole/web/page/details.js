@@ -26,12 +26,12 @@ function story(told) {
     el("td", {}, el("time", { title: clock(o.at) }, o.at ? `${ago(o.at)} ago` : "")),
     el("td", {}, `${o.task} of ${o.resource}`, o.every ? ` every ${span(o.every / 1000)}` : ""),
     el("td", {}, o.node), el("td", {}, o.outcome, ` in ${(o.took / 1000).toFixed(1)} s`, o.reason ? el("br") : "", o.reason ? long(o.reason) : "")));
-  const causes = told.causes.map((c) => line(c.node || "everywhere", c.score, c.sentence));
-  const ties = told.constraints.map((c) => el("li", {}, el("strong", {}, c.id), ` (${c.kind}${c.leftover ? ", left from a move" : ""})`, el("pre", {}, c.says)));
+  const causes = told.causes.map((c) => line(c.node || "all nodes", c.score, c.sentence));
+  const ties = told.constraints.map((c) => el("li", {}, el("strong", {}, c.id), ` (${c.kind}${c.leftover ? ", left by a move" : ""})`, el("pre", {}, c.says)));
   return [
-    el("h3", {}, "Why there, and not elsewhere"), causes.length ? table(["Node", "Score", "Reason"], causes) : el("p", { class: "quiet" }, "Nothing weighs for or against any node."),
-    el("h3", {}, "Constraints"), ties.length ? el("ul", { class: "ties" }, ties) : el("p", { class: "quiet" }, "None names it."),
-    el("h3", {}, "Operations"), runs.length ? table(["When", "What", "Node", "Outcome"], runs) : el("p", { class: "quiet" }, "None yet."),
+    el("h3", {}, "Placement scores"), causes.length ? table(["Node", "Score", "Reason"], causes) : el("p", { class: "quiet" }, "No scores apply to any node."),
+    el("h3", {}, "Constraints"), ties.length ? el("ul", { class: "ties" }, ties) : el("p", { class: "quiet" }, "No constraints refer to this resource."),
+    el("h3", {}, "Operations"), runs.length ? table(["When", "Operation", "Node", "Result"], runs) : el("p", { class: "quiet" }, "None yet."),
   ];
 }
 
@@ -43,13 +43,13 @@ export async function service(id) {
   const before = location.hash.startsWith("#service/") ? "" : location.hash;
   history.replaceState(null, "", `#service/${encodeURIComponent(id)}`);
   const [word, look] = state(known);
-  const more = el("div", { class: "story" }, el("p", { class: "quiet" }, "Asking…"));
+  const more = el("div", { class: "story" }, el("p", { class: "quiet" }, "Loading…"));
   const box = show(id,
-    el("p", {}, el("span", { class: `chip ${look}` }, word), ` ${known.agent || known.kind}`, known.failures ? `, failed ${known.failures < 1e6 ? `${plural(known.failures, "time")}` : "too often to be tried again"}` : ""),
+    el("p", {}, el("span", { class: `chip ${look}` }, word), ` ${known.agent || known.kind}`, known.failures ? `, failed ${known.failures < 1e6 ? `${plural(known.failures, "time")}` : "too often to be retried"}` : ""),
     orders(known), more);
   box.addEventListener("close", () => history.replaceState(null, "", here + before), { once: true });
   if (!whoAmI().token) {
-    more.replaceChildren(el("p", {}, "Operations, reasons and constraints need a login. ",
+    more.replaceChildren(el("p", {}, "Operations, scores and constraints require a login. ",
       el("button", { type: "button", class: "link", onclick: () => logIn(() => service(id)) }, "Log in")), command(`systole why ${quoted(id)}`));
     return;
   }
@@ -70,13 +70,13 @@ export function drawNodes() {
         : [node.standby ? "online" : "standby", node.maintenance ? "resume" : "maintain", "fence"];
     return el("li", {},
       el("div", { class: "who" }, el("strong", {}, node.name), el("span", { class: `chip ${look}` }, node.state)),
-      el("p", { class: "quiet" }, `${node.running} running`, cluster?.coordinator === node.name ? ", coordinates" : "", cluster?.node === node.name ? ", shows this page" : ""),
+      el("p", { class: "quiet" }, `${node.running} running`, cluster?.coordinator === node.name ? ", coordinator" : "", cluster?.node === node.name ? ", serves this page" : ""),
       el("div", { class: "buttons left" }, verbs.map((verb) => button(wish("NODE", node.name, verb)))));
   }));
   if (cluster) {
     const verb = cluster.maintenance ? "resume" : "maintain";
     const all = button(wish("CLUSTER", "", verb), { id: "maintenance" });
-    all.textContent = cluster.maintenance ? "End the cluster's maintenance" : "Maintenance of the cluster";
+    all.textContent = cluster.maintenance ? "End cluster maintenance" : "Start cluster maintenance";
     byId("maintenance").replaceWith(all);
   }
 }

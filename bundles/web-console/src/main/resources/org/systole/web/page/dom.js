@@ -71,7 +71,7 @@ export function command(line) {
     } catch {
       // Browsers let only secure pages copy; the text can still be marked.
       getSelection().selectAllChildren(copy.previousElementSibling);
-      copy.textContent = "Marked";
+      copy.textContent = "Selected";
     }
     setTimeout(() => { copy.textContent = "Copy"; }, 2000);
   });

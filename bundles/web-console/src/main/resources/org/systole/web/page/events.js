@@ -26,7 +26,7 @@ function draw() {
   const found = events.filter((e) => words.every((w) => `${e.type} ${e.object} ${e.message}`.toLowerCase().includes(w)));
   const rows = found.slice(-SHOWN).reverse().map((e) => el("li", { class: look(e.type) },
     el("time", { title: new Date(e.at).toLocaleString() }, new Date(e.at).toLocaleTimeString(undefined, { hourCycle: "h23" })), el("span", {}, e.message)));
-  fill(byId("events").querySelector(".events"), rows.length ? rows : el("li", { class: "quiet" }, events.length ? "Nothing of that." : "Nothing yet since this node started."));
+  fill(byId("events").querySelector(".events"), rows.length ? rows : el("li", { class: "quiet" }, events.length ? "No matching events." : "No events since this node started."));
 }
 
 /** Asks for them when something has changed, at most every other second. */

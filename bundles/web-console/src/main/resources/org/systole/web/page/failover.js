@@ -4,9 +4,9 @@ import { el } from "./dom.js";
 import { read } from "./read.js";
 import { clock } from "./words.js";
 
-export const title = "The last failover";
+export const title = "Last failover";
 
-const NAMES = { noticed: "did not answer any more", decided: "the cluster decided what to do", fenced: "was certainly off", started: "all its services ran again" };
+const NAMES = { noticed: "stopped responding", decided: "the cluster planned the recovery", fenced: "was confirmed down", started: "all its services were recovered" };
 let box;
 
 const seconds = (millis) => `+ ${(millis / 1000).toFixed(1)} s`;
@@ -19,7 +19,7 @@ export function timeline(told, withServices) {
     from: i ? after(told.phases[i - 1].at) : 0, to: after(phase.at),
   }));
   const off = Math.max(0, ...told.phases.filter((p) => p.name !== "started").map((p) => after(p.at)));
-  const services = withServices ? told.services.map((s) => ({ text: s.at ? `${s.id} ran again` : `${s.id} does not run`, from: off, to: s.at ? after(s.at) : undefined })) : [];
+  const services = withServices ? told.services.map((s) => ({ text: s.at ? `${s.id} recovered` : `${s.id} is not running`, from: off, to: s.at ? after(s.at) : undefined })) : [];
   const last = Math.max(100, ...[...steps, ...services].map((s) => s.to ?? 0));
   const row = (step) => {
     const bar = el("span", { class: "bar-of-time" });
@@ -28,7 +28,7 @@ export function timeline(told, withServices) {
     return el("li", { class: step.to === undefined ? "bad" : "" }, el("span", { class: "time" }, step.to === undefined ? "" : seconds(step.to)), el("span", {}, step.text), bar);
   };
   return [el("ol", { class: "timeline" }, steps.map(row)),
-    ...(services.length ? [el("h2", {}, "Service by service"), el("ol", { class: "timeline services" }, services.map(row))] : [])];
+    ...(services.length ? [el("h2", {}, "Recovery by service"), el("ol", { class: "timeline services" }, services.map(row))] : [])];
 }
 
 export function open(content) {
@@ -42,7 +42,7 @@ async function draw() {
     const told = await read("api/failover");
     here.replaceChildren(...(told.node
       ? [el("p", {}, `${told.node} was lost on ${clock(told.noticed / 1000)}.`), ...timeline(told, true)]
-      : [el("p", {}, "This node has seen none since it started.")]));
+      : [el("p", {}, "This node has seen no failover since it started.")]));
   } catch (refusal) {
     here.replaceChildren(el("p", { class: "problem" }, refusal.message));
   }

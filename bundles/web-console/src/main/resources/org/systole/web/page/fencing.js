@@ -14,9 +14,9 @@ let shown;
 const chip = (text, look) => el("span", { class: `chip ${look}` }, text);
 
 export function open(box) {
-  const drill = button({ kind: "CLUSTER", object: "", verb: "drill" }, {}, { done: draw, failed: "Every device was looked at. What is wrong stands above." });
-  shown = el("div", { class: "content" }, el("p", { class: "quiet" }, "Asking…"));
-  box.append(el("div", { class: "bar" }, el("p", {}, "Looking at the devices switches nothing."), drill), shown);
+  const drill = button({ kind: "CLUSTER", object: "", verb: "drill" }, {}, { done: draw, failed: "The device check found problems; see above." });
+  shown = el("div", { class: "content" }, el("p", { class: "quiet" }, "Loading…"));
+  box.append(el("div", { class: "bar" }, el("p", {}, "A device check only queries the devices; it does not switch any power."), drill), shown);
   draw();
 }
 
@@ -25,26 +25,26 @@ async function draw() {
   try {
     const told = await read("api/fencing");
     box.replaceChildren(...problems(told), el("h2", {}, "Nodes"), nodes(told.nodes), el("h2", {}, "Devices"), devices(told.nodes),
-      el("h2", {}, "What was fenced"), past(told.history));
+      el("h2", {}, "Fencing history"), past(told.history));
   } catch (refusal) {
     box.replaceChildren(el("p", { class: "problem" }, refusal.message));
   }
 }
 
 function problems({ enabled, problems: found }) {
-  const off = enabled ? [] : ["Fencing is off: no node is fenced, whatever devices there are."];
+  const off = enabled ? [] : ["Fencing is disabled: no node will be fenced, even if devices are configured."];
   const all = [...off, ...found];
   const list = (rows) => el("ul", { class: "findings" }, rows.map((p) => el("li", { class: "bad" }, el("span", {}, long(p)))));
   return all.length ? [some(all, PROBLEMS, list)]
-    : [el("p", {}, chip("Every node can be fenced, and that was proved", "good"))];
+    : [el("p", {}, chip("Every node can be fenced, as verified by device checks", "good"))];
 }
 
-const proof = (device) => (device.provedAt ? `proved ${ago(device.provedAt)} ago by ${device.provedBy.join(", ")}` : "not proved");
+const proof = (device) => (device.provedAt ? `verified ${ago(device.provedAt)} ago by ${device.provedBy.join(", ")}` : "not verified");
 
 function nodes(all) {
-  return table(["Node", "Can be fenced", "By"], all.map((node) => line(
-    el("strong", {}, node.node), node.proved ? chip("proved", "good") : chip(node.devices.length ? "not proved" : "no device", "bad"),
-    node.devices.map((d) => el("div", {}, `Level ${d.level}: ${d.device}, driven from ${d.drivers.join(", ") || "nowhere"}; ${proof(d)}`)))));
+  return table(["Node", "Can be fenced", "Devices"], all.map((node) => line(
+    el("strong", {}, node.node), node.proved ? chip("verified", "good") : chip(node.devices.length ? "not verified" : "no device", "bad"),
+    node.devices.map((d) => el("div", {}, `Level ${d.level}: ${d.device}, usable from ${d.drivers.join(", ") || "no node"}; ${proof(d)}`)))));
 }
 
 function devices(all) {
@@ -57,15 +57,15 @@ function devices(all) {
       device.failures.forEach((f) => known.failures.add(f));
     }
   }
-  if (found.size === 0) return el("p", { class: "quiet" }, "None is configured.");
-  return table(["Device", "Type", "Last proved", "Fences", "Failures"], [...found].map(([id, d]) => line(
+  if (found.size === 0) return el("p", { class: "quiet" }, "No fence devices are configured.");
+  return table(["Device", "Type", "Last verified", "Targets", "Failures"], [...found].map(([id, d]) => line(
     el("strong", {}, id), d.type, d.at ? el("time", { title: clock(d.at) }, `${ago(d.at)} ago`) : "never",
     d.nodes.length > 8 ? plural(d.nodes.length, "node") : d.nodes.join(", "), [...d.failures].map((f) => el("div", {}, long(f))))));
 }
 
 function past(history) {
-  if (history.length === 0) return el("p", { class: "quiet" }, "Nothing, as far as the cluster remembers.");
-  return some(history, HISTORY, (rows) => table(["When", "Node", "How", "Outcome"], rows.map((f) => line(
+  if (history.length === 0) return el("p", { class: "quiet" }, "No fencing attempts are recorded.");
+  return some(history, HISTORY, (rows) => table(["When", "Node", "Action", "Outcome"], rows.map((f) => line(
     el("time", { title: clock(f.started) }, `${ago(f.started)} ago`), f.target, `${f.how}${f.device ? ` with ${f.device}` : ""}${f.executor ? ` from ${f.executor}` : ""}`,
     [chip(f.outcome, f.outcome === "confirmed" ? "good" : f.outcome === "pending" ? "busy" : "bad"), f.ended ? ` after ${span(f.ended - f.started)}. ` : " ", long(f.reason)]))));
 }

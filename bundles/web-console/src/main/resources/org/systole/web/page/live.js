@@ -100,14 +100,14 @@ export function watch() {
   const now = Date.now();
   const silent = heard > 0 && now - heard > SILENT;
   const old = current > 0 && now - current > SILENT;
-  const fault = silent ? `${node || "The node"} does not answer.` : old ? `${node} cannot look at the cluster.` : "";
+  const fault = silent ? `${node || "The node"} is not responding.` : old ? `${node} cannot read the cluster state.` : "";
   document.body.classList.toggle("old", fault !== "");
   byId("stale").hidden = fault === "";
   // Read out once, and not every second with the age.
   if (byId("fault").textContent !== fault) byId("fault").textContent = fault;
-  const since = current ? `What you see is ${span((now - current) / 1000)} old. ` : "";
-  byId("age").textContent = since + (elsewhere ? `${elsewhere} answers. This page stays because of what you wrote; copy it, then go there.`
-    : session.others.length > 1 ? "Looking for another node…" : "Trying again…");
+  const since = current ? `The data shown is ${span((now - current) / 1000)} old. ` : "";
+  byId("age").textContent = since + (elsewhere ? `${elsewhere} is available. You have unsaved edits: copy them, then open that address.`
+    : session.others.length > 1 ? "Looking for another node…" : "Retrying…");
   if (silent) findAnother();
 }
 

@@ -24,8 +24,8 @@ function verdict() {
   }
   const problems = part("problems") ?? [];
   const grave = problems.filter((p) => p.critical).length;
-  const words = !cluster.quorate ? "No quorum" : problems.length === 0 ? "All is well"
-    : grave ? `${plural(grave, "thing")} ${grave === 1 ? "needs" : "need"} you now` : `Running, with ${plural(problems.length, "remark")}`;
+  const words = !cluster.quorate ? "No quorum" : problems.length === 0 ? "Healthy"
+    : `Degraded (${plural(problems.length, "problem")}${grave ? `, ${grave} critical` : ""})`;
   const look = !cluster.quorate || grave ? "bad" : problems.length ? "warn" : "good";
   if (byId("headline").textContent !== words) byId("headline").textContent = words;
   box.className = look;
@@ -37,7 +37,7 @@ function verdict() {
   fill(byId("facts"),
     fact("Nodes online", `${cluster.online} of ${nodes}`),
     fact("Quorum", cluster.quorate ? `yes, needs ${cluster.needed}` : `no, needs ${cluster.needed}`),
-    fact("Can lose", cluster.quorate ? plural(Math.max(0, cluster.online - cluster.needed), "more node") : "nothing"),
+    fact("Can lose", cluster.quorate ? plural(Math.max(0, cluster.online - cluster.needed), "more node") : "no nodes"),
     fact("Coordinator", cluster.coordinator || "none"),
     change?.by ? fact("Last change by", change.by) : "");
 }
@@ -91,7 +91,7 @@ function who() {
   login.hidden = false;
   login.textContent = token ? "Log out" : "Log in";
   const from = cameFrom();
-  byId("seen").textContent = `Seen from ${node}${from && from !== node ? `; ${from} stopped answering` : ""}`;
+  byId("seen").textContent = `Connected to ${node}${from && from !== node ? `; ${from} stopped responding` : ""}`;
 }
 
 byId("login").addEventListener("click", () => (whoAmI().token ? logOut() : logIn()));

@@ -23,20 +23,20 @@ function cell(service, node, next) {
     return el("td", { class: "place", "data-node": node.name }, chip(presence(place), look), since(place.since));
   }
   return next.includes(node.name)
-    ? el("td", { class: "place", "data-node": node.name }, el("span", { class: "chip next", title: "It would go here if its node were lost" }, "next"))
+    ? el("td", { class: "place", "data-node": node.name }, el("span", { class: "chip next", title: "Failover target if the current node is lost" }, "next"))
     : el("td", { class: "place" });
 }
 
 function where(service) {
   const names = Object.keys(service.places);
   const shown = names.slice(0, 4).join(", ") + (names.length > 4 ? ` and ${names.length - 4} more` : "");
-  return el("td", { class: "place" }, shown || "nowhere", names.length === 1 ? since(service.places[names[0]].since) : "");
+  return el("td", { class: "place" }, shown || "none", names.length === 1 ? since(service.places[names[0]].since) : "");
 }
 
 function ifLost(service) {
   if (Object.keys(service.places).length !== 1 || service.kind === "clone") return "";
   if (!service.next) return service.parent ? "" : "…";
-  return service.next.length ? service.next.join(", ") : el("strong", { class: "nowhere" }, "nowhere");
+  return service.next.length ? service.next.join(", ") : el("strong", { class: "nowhere" }, "none");
 }
 
 function row(service, nodes, depth) {
@@ -44,7 +44,7 @@ function row(service, nodes, depth) {
   const next = service.next ?? [];
   const toggle = service.members.length && el("button", {
     type: "button", class: "fold", "aria-expanded": String(open.has(service.id)), "data-key": `fold ${service.id}`,
-    "aria-label": `Parts of ${service.id}`,
+    "aria-label": `Members of ${service.id}`,
     onclick: () => { open.has(service.id) ? open.delete(service.id) : open.add(service.id); draw(); },
   }, "›");
   const name = el("button", { type: "button", class: "link name", "data-key": `name ${service.id}`, onclick: () => details(service.id) }, service.id);
@@ -52,8 +52,8 @@ function row(service, nodes, depth) {
     el("th", { scope: "row" }, toggle || el("span", { class: "fold" }), name),
     el("td", { class: "state" }, chip(word, look)),
     nodes.length <= WIDE ? nodes.map((node) => cell(service, node, next)) : where(service),
-    el("td", { class: "why", "data-label": "Why there" }, service.why ? because(service) : ""),
-    el("td", { class: "lost", "data-label": "If its node is lost" }, ifLost(service)));
+    el("td", { class: "why", "data-label": "Placement reason" }, service.why ? because(service) : ""),
+    el("td", { class: "lost", "data-label": "Failover target" }, ifLost(service)));
 }
 
 /** A row is drawn again only if what it shows has changed. */
@@ -93,14 +93,14 @@ export function draw() {
     el("th", { scope: "col" }, "Service"), el("th", { scope: "col" }, "State"),
     nodes.length <= WIDE
       ? nodes.map((n) => el("th", { scope: "col", class: n.online ? "" : "gone" }, n.name))
-      : el("th", { scope: "col" }, "On"),
-    el("th", { scope: "col" }, "Why there"), el("th", { scope: "col" }, "If its node is lost"));
+      : el("th", { scope: "col" }, "Nodes"),
+    el("th", { scope: "col" }, "Placement reason"), el("th", { scope: "col" }, "Failover target"));
   const table = el("table", {},
     el("caption", {}, "Which service runs on which node"), el("thead", {}, head),
     el("tbody", {}, shown.flatMap((service) => unfolded(service.id, nodes, 0))));
   const more = found.length > shown.length
     && el("button", { type: "button", onclick: () => { all = true; draw(); } }, `Show all ${plural(found.length, "service")}`);
   const none = found.length === 0
-    && el("p", { class: "quiet" }, ids.length ? "Nothing here is called that." : "No services are configured.");
-  fill(byId("matrix"), found.length ? el("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": "Services by nodes" }, table) : "", more || "", none || "");
+    && el("p", { class: "quiet" }, ids.length ? "No matching services." : "No services are configured.");
+  fill(byId("matrix"), found.length ? el("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": "Services by node" }, table) : "", more || "", none || "");
 }

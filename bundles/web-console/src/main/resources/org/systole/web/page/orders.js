@@ -4,9 +4,9 @@ import { byId, command, el } from "./dom.js";
 import { connect, whoAmI } from "./live.js";
 
 const LABELS = {
-  start: "Start", stop: "Stop", move: "Move", clear: "Let it go where it likes", cleanup: "Clean up", manage: "Take care of it",
-  unmanage: "Leave it alone", standby: "Standby", online: "Back to work", drain: "Drain", fence: "Fence", reboot: "Fence and reboot",
-  confirmDown: "It is off, I looked", maintain: "Maintain", resume: "End maintenance", drill: "Look at every device",
+  start: "Start", stop: "Stop", move: "Move", clear: "Clear move or ban", cleanup: "Clean up", manage: "Manage",
+  unmanage: "Unmanage", standby: "Standby", online: "Bring online", drain: "Drain", fence: "Fence", reboot: "Fence and reboot",
+  confirmDown: "Confirm node is down", maintain: "Start maintenance", resume: "End maintenance", drill: "Check all devices",
 };
 const GRAVE = new Set(["fence", "reboot", "confirmDown"]);
 
@@ -42,7 +42,7 @@ export function logIn(then = () => {}) {
   const form = el("form", {},
     el("label", { for: "user" }, "User"), user,
     el("label", { for: "password" }, "Password"), password,
-    el("p", { class: "quiet" }, `Made with "systole user add". That of admin on ${whoAmI().node} stands in var/admin.password in the node's directory, where only root can read it.`),
+    el("p", { class: "quiet" }, `Create users with "systole user add". The admin password of ${whoAmI().node} is stored in var/admin.password in the node's directory; only root can read it.`),
     problem, el("div", { class: "buttons" }, el("button", { class: "main" }, "Log in")));
   form.addEventListener("submit", async (event) => {
     event.preventDefault();
@@ -73,10 +73,10 @@ const UNSAFE = 107; // the exit code of a command that would stop services, and 
  * Shows a command and what it would do, and does it when asked to; "done" follows when it was done, "failed" says what it
  * means when it was not.
  */
-export async function propose(title, path, values, { grave = false, done = () => {}, failed = "It was not done; the reason stands above." } = {}) {
-  const plan = el("pre", { tabindex: "0", "aria-label": "What it would do" }, "Making the plan…");
+export async function propose(title, path, values, { grave = false, done = () => {}, failed = "The command failed; see the reason above." } = {}) {
+  const plan = el("pre", { tabindex: "0", "aria-label": "Preview" }, "Computing the plan…");
   const status = el("p", { role: "status" });
-  const go = el("button", { type: "button", class: grave ? "main grave" : "main", disabled: true }, "Do it");
+  const go = el("button", { type: "button", class: grave ? "main grave" : "main", disabled: true }, "Execute");
   const cancel = el("button", { type: "button", onclick: () => dialog().close() }, "Cancel");
   const line = el("div", {});
   show(title, line, plan, status, el("div", { class: "buttons" }, cancel, go));
@@ -89,19 +89,19 @@ export async function propose(title, path, values, { grave = false, done = () =>
   try {
     const possible = (await ask("no")) === 0;
     go.disabled = !possible;
-    status.textContent = possible ? "" : "This cannot be done; the reason stands above.";
+    status.textContent = possible ? "" : "This command cannot be executed; see the reason above.";
   } catch (refusal) {
     plan.textContent = refusal.message;
   }
   go.addEventListener("click", async () => {
     go.disabled = true;
-    status.textContent = "Asked; waiting for the cluster…";
+    status.textContent = "Waiting for the cluster…";
     try {
       const exit = await ask("yes");
       if (exit === UNSAFE && values.yes !== "yes") {
         values.yes = "yes";
-        status.textContent = "Nothing was done yet, as services would stop.";
-        go.textContent = "Do it, and stop them";
+        status.textContent = "Not executed yet: this change would stop services.";
+        go.textContent = "Execute and stop services";
         go.classList.add("grave");
         go.disabled = false;
         return;
@@ -130,13 +130,13 @@ export function button(wish, more = {}, outcome = {}) {
   return el("button", { type: "button", class: grave, "data-key": `${wish.verb} ${wish.object}`, onclick: press, ...more }, label(wish.verb));
 }
 
-export const testMessage = () => propose("Test the alerts", "api/test-message", {}, { failed: "Not everybody was told; the reason stands above." });
+export const testMessage = () => propose("Send test alert", "api/test-message", {}, { failed: "The test alert was not delivered to all recipients; see the reason above." });
 
 /** Has the node make the archive, then offers it. */
 export function report() {
   const name = `systole-report-${new Date().toISOString().slice(0, 19).replace("T", "-").replaceAll(":", "")}.tar.gz`;
   const link = el("a", { class: "button", href: `api/report?name=${name}`, download: name }, "Download");
-  const proposed = propose("Make a report", "api/report", { name }, { done: () => go.replaceWith(link) });
+  const proposed = propose("Create report", "api/report", { name }, { done: () => go.replaceWith(link) });
   const go = dialog().querySelector("button.main");
   return proposed;
 }

@@ -6,7 +6,7 @@ export async function read(path) {
   try {
     answer = await fetch(path);
   } catch {
-    throw new Error("The node does not answer.");
+    throw new Error("The node is not responding.");
   }
   const said = await answer.json();
   if (!answer.ok) throw new Error(said.error);

@@ -42,8 +42,8 @@ function open(box, screen, admitted) {
   if (admitted) {
     screen.open(content);
   } else {
-    content.append(el("p", {}, "This is for administrators."),
-      el("button", { type: "button", class: "main", onclick: () => logIn() }, "Log in to see it"));
+    content.append(el("p", {}, "This screen requires a login."),
+      el("button", { type: "button", class: "main", onclick: () => logIn() }, "Log in"));
   }
 }
 

@@ -7,7 +7,7 @@ import { plural } from "./words.js";
 
 export const title = "What if";
 
-const FATES = [["", "as it is"], ["lost", "is lost"], ["down", "leaves in order"], ["standby", "goes to standby"], ["up", "comes back"]];
+const FATES = [["", "no change"], ["lost", "is lost"], ["down", "shuts down cleanly"], ["standby", "goes to standby"], ["up", "comes online"]];
 const STEPS = 40;
 const SERVICES = 60;
 const fates = new Map(); // by node
@@ -16,14 +16,14 @@ const failures = new Map(); // operations to pretend, by what they are called he
 export function open(box) {
   const answer = el("div", { id: "answer", "aria-live": "polite" });
   const nodes = (part("nodes") ?? []).map((node) => {
-    const fate = el("select", { "aria-label": `What becomes of ${node.name}` },
+    const fate = el("select", { "aria-label": `Simulated event for ${node.name}` },
       FATES.map(([value, text]) => el("option", { value, selected: (fates.get(node.name) ?? "") === value }, text)));
     fate.addEventListener("change", () => fates.set(node.name, fate.value));
     return el("li", {}, el("strong", {}, node.name), fate);
   });
-  box.append(el("p", {}, "Nothing is changed here: the cluster's scheduler says what it would do."),
+  box.append(el("p", {}, "Simulate node events and service failures to see what the scheduler would do. The cluster is not changed."),
     el("ul", { class: "fates" }, nodes), failing(),
-    el("div", { class: "buttons left" }, el("button", { type: "button", class: "main", onclick: () => ask(answer) }, "Show what would happen")),
+    el("div", { class: "buttons left" }, el("button", { type: "button", class: "main", onclick: () => ask(answer) }, "Simulate")),
     answer);
 }
 
@@ -46,8 +46,8 @@ function failing() {
   const list = el("ul", { class: "failing" });
   const known = running();
   const draw = () => list.replaceChildren(...[...failures.keys()].map((name) => el("li", { class: "chip bad" }, `${name} fails `,
-    el("button", { type: "button", class: "link", "aria-label": `Leave out ${name}`, onclick: () => { failures.delete(name); draw(); } }, "×"))));
-  const input = el("input", { list: "running", id: "fail", autocomplete: "off", spellcheck: "false", placeholder: "Type a service" });
+    el("button", { type: "button", class: "link", "aria-label": `Remove ${name}`, onclick: () => { failures.delete(name); draw(); } }, "×"))));
+  const input = el("input", { list: "running", id: "fail", autocomplete: "off", spellcheck: "false", placeholder: "Enter a service" });
   const add = () => {
     if (!known.has(input.value)) return;
     failures.set(input.value, known.get(input.value));
@@ -56,13 +56,13 @@ function failing() {
   };
   input.addEventListener("input", add);
   draw();
-  return el("div", { class: "bar" }, el("label", { for: "fail" }, "This fails:"), input,
+  return el("div", { class: "bar" }, el("label", { for: "fail" }, "Simulate a failure of:"), input,
     el("datalist", { id: "running" }, [...known.keys()].map((name) => el("option", { value: name }))), list);
 }
 
 async function ask(answer) {
   const nodes = (fate) => [...fates].filter(([, f]) => f === fate).map(([node]) => node).join("\n");
-  answer.replaceChildren(el("p", {}, "Making the plan…"));
+  answer.replaceChildren(el("p", {}, "Computing the plan…"));
   try {
     const said = await post("api/what-if", {
       lost: nodes("lost"), down: nodes("down"), standby: nodes("standby"), up: nodes("up"), fail: [...failures.values()].join("\n"),
@@ -77,7 +77,7 @@ function step(action) {
   const { source, dest, node, reason } = action;
   if (action.element === "node_action") return `${action.task} ${node}${reason ? `: ${reason}` : ""}`;
   const where = dest ? ` from ${source} to ${dest}` : node ? ` on ${node}` : "";
-  return `${action.action} ${action.resource}${where}${reason ? `: ${reason}` : ""}${action.blocked ? " (cannot be done)" : ""}`;
+  return `${action.action} ${action.resource}${where}${reason ? `: ${reason}` : ""}${action.blocked ? " (blocked)" : ""}`;
 }
 
 /** For each service the places of its parts, by their ids. */
@@ -104,18 +104,18 @@ function outcome(result) {
   const after = places(result.revised_cluster_status?.resources);
   const none = new Map();
   const moved = [...after].filter(([id, parts]) => whole(parts) !== whole(before.get(id) ?? none));
-  const rows = (shown) => table(["Service", "Now", "Then"], shown.map(([id, parts]) => {
+  const rows = (shown) => table(["Service", "Before", "After"], shown.map(([id, parts]) => {
     const gone = [...parts.values()].filter((nodes) => nodes.length === 0).length;
     const then = together(parts);
-    return line(id, together(before.get(id) ?? none) || "nowhere",
-      then ? `${then}${gone ? `, without ${plural(gone, "part")}` : ""}` : el("strong", { class: "nowhere" }, "nowhere"));
+    return line(id, together(before.get(id) ?? none) || "stopped",
+      then ? `${then}${gone ? `, ${plural(gone, "resource")} stopped` : ""}` : el("strong", { class: "nowhere" }, "stopped"));
   }));
   const stay = plural(after.size - moved.length, "service");
   return [
-    el("h2", {}, steps.length ? "The cluster would" : "The cluster would do nothing"),
+    el("h2", {}, steps.length ? "Planned actions" : "No actions needed"),
     steps.length ? some(steps, STEPS, (shown) => el("ol", { class: "steps" }, shown.map((s) => el("li", {}, step(s))))) : "",
-    el("h2", {}, "Then"),
+    el("h2", {}, "Resulting placement"),
     moved.length ? some(moved, SERVICES, rows) : "",
-    el("p", { class: "quiet" }, `${stay} would stay as they are.`),
+    el("p", { class: "quiet" }, `${stay} would stay unchanged.`),
   ].filter((part) => part !== "");
 }

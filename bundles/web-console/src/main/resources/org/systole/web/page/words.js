@@ -30,10 +30,10 @@ export function because(service) {
   const { why } = service;
   const score = why.score ? ` (${why.score.replace("INFINITY", "always")})` : "";
   switch (why.rule) {
-    case "LOCATION": return `${why.object || "a constraint"} wants it here${score}`;
-    case "STICKINESS": return "it ran here already, and stays";
+    case "LOCATION": return `${why.object || "a constraint"} prefers this node${score}`;
+    case "STICKINESS": return "stickiness: already running here";
     case "COLOCATION": // that its members are together says nothing of where
-      return service.members.includes(why.object) || service.id === why.object ? "any node will do" : `${why.object} wants them together`;
+      return service.members.includes(why.object) || service.id === why.object ? "no node preference" : `colocation (${why.object})`;
     default: return why.sentence;
   }
 }
@@ -47,16 +47,16 @@ export function state(resource) {
   const moving = places.find((p) => p.role.endsWith("ing"));
   if (moving) return [moving.role.toLowerCase(), "busy"];
   if (places.length === 0) {
-    return resource.disabled ? ["stopped on purpose", "off"] : [resource.note ? `stopped: ${resource.note}` : "stopped", "bad"];
+    return resource.disabled ? ["stopped (disabled)", "off"] : [resource.note ? `stopped: ${resource.note}` : "stopped", "bad"];
   }
-  if (resource.kind !== "clone" && whole.length === 0) return [resource.disabled ? "stopping" : "partly running", "busy"];
-  return resource.managed ? ["running", "good"] : ["running, left alone", "off"];
+  if (resource.kind !== "clone" && whole.length === 0) return [resource.disabled ? "stopping" : "partially running", "busy"];
+  return resource.managed ? ["running", "good"] : ["running (unmanaged)", "off"];
 }
 
 /** What a service is on one node, in a word. */
 export function presence(place) {
   if (place.failed) return "failed";
-  if (place.unclean) return "nobody knows";
+  if (place.unclean) return "unknown";
   if (place.role === "Started" || place.active < place.all) {
     return place.active < place.all ? `${place.active} of ${place.all} running` : "running";
   }

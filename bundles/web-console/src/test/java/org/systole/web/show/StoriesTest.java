@@ -22,7 +22,7 @@ class StoriesTest {
 
     @Test
     void findsWhatHasAllTheWords() {
-        Event lost = new Event(1, 0, "org.systole.node.lost", "node1", "node1 was online and is OFFLINE.");
+        Event lost = new Event(1, 0, "org.systole.node.lost", "node1", "node1 changed from online to OFFLINE.");
         Event started = new Event(2, 0, "org.systole.resource.started", "web", "web is Started on node1.");
 
         assertThat(Stories.matching(List.of(lost, started), "")).hasSize(2);
