@@ -8,7 +8,7 @@ import org.systole.cib.change.NodesChange.Replace;
 public interface Invitations {
     /** Where no node runs, or none that may. */
     Invitations NONE = (valid, place) -> {
-        throw new Refused("there is no running node here that could let a machine in");
+        throw new Refused("cannot invite a machine: no node is running here");
     };
 
     /**

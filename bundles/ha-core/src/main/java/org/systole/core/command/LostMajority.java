@@ -7,7 +7,7 @@ import org.systole.api.model.NodeId;
 public interface LostMajority {
     /** Where no node runs, or none that may. */
     LostMajority NONE = (lost, who) -> {
-        throw new Refused("there is no running node here that could go on without others");
+        throw new Refused("cannot recover quorum: no node is running here");
     };
 
     /**

@@ -91,11 +91,11 @@ public interface NodeReports {
             try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
                 byte[] content = in.readNBytes(LARGEST);
                 if (in.read() >= 0) {
-                    throw new IOException(name + " holds more than " + (LARGEST >> 20) + " MiB");
+                    throw new IOException(name + " is larger than " + (LARGEST >> 20) + " MiB");
                 }
                 return content;
             } catch (EOFException | ZipException e) {
-                throw new IOException(name + " came damaged", e);
+                throw new IOException(name + " is corrupt", e);
             }
         }
     }

@@ -68,7 +68,9 @@ enum Duties {
 
     /** In a sentence. */
     String refusal(String user) {
-        return user + " may not do this, being "
-                + (this == VIEWER ? "a viewer, who changes nothing." : "an operator; administrators may.");
+        return "permission denied: " + user + " has the "
+                + (this == VIEWER
+                        ? "viewer role, which is read-only."
+                        : "operator role; this requires the administrator role.");
     }
 }

@@ -46,8 +46,9 @@ final class Excerpt {
                         new TreeMap<>(),
                         List.of(),
                         List.of(),
-                        Optional.of(caller + " may read only a part of the cluster's state, and a report of that part"
-                                + " would be wrong; cibadmin --query prints the part."));
+                        Optional.of("permission denied: " + caller
+                                + " may read only a part of the cluster's state, so a status report would"
+                                + " be incorrect; use cibadmin --query to print the readable part."));
     }
 
     /** Sentences may speak of anything, so those of the cluster are left out. */
@@ -64,7 +65,7 @@ final class Excerpt {
                         f.started(),
                         f.ended()))
                 .toList();
-        String sentence = caller + " may read only a part of the configuration; the rest is left out";
+        String sentence = caller + " may read only a part of the configuration; the rest is omitted";
         return new Snapshot(
                 whole.self(),
                 left,

@@ -73,9 +73,8 @@ public final class GuardedCluster implements ClusterAccess {
     public Snapshot whole() {
         Seen seen = seen();
         if (!seen.rights().readsAll()) {
-            throw new NotAllowed(
-                    caller.name() + " may read only a part of the configuration, and what the cluster does or"
-                            + " would do depends on all of it; nothing is shown.");
+            throw new NotAllowed(caller.name()
+                    + " may read only a part of the configuration; this requires read access to all of it.");
         }
         return seen.whole();
     }
@@ -162,7 +161,8 @@ public final class GuardedCluster implements ClusterAccess {
     @Override
     public Optional<String> secret(ResourceId resource, String name) {
         if (!seen().rights().tells(resource)) {
-            throw new NotAllowed(caller.name() + " may not see secrets of " + resource + ".");
+            throw new NotAllowed(
+                    "permission denied: " + caller.name() + " may not read the secrets of " + resource + ".");
         }
         return cluster.secret(resource, name);
     }
@@ -203,7 +203,8 @@ public final class GuardedCluster implements ClusterAccess {
 
     @Override
     public ClusterUsers users() {
-        throw new NotAllowed(caller.name() + " may not see who comes in by a password; administrators may.");
+        throw new NotAllowed("permission denied: " + caller.name()
+                + " may not view user accounts; this requires the administrator role.");
     }
 
     /** Whoever calls an agent by hand gives it what he likes, and could as well set its secrets. */
@@ -215,7 +216,7 @@ public final class GuardedCluster implements ClusterAccess {
                     .map(Answer.Refused::sentence)
                     .or(() -> call.definition().parameters().containsValue(Secrets.STARS)
                             ? Optional.of(call.resource() + " has a secret that " + caller.name()
-                                    + " may not see, so its agent cannot be called for this user")
+                                    + " may not read, so this user cannot call its agent")
                             : Optional.empty());
             return no.map(why -> new LocalAgents.Outcome(LocalAgents.End.REFUSED, 0, why, ""))
                     .orElseGet(() -> agents.run(call));
@@ -231,21 +232,22 @@ public final class GuardedCluster implements ClusterAccess {
     /** Logs speak of everything, also in the words of agents and devices. */
     @Override
     public NodeReports reports() {
-        throw new NotAllowed(
-                caller.name() + " may not have a report made, as the logs of all nodes are in it; root may.");
+        throw new NotAllowed(caller.name()
+                + " may not create a report, which contains the log files of all nodes; this requires root.");
     }
 
     /** Messages wake people, and their outcome tells of servers. */
     @Override
     public TestMessages testMessages() {
-        throw new NotAllowed(caller.name() + " may not have people told something; root may.");
+        throw new NotAllowed("permission denied: " + caller.name() + " may not send test alerts; this requires root.");
     }
 
     /** A machine that joins gets the cluster's keys. */
     @Override
     public Invitations invitations() {
         return (valid, place) -> {
-            throw new NotAllowed(caller.name() + " may let no machine in; that is for root and hacluster.");
+            throw new NotAllowed(
+                    "permission denied: " + caller.name() + " may not invite nodes; this requires root or hacluster.");
         };
     }
 
@@ -253,7 +255,8 @@ public final class GuardedCluster implements ClusterAccess {
     @Override
     public LostMajority lostMajority() {
         return (lost, who) -> {
-            throw new NotAllowed(caller.name() + " may give up no nodes; that is for root and hacluster.");
+            throw new NotAllowed(
+                    "permission denied: " + caller.name() + " may not give up nodes; this requires root or hacluster.");
         };
     }
 
@@ -271,7 +274,7 @@ public final class GuardedCluster implements ClusterAccess {
             @Override
             public Optional<byte[]> file(NodeId node, String name) {
                 throw new NotAllowed(
-                        caller.name() + " may not read what plans were made of, as secrets stand there; root may.");
+                        caller.name() + " may not read scheduler inputs, which contain secrets; this requires root.");
             }
         };
     }

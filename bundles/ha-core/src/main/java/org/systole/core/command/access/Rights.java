@@ -67,11 +67,12 @@ public final class Rights {
                 ? access.get().readable()
                 : member() ? Optional.of(Secrets.masked(cib)) : Optional.empty();
         return seen.map(shown -> Digests.fitting(cib, shown))
-                .orElseThrow(() -> new NotAllowed(caller.name() + " may read nothing of this cluster: "
-                        + (access.isPresent()
-                                ? "no role in the configuration's ACLs lets this user; an administrator can give one"
-                                : "only root, hacluster and members of " + Caller.MEMBERS + " may")
-                        + "."));
+                .orElseThrow(() ->
+                        new NotAllowed("permission denied: " + caller.name() + " has no read access to this cluster: "
+                                + (access.isPresent()
+                                        ? "no ACL role grants it; ask an administrator to assign one"
+                                        : "this requires root, hacluster or membership in " + Caller.MEMBERS)
+                                + "."));
     }
 
     /** Why the cluster must not do this for the caller; empty if it may. */
@@ -108,17 +109,18 @@ public final class Rights {
                 || verb instanceof Verb.ChangeNodes
                 || verb instanceof Verb.ForgetFencings;
         return member() && answersForData
-                ? forbidden(caller.name()
-                        + " may not do this: fencing, and which nodes and users there are, is for root and hacluster, and with enable-acl for"
-                        + " whoever has a role for it.")
+                ? forbidden("permission denied: " + caller.name()
+                        + " may not fence nodes or manage nodes and users; this requires root,"
+                        + " hacluster or, with enable-acl, an ACL role that allows it.")
                 : outsider();
     }
 
     private Optional<Answer.Refused> outsider() {
         return member()
                 ? Optional.empty()
-                : forbidden(caller.name() + " may change nothing here, as only root, hacluster and members of "
-                        + Caller.MEMBERS + " may.");
+                : forbidden("permission denied: " + caller.name()
+                        + " may not make changes; this requires root, hacluster or membership in " + Caller.MEMBERS
+                        + ".");
     }
 
     /** Whether secrets of the resource may be told: to administrators, and to whoever has a role to write it. */
@@ -171,14 +173,14 @@ public final class Rights {
         if (verb instanceof Verb.ProveDevices) {
             return need(by, fencing());
         }
-        return forbidden("nothing says who may do this, so " + caller.name() + " may not");
+        return forbidden("permission denied: no access rule allows " + caller.name() + " to make this request");
     }
 
     private Optional<Answer.Refused> need(Access by, Element element) {
         boolean named = !element.id().isEmpty() && by.reads(element);
         return by.writes(element)
                 ? Optional.empty()
-                : forbidden(caller.name() + " may not do this, as no role lets this user write all of <"
+                : forbidden("permission denied: " + caller.name() + " has no ACL role with write access to all of <"
                         + element.name() + (named ? " id=\"" + element.id() + "\"" : "") + ">.");
     }
 
@@ -229,13 +231,13 @@ public final class Rights {
         boolean whole = request.operation() == Operation.BUMP || request.operation() == Operation.UPGRADE;
         boolean nothing = duties.isEmpty() && !by.writesAnything(); // what a duty lets write may yet have to come
         if (nothing || whole && !by.writes(cib)) {
-            return forbidden("Nothing was changed, as no role lets " + caller.name() + " write "
-                    + (whole ? "the whole document." : "anything."));
+            return forbidden("permission denied: no role allows " + caller.name() + " to write "
+                    + (whole ? "the whole CIB. Nothing was changed." : "anything. Nothing was changed."));
         }
         return outcome instanceof Outcome.Changed changed
                 ? WriteJudge.trespass(by, changed.cib())
-                        .flatMap(place -> forbidden("Nothing was changed, as no role lets " + caller.name()
-                                + " write all that this would change at " + place + "."))
+                        .flatMap(place -> forbidden("permission denied: no role allows " + caller.name()
+                                + " to make this change at " + place + ". Nothing was changed."))
                 : Optional.empty();
     }
 
@@ -246,6 +248,6 @@ public final class Rights {
                         && refused.sentence().equals(sentence);
         return known
                 ? sentence
-                : "Nothing was changed. Why not has to do with what " + caller.name() + " may not read.";
+                : "Nothing was changed. The reason involves configuration that " + caller.name() + " may not read.";
     }
 }

@@ -42,10 +42,10 @@ public final class PasswordDigest {
     public static Optional<String> problem(String password) {
         if (password.length() < SHORTEST || password.length() > LONGEST) {
             return Optional.of(
-                    "it has " + password.length() + " characters; " + SHORTEST + " to " + LONGEST + " are possible");
+                    "it has " + password.length() + " characters; it must have " + SHORTEST + " to " + LONGEST);
         }
         return password.chars().anyMatch(Character::isISOControl)
-                ? Optional.of("it has a line end, or another character that cannot be typed into a form")
+                ? Optional.of("it contains a line break or another control character")
                 : Optional.empty();
     }
 
@@ -87,7 +87,7 @@ public final class PasswordDigest {
                     .generateSecret(key)
                     .getEncoded();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no PBKDF2WithHmacSHA256", e);
+            throw new IllegalStateException("this Java runtime does not support PBKDF2WithHmacSHA256", e);
         } finally {
             key.clearPassword();
         }
@@ -102,7 +102,7 @@ public final class PasswordDigest {
                     .withoutPadding()
                     .encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no HmacSHA256", e);
+            throw new IllegalStateException("this Java runtime does not support HmacSHA256", e);
         }
     }
 

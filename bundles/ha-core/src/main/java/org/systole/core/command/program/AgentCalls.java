@@ -59,11 +59,11 @@ final class AgentCalls {
         String node = CrmResource.node(session).orElse(self);
         if (!node.equals(self)) {
             throw new UsageError(
-                    "--" + task + " calls the agent on the node it is typed on, " + self + "; type it on " + node);
+                    "--" + task + " calls the agent on the local node, " + self + "; run the command on " + node);
         }
         boolean agent = AGENT.stream().anyMatch(words::has);
         if (agent && words.has("resource")) {
-            throw new UsageError("--resource has an agent; --class, --provider and --agent name one without it");
+            throw new UsageError("--resource cannot be combined with --class, --provider or --agent");
         }
         SortedMap<String, String> given = pairs(agent ? words.values("option") : words.operands());
         return agent ? ofAgent(given) : ofResource(given);
@@ -73,7 +73,9 @@ final class AgentCalls {
         if (operation != Operation.VALIDATE && operation != Operation.MONITOR) {
             throw new Refusal(
                     ExitCode.UNSAFE,
-                    "--" + task + " is for resources of the cluster, which then knows what runs: give one with -r.");
+                    "--" + task
+                            + " requires a configured resource, so that the cluster"
+                            + " knows what is running: specify one with -r.");
         }
         String provider = words.value("provider").map(p -> p + ":").orElse("");
         String name = words.need("class") + ":" + provider + words.need("agent");
@@ -100,11 +102,10 @@ final class AgentCalls {
                     ExitCode.UNIMPLEMENTED,
                     "Operation " + task + " for " + given + " (" + primitive.agent()
                             + ") could not be executed (Error: Manual execution of the stonith standard is"
-                            + " unsupported); stonith_admin --query " + id + " asks the device");
+                            + " unsupported); stonith_admin --query " + id + " queries the device");
         }
         if (primitive.unique() && !id.matches(".*:\\d+")) {
-            throw new UsageError(
-                    "the copies of " + id + " are not alike; say which one is meant, such as " + id + ":0");
+            throw new UsageError("the instances of " + id + " are globally unique; specify one, such as " + id + ":0");
         }
         overrides.forEach((name, value) -> session.println(
                 "Overriding the cluster configuration for '" + given + "' with '" + name + "' = '" + value + "'"));
@@ -117,7 +118,7 @@ final class AgentCalls {
         if (resource.name().equals("group") || inside.size() != 1) {
             throw new Refusal(
                     ExitCode.UNIMPLEMENTED,
-                    "Sorry, the " + task + " option doesn't support group resources; there is: "
+                    "Sorry, the " + task + " option doesn't support group resources; members: "
                             + String.join(", ", inside));
         }
         return inside.get(0);
@@ -152,8 +153,7 @@ final class AgentCalls {
                     "It is not safe to " + operation.key() + " " + shown + " here: " + outcome.reason());
             case NO_NODE -> throw new Refusal(
                     ExitCode.NOT_CONNECTED,
-                    "agents are called by the node of this machine, and none is asked here; systole agent TYPE calls one"
-                            + " without a node");
+                    "calling an agent requires the local node; to call one without a node, use systole agent TYPE");
         };
     }
 
@@ -197,7 +197,7 @@ final class AgentCalls {
     private int level() throws UsageError {
         String given = words.value(task).orElse("");
         if (!given.matches("\\d{0,3}")) {
-            throw new UsageError("invalid check level '" + given + "'; it is a number such as 10");
+            throw new UsageError("invalid check level '" + given + "'; use a number such as 10");
         }
         return given.isEmpty() ? 0 : Integer.parseInt(given);
     }
@@ -208,7 +208,7 @@ final class AgentCalls {
         for (String word : given) {
             int equals = word.indexOf('=');
             if (equals < 1) {
-                throw new UsageError("'" + word + "' is no parameter such as ip=192.0.2.7");
+                throw new UsageError("'" + word + "' is not a NAME=VALUE parameter such as ip=192.0.2.7");
             }
             pairs.put(word.substring(0, equals), word.substring(equals + 1));
         }

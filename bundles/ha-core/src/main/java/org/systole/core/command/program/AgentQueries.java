@@ -69,7 +69,7 @@ final class AgentQueries {
         if (agents.isEmpty()) {
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,
-                    "No node offers such an agent."
+                    "No node has such an agent."
                             + DidYouMean.hint("", List.copyOf(offered(session).keySet())));
         }
         if (of.isPresent()) {
@@ -123,7 +123,8 @@ final class AgentQueries {
                             ? "There is no agent '" + agent + "'."
                                     + DidYouMean.hint(
                                             agent, List.copyOf(offered(session).keySet()))
-                            : "This node has no agent '" + agent + "'; ask " + String.join(" or ", nodes) + ".");
+                            : "This node has no agent '" + agent + "'; run the command on " + String.join(" or ", nodes)
+                                    + ".");
         }
         session.print(said.get().endsWith("\n") ? said.get() : said.get() + "\n");
         return ExitCode.OK;

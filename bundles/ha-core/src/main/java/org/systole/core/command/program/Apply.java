@@ -71,8 +71,9 @@ final class Apply {
         if (!section) {
             throw new Refusal(
                     ExitCode.DATA,
-                    file + ": <" + found.name() + "> is no configuration; put it into its section, such as"
-                            + " <resources>, as cibadmin -Q -o resources prints it");
+                    file + ": <" + found.name()
+                            + "> is not a configuration; wrap it in its section, such"
+                            + " as <resources>, as cibadmin -Q -o resources prints it");
         }
         return Element.of("configuration").and(found);
     }

@@ -32,29 +32,28 @@ final class AttrdUpdater implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "attrd_updater",
-                "shows and changes attributes of nodes that are forgotten when the node boots",
+                "shows and changes transient node attributes, which are cleared when the node reboots",
                 List.of(
                         "-n NAME [-N NODE] -U VALUE | -D [-d DELAY] [-p]",
                         "-n NAME [-N NODE] -B VALUE -d DELAY",
                         "-n NAME -Q [-N NODE | -A]"),
                 List.of(
-                        Option.value('n', "name", "NAME", "the attribute"),
-                        Option.value('P', "pattern", "REGEX", "all attributes whose name it is found in"),
-                        Option.value(
-                                'U', "update", "VALUE", "set it; value++ and value+=N count on from what there is"),
-                        Option.value('v', "update", "VALUE", "the same, as older versions had it"),
-                        Option.value('B', "update-both", "VALUE", "set it, and the delay"),
+                        Option.value('n', "name", "NAME", "the attribute name"),
+                        Option.value('P', "pattern", "REGEX", "all attributes whose name matches"),
+                        Option.value('U', "update", "VALUE", "set the value; value++ and value+=N increment it"),
+                        Option.value('v', "update", "VALUE", "same as -U (older spelling)"),
+                        Option.value('B', "update-both", "VALUE", "set the value and the delay"),
                         Option.flag('Y', "update-delay", "set the delay"),
-                        Option.flag('Q', "query", "print its value"),
-                        Option.flag('D', "delete", "remove it"),
-                        Option.flag('R', "refresh", "accepted; the cluster forgets no value"),
-                        Option.value('d', "delay", "SECONDS", "how long changes wait for those of other nodes"),
-                        Option.value('N', "node", "NODE", "of this node; without it, the one the command runs on"),
-                        Option.flag('A', "all", "with --query: of all nodes"),
-                        Option.flag('p', "private", "keep it out of the CIB, if it is new"),
-                        Option.value('l', "lifetime", "TIME", "accepted; it is always until the node boots"),
-                        Option.value('s', "set", "SET", "accepted; there is one set"),
-                        Option.flag('q', "quiet", "accepted; changes are silent"),
+                        Option.flag('Q', "query", "print the value"),
+                        Option.flag('D', "delete", "delete the attribute"),
+                        Option.flag('R', "refresh", "ignored (for compatibility)"),
+                        Option.value('d', "delay", "SECONDS", "how long to wait for changes from other nodes"),
+                        Option.value('N', "node", "NODE", "the node; default: the local node"),
+                        Option.flag('A', "all", "with --query: all nodes"),
+                        Option.flag('p', "private", "do not write a new attribute to the CIB"),
+                        Option.value('l', "lifetime", "TIME", "ignored; the lifetime is always reboot"),
+                        Option.value('s', "set", "SET", "ignored; there is only one set"),
+                        Option.flag('q', "quiet", "ignored; changes print nothing"),
                         Common.VERBOSE),
                 List.of("attrd_updater -n pingd -U 100 -d 5", "attrd_updater -n pingd -Q -A"));
     }
@@ -64,7 +63,7 @@ final class AttrdUpdater implements Command {
         Parsed words = session.words();
         List<String> tasks = TASKS.stream().filter(words::has).toList();
         if (tasks.size() != 1) {
-            throw new UsageError("ask one thing: -U VALUE, -B VALUE, -Y, -D, -Q or -R");
+            throw new UsageError("specify exactly one command: -U VALUE, -B VALUE, -Y, -D, -Q or -R");
         }
         String task = tasks.get(0);
         if (task.equals("refresh")) {
@@ -82,7 +81,7 @@ final class AttrdUpdater implements Command {
         }
         boolean needsDelay = task.startsWith("update-");
         if (needsDelay && !words.has("delay")) {
-            throw new UsageError("--" + task + " needs the delay: -d SECONDS");
+            throw new UsageError("--" + task + " requires -d SECONDS");
         }
         for (String name : names(session, of)) {
             change(session, of, name);
@@ -104,8 +103,8 @@ final class AttrdUpdater implements Command {
             return Optional.empty();
         }
         String given = words.need("delay");
-        return Optional.of(
-                Text.span(given).orElseThrow(() -> new UsageError("--delay " + given + " is no time, such as 5s")));
+        return Optional.of(Text.span(given)
+                .orElseThrow(() -> new UsageError("--delay " + given + " is not a duration such as 5s")));
     }
 
     private static SortedMap<String, String> of(Session session, NodeId node) {
@@ -133,7 +132,7 @@ final class AttrdUpdater implements Command {
         try {
             return Pattern.compile(text);
         } catch (PatternSyntaxException e) {
-            throw new UsageError("--pattern " + text + " is no regular expression: " + e.getDescription());
+            throw new UsageError("--pattern " + text + " is not a valid regular expression: " + e.getDescription());
         }
     }
 

@@ -43,13 +43,13 @@ final class Chronicle {
         sorted.subList(Math.max(0, sorted.size() - SHOWN), sorted.size())
                 .forEach(e -> session.println(show.time(e.at()) + "  " + e.text()));
         if (sorted.isEmpty()) {
-            session.println("Nothing is remembered yet.");
+            session.println("No history has been recorded yet.");
         }
         return ExitCode.OK;
     }
 
     private static String operation(OperationLine o, String resource, String node) {
-        String outcome = o.pending() ? "under way" : o.failed() ? "FAILED: " + o.rcText() : "ok";
+        String outcome = o.pending() ? "in progress" : o.failed() ? "FAILED: " + o.rcText() : "ok";
         return o.task() + " of " + resource + " on " + node + " " + outcome
                 + (o.reason().isEmpty() ? "" : ", " + o.reason())
                 + (o.pending() ? "" : " (" + o.tookMillis() + "ms)");

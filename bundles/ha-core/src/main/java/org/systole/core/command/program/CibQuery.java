@@ -21,7 +21,7 @@ final class CibQuery {
         Parsed words = session.words();
         Element cib = session.cib();
         if (words.has("show-access") && !words.has("user")) {
-            throw new UsageError("--show-access needs to know whose: --user USER");
+            throw new UsageError("--show-access requires --user USER");
         }
         if (words.has("user")) {
             Access access = access(cib, words.need("user"));
@@ -52,18 +52,18 @@ final class CibQuery {
     private static Access access(Element cib, String user) throws Refusal {
         return Access.of(cib, user)
                 .orElseThrow(() -> new Refusal(
-                        ExitCode.NO_SUCH_OBJECT, "no ACL says what " + user + " may do, or enable-acl is not true"));
+                        ExitCode.NO_SUCH_OBJECT, "no ACL applies to " + user + ", or enable-acl is not true"));
     }
 
     private static Refusal mayNot(String user) {
-        return new Refusal(ExitCode.NOT_ALLOWED, user + " may read nothing of the configuration");
+        return new Refusal(ExitCode.NOT_ALLOWED, user + " has no read access to the configuration");
     }
 
     private static Access.Form form(String asked) throws UsageError {
         return switch (asked) {
             case "", "auto", "text" -> Access.Form.TEXT;
             case "color" -> Access.Form.COLOR;
-            default -> throw new UsageError("--show-access=" + asked + " is not known; there is text and color");
+            default -> throw new UsageError("--show-access=" + asked + " is invalid; use text or color");
         };
     }
 

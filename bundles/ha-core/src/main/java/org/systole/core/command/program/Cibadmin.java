@@ -69,33 +69,33 @@ final class Cibadmin implements Command {
 
     private static List<Option> options() {
         return List.of(
-                Option.flag('Q', "query", "print the configuration and status, or the part asked for"),
-                Option.flag('C', "create", "add the XML; refused where it exists"),
-                Option.flag('M', "modify", "merge the XML into what has its name and id"),
-                Option.flag('R', "replace", "put the XML in place of what has its name and id, or of everything"),
+                Option.flag('Q', "query", "print the CIB, or the selected part"),
+                Option.flag('C', "create", "add the XML; fails if the object exists"),
+                Option.flag('M', "modify", "merge the XML into the element with the same name and id"),
+                Option.flag('R', "replace", "replace the element with the same name and id, or the whole CIB"),
                 Option.flag('D', "delete", "remove the first object that matches the XML or XPath"),
                 Option.flag('d', "delete-all", "remove every object that matches"),
                 Option.flag('P', "patch", "apply an XML diff"),
-                Option.flag('B', "bump", "raise the epoch and change nothing else"),
-                Option.flag('u', "upgrade", "bring an older dialect to the newest"),
-                Option.flag('E', "erase", "empty the configuration; needs --force"),
+                Option.flag('B', "bump", "increment the epoch and change nothing else"),
+                Option.flag('u', "upgrade", "upgrade the configuration to the latest schema"),
+                Option.flag('E', "erase", "erase the configuration; requires --force"),
                 Option.flag('a', "empty", "print an empty configuration"),
-                Option.flag('5', "md5-sum", "print the digest of the XML as Pacemaker keeps it beside a file"),
-                Option.flag('6', "md5-sum-versioned", "print the digest that nodes and patches name"),
+                Option.flag('5', "md5-sum", "print the XML's on-disk digest, as Pacemaker computes it"),
+                Option.flag('6', "md5-sum-versioned", "print the versioned digest that nodes and patches use"),
                 Option.value('o', "scope", "SECTION", "only this section: " + String.join(", ", SCOPES)),
-                Option.value('A', "xpath", "XPATH", "only what this selects"),
-                Option.flag('e', "node-path", "with --query --xpath: print where the matches are"),
-                Option.flag('n', "no-children", "with --query: without what is inside"),
-                Option.value('x', "xml-file", "FILE", "take the XML from a file"),
-                Option.value('X', "xml-text", "XML", "take the XML from this argument"),
-                Option.flag('p', "xml-pipe", "take the XML from standard input"),
-                Option.flag('c', "allow-create", "with --modify: add what is not there"),
-                Option.flag('f', "force", "change it although an agent refuses a value; needed by --erase"),
+                Option.value('A', "xpath", "XPATH", "only the elements that match"),
+                Option.flag('e', "node-path", "with --query --xpath: print the paths of the matches"),
+                Option.flag('n', "no-children", "with --query: omit child elements"),
+                Option.value('x', "xml-file", "FILE", "read the XML from a file"),
+                Option.value('X', "xml-text", "XML", "read the XML from this argument"),
+                Option.flag('p', "xml-pipe", "read the XML from standard input"),
+                Option.flag('c', "allow-create", "with --modify: create missing elements"),
+                Option.flag('f', "force", "proceed even if an agent rejects a value; required by --erase"),
                 Option.value('U', "user", "USER", "with --query: only what the ACLs let this user read"),
-                Option.perhaps('S', "show-access", "FORM", "with --user: all, and what the user may do; text or color"),
-                Option.value('N', "node", "NODE", "accepted; every node has the same"),
-                Option.flag('l', "local", "accepted; reads are always local"),
-                Option.flag('s', "sync-call", "accepted; changes always wait"),
+                Option.perhaps('S', "show-access", "FORM", "with --user: show the user's permissions; text or color"),
+                Option.value('N', "node", "NODE", "ignored; all nodes have the same CIB"),
+                Option.flag('l', "local", "ignored; reads are always local"),
+                Option.flag('s', "sync-call", "ignored; changes are always synchronous"),
                 Common.TIMEOUT,
                 Common.REASON,
                 Common.DRY_RUN,
@@ -106,7 +106,8 @@ final class Cibadmin implements Command {
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
         if (!words.operands().isEmpty()) {
-            throw new UsageError("'" + words.operands().get(0) + "' is no option; XML is given with -x, -X or -p");
+            throw new UsageError(
+                    "unexpected argument '" + words.operands().get(0) + "'; specify the XML with -x, -X or -p");
         }
         List<String> asked = CHANGES.keySet().stream().filter(words::has).toList();
         if (words.has("empty")) {
@@ -117,20 +118,21 @@ final class Cibadmin implements Command {
             return digest(session);
         }
         if (words.has("user") && !words.has("query")) {
-            throw new UsageError("--user goes with --query; changes are made by whoever calls");
+            throw new UsageError("--user requires --query; changes are always made as the calling user");
         }
         if (words.has("query") && asked.isEmpty()) {
             return CibQuery.run(session, xpath(words));
         }
         if (asked.size() != 1 || words.has("query")) {
-            throw new UsageError("give exactly one of --query, --create, --modify, --replace, --delete, --delete-all,"
-                    + " --patch, --bump, --upgrade, --erase");
+            throw new UsageError(
+                    "specify exactly one of --query, --create, --modify, --replace, --delete, --delete-all, --patch,"
+                            + " --bump, --upgrade, --erase");
         }
         return change(session, asked.get(0));
     }
 
     private static ExitCode digest(Session session) throws Refusal, UsageError {
-        Element given = given(session).orElseThrow(() -> new UsageError("give the XML with -x, -X or -p"));
+        Element given = given(session).orElseThrow(() -> new UsageError("specify the XML with -x, -X or -p"));
         session.println(session.words().has("md5-sum") ? FieldDigest.onDisk(given) : FieldDigest.versioned(given));
         return ExitCode.OK;
     }
@@ -169,13 +171,12 @@ final class Cibadmin implements Command {
         Operation operation = CHANGES.get(option);
         if (operation == Operation.UPGRADE && !words.has("force")) {
             throw new Refusal(
-                    ExitCode.UNSAFE,
-                    "This would change what the whole configuration is written in; repeat with --force.");
+                    ExitCode.UNSAFE, "This would upgrade the schema of the whole configuration; repeat with --force.");
         }
         if (operation == Operation.ERASE && !words.has("force")) {
             throw new Refusal(
                     ExitCode.UNSAFE,
-                    "This would empty the whole configuration and stop every resource; repeat with --force.");
+                    "This would erase the whole configuration and stop every resource; repeat with --force.");
         }
         if (operation == Operation.MODIFY && words.has("allow-create")) {
             operation = Operation.MODIFY_OR_CREATE;
@@ -198,8 +199,8 @@ final class Cibadmin implements Command {
         if (!schema.matches("none|pacemaker-(3\\.\\d+|next)")) {
             throw new Refusal(
                     ExitCode.CONFIGURATION,
-                    "the XML is written for the schema " + schema + ", which is not known here; set validate-with=\""
-                            + LegacyImport.SCHEMA + "\" if it is meant to be read as that");
+                    "the XML uses the schema " + schema + ", which is not supported; set validate-with=\""
+                            + LegacyImport.SCHEMA + "\" to read it with that schema");
         }
     }
 
@@ -218,7 +219,7 @@ final class Cibadmin implements Command {
                 .filter(words::has)
                 .count();
         if (sources > 1) {
-            throw new UsageError("give the XML once: with -x, -X or -p");
+            throw new UsageError("specify only one of -x, -X and -p");
         }
         if (words.has("xml-text")) {
             return Optional.of(session.parse("--xml-text", words.need("xml-text")));

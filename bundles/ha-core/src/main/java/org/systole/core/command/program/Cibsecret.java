@@ -36,7 +36,7 @@ final class Cibsecret implements Command {
                         "get | check | stash | unstash | delete RESOURCE PARAMETER",
                         "sync"),
                 List.of(
-                        Option.flag('C', "no-cib", "leave the configuration as it is; not for stash and unstash"),
+                        Option.flag('C', "no-cib", "do not change the configuration; not for stash and unstash"),
                         Common.TIMEOUT,
                         Common.REASON,
                         Common.DRY_RUN),
@@ -47,22 +47,22 @@ final class Cibsecret implements Command {
     public ExitCode run(Session session) throws Refusal, UsageError {
         List<String> words = session.words().operands();
         List<String> known = TASKS.keySet().stream().sorted().toList();
-        String task = session.words().operand(0, "what to do, one of " + String.join(", ", known) + ",");
+        String task = session.words().operand(0, "the subcommand (" + String.join(", ", known) + ")");
         if (!TASKS.containsKey(task)) {
-            throw new UsageError("there is no '" + task + "'." + DidYouMean.hint(task, known));
+            throw new UsageError("unknown subcommand '" + task + "'." + DidYouMean.hint(task, known));
         }
         boolean bare = session.words().has("no-cib");
         if (bare && task.endsWith("stash")) {
-            throw new UsageError(task + " moves a value between the configuration and the secrets; leave out -C");
+            throw new UsageError(task + " moves a value between the configuration and the secrets; omit -C");
         }
         if (words.size() != TASKS.get(task) + 1) {
             throw new Refusal(
                     ExitCode.ERROR,
-                    task + " takes " + TASKS.get(task) + " words behind it, not " + (words.size() - 1)
+                    task + " takes " + TASKS.get(task) + " arguments, not " + (words.size() - 1)
                             + "; see cibsecret --help");
         }
         if (task.equals("sync")) {
-            session.remark("Every node has all secrets from the log; there is nothing to copy.");
+            session.remark("Secrets are replicated to every node through the Raft log; there is nothing to copy.");
             return ExitCode.OK;
         }
         Secret secret = Secret.of(session, words.get(1), words.get(2));
@@ -140,7 +140,7 @@ final class Cibsecret implements Command {
         /** First the nodes know it, then they need it. */
         ExitCode set(String value, boolean bare) throws Refusal {
             if (value.isEmpty() || value.equals(Secrets.STARS) || value.equals(KeptSecrets.REFERENCE)) {
-                throw new Refusal(ExitCode.DATA, "An empty value, *** and lrm:// can be no secret.");
+                throw new Refusal(ExitCode.DATA, "A secret cannot be empty, *** or lrm://.");
             }
             keep(Optional.of(value));
             if (!bare && !configured().filter(KeptSecrets.REFERENCE::equals).isPresent()) {
@@ -167,10 +167,11 @@ final class Cibsecret implements Command {
             if (value.equals(Secrets.STARS)) {
                 throw new Refusal(
                         ExitCode.NOT_ALLOWED,
-                        session.terminal().user() + " may not read the value, and so cannot move it; set it anew.");
+                        "permission denied: " + session.terminal().user()
+                                + " may not read the value, and so cannot stash it; use cibsecret set instead.");
             }
             if (value.equals(KeptSecrets.REFERENCE)) {
-                session.remark(name + " of " + resource.id() + " is a secret already.");
+                session.remark(name + " of " + resource.id() + " is already a secret.");
                 return ExitCode.OK;
             }
             return set(value, false);

@@ -66,7 +66,7 @@ public final class Commands {
      */
     public ExitCode run(List<String> line, Terminal terminal) {
         if (line.isEmpty() || line.get(0).isEmpty()) {
-            terminal.err("no command given; there is: " + String.join(", ", programs.keySet()) + "\n");
+            terminal.err("no command given; available commands: " + String.join(", ", programs.keySet()) + "\n");
             return ExitCode.USAGE;
         }
         Command command = programs.get(line.get(0));
@@ -125,7 +125,7 @@ public final class Commands {
         } catch (RuntimeException e) {
             // A bug must not take the server thread with it, and the operator gets a sentence, not a stack.
             bugs.report(program, e);
-            session.warn(program + ": a bug in Systole: " + e);
+            session.warn(program + ": internal error (a bug in Systole): " + e);
             return ExitCode.SOFTWARE;
         }
     }

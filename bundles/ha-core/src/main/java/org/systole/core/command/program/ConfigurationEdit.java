@@ -31,7 +31,7 @@ final class ConfigurationEdit {
         Element changed = now.replacing(wanted);
         List<String> lines = Alterations.lines(before, changed);
         if (lines.isEmpty() && base.equals(wanted)) {
-            session.println("Nothing to do: the configuration is so already.");
+            session.println("Nothing to do: the configuration is already up to date.");
             return false;
         }
         lines.forEach(session::println);
@@ -46,12 +46,12 @@ final class ConfigurationEdit {
         }
         List<Outage> outages = outcome instanceof Outcome.Changed made ? Outage.of(session, made.cib()) : List.of();
         if (!outages.isEmpty()) {
-            session.println("Running services this stops:");
+            session.println("This change stops running resources:");
             outages.forEach(o -> session.println("  " + o));
             if (!session.words().has("yes") && !session.words().has("dry-run")) {
                 throw new Refusal(
                         ExitCode.UNSAFE,
-                        "Nothing was changed, as services would stop. To do it all the same, add --yes.");
+                        "Nothing was changed, because resources would stop. To proceed anyway, add --yes.");
             }
         }
         session.change(Operation.PATCH, patch);
@@ -62,7 +62,7 @@ final class ConfigurationEdit {
         try {
             return CibPatch.between(before, after);
         } catch (IllegalArgumentException e) {
-            throw new Refusal(ExitCode.DATA, "No patch leads there: " + e.getMessage());
+            throw new Refusal(ExitCode.DATA, "Cannot compute a patch: " + e.getMessage());
         }
     }
 }

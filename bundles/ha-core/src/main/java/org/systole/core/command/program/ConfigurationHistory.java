@@ -43,12 +43,11 @@ final class ConfigurationHistory {
     }
 
     static ExitCode run(Session session) throws Refusal, UsageError {
-        String word =
-                session.words().operand(1, "what to do with it, one of " + String.join(", ", TASKS.keySet()) + ",");
+        String word = session.words().operand(1, "the subcommand (" + String.join(", ", TASKS.keySet()) + ")");
         Task task = TASKS.get(word);
         if (task == null) {
             throw new UsageError(
-                    "systole config has no '" + word + "'." + DidYouMean.hint(word, List.copyOf(TASKS.keySet())));
+                    "unknown config subcommand '" + word + "'." + DidYouMean.hint(word, List.copyOf(TASKS.keySet())));
         }
         return task.run(new ConfigurationHistory(session));
     }
@@ -65,7 +64,7 @@ final class ConfigurationHistory {
     private List<String> row(Version v) {
         Show show =
                 new Show(Set.of(), session.clock().instant(), session.clock().getZone());
-        String what = v.what().isEmpty() ? "(what came before is not known here)" : v.what();
+        String what = v.what().isEmpty() ? "(the previous version is not stored on this node)" : v.what();
         return List.of(name(v.version()), show.time(v.at()), v.user(), v.client(), what, v.reason());
     }
 
@@ -112,8 +111,8 @@ final class ConfigurationHistory {
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,
                     there
-                            ? "'" + id + "' was not changed as far as this node remembers."
-                            : "There is no object '" + id + "', and this node remembers none.");
+                            ? "'" + id + "' was not changed in any version stored on this node."
+                            : "There is no object '" + id + "' in the configuration or in this node's history.");
         }
         session.print(Columns.of(rows));
         return ExitCode.OK;
@@ -144,8 +143,8 @@ final class ConfigurationHistory {
     private static String unknown(List<Version> all, String given) {
         return "This node has no version '" + given + "'"
                 + (all.isEmpty()
-                        ? "; it remembers none."
-                        : "; it remembers " + name(all.get(0).version()) + " to "
+                        ? "; it has no stored versions."
+                        : "; it has versions " + name(all.get(0).version()) + " to "
                                 + name(all.get(all.size() - 1).version()) + ", see systole config history.");
     }
 }

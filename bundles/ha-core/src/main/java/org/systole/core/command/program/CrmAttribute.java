@@ -24,7 +24,7 @@ final class CrmAttribute implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "crm_attribute",
-                "shows and changes options of the cluster and attributes of nodes",
+                "shows and changes cluster options and node attributes",
                 List.of(
                         "-n NAME -G | -v VALUE | -D",
                         "-t rsc_defaults|op_defaults -n NAME -G | -v VALUE | -D",
@@ -33,27 +33,25 @@ final class CrmAttribute implements Command {
                         "--promotion [RESOURCE] -G | -v VALUE | -D"),
                 List.of(
                         Option.value('n', "name", "NAME", "the option or attribute"),
-                        Option.flag('G', "query", "print its value"),
-                        Option.value(
-                                'v', "update", "VALUE", "set it; value++ and value+=N count on from what there is"),
-                        Option.flag('D', "delete", "remove it"),
+                        Option.flag('G', "query", "print the value"),
+                        Option.value('v', "update", "VALUE", "set the value; value++ and value+=N increment it"),
+                        Option.flag('D', "delete", "delete the option or attribute"),
                         Option.value('N', "node", "NODE", "an attribute of this node"),
-                        Option.value('U', "uname", "NODE", "the same, as Heartbeat called it"),
-                        Option.value(
-                                'l', "lifetime", "TIME", "of a node's attribute: forever (default), or until reboot"),
+                        Option.value('U', "uname", "NODE", "same as --node (Heartbeat's spelling)"),
+                        Option.value('l', "lifetime", "TIME", "for node attributes: forever (default) or reboot"),
                         Option.value(
                                 'p',
                                 "promotion",
                                 "[RESOURCE]",
-                                "how much it should be promoted on the node; an agent need not name its resource"),
-                        Option.flag('z', "utilization", "what the node has of something that resources use"),
-                        Option.value('P', "pattern", "REGEX", "all attributes of the node whose name it is found in"),
+                                "the resource's promotion score on the node; an agent can omit RESOURCE"),
+                        Option.flag('z', "utilization", "a utilization attribute (node capacity)"),
+                        Option.value('P', "pattern", "REGEX", "all node attributes whose name matches"),
                         Option.value('t', "type", "SECTION", "crm_config (default), rsc_defaults or op_defaults"),
                         Option.value('s', "set-name", "ID", "the set with this id"),
-                        Option.value('i', "id", "ID", "the pair with this XML id, instead of a name"),
-                        Option.value('d', "default", "VALUE", "what to print when there is none"),
+                        Option.value('i', "id", "ID", "the nvpair with this XML id, instead of a name"),
+                        Option.value('d', "default", "VALUE", "value to print if it is not set"),
                         Option.flag('q', "quiet", "print the value only"),
-                        Option.flag('Q', "quiet", "the same, as older versions had it"),
+                        Option.flag('Q', "quiet", "same as -q (older spelling)"),
                         Common.FORCE,
                         Common.LONG_TIMEOUT,
                         Common.REASON,
@@ -69,7 +67,7 @@ final class CrmAttribute implements Command {
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
         if (!words.operands().isEmpty()) {
-            throw new UsageError("'" + words.operands().get(0) + "' is not understood; the name is given with -n");
+            throw new UsageError("unexpected argument '" + words.operands().get(0) + "'; specify the name with -n");
         }
         PairById pair = new PairById(session, words.value("id").orElse(""));
         boolean creates = words.has("id") && words.has("update") && words.has("name") && !pair.exists();

@@ -25,15 +25,15 @@ final class CrmDiff implements Command {
                 "compares two configurations, or applies a patch to one",
                 List.of("-o FILE -n FILE [-c | -u]", "-o FILE -p PATCH"),
                 List.of(
-                        Option.value('o', "original", "FILE", "the document before"),
-                        Option.value('O', "original-string", "XML", "the same as an argument"),
+                        Option.value('o', "original", "FILE", "the original document"),
+                        Option.value('O', "original-string", "XML", "the original document as a string"),
                         Option.value(
-                                'n', "new", "FILE", "print the patch that leads to this document; 1 if there is one"),
-                        Option.value('N', "new-string", "XML", "the same as an argument"),
+                                'n', "new", "FILE", "print the patch to this document; exit with 1 if they differ"),
+                        Option.value('N', "new-string", "XML", "the new document as a string"),
                         Option.value('p', "patch", "FILE", "print the document with this patch applied"),
-                        Option.flag('s', "stdin", "read what is not given from the standard input"),
-                        Option.flag('c', "cib", "have the digest of the new document in the patch"),
-                        Option.flag('u', "no-version", "compare without the versions"),
+                        Option.flag('s', "stdin", "read the missing document from standard input"),
+                        Option.flag('c', "cib", "include the digest of the new document in the patch"),
+                        Option.flag('u', "no-version", "ignore version numbers"),
                         Common.VERBOSE),
                 List.of(
                         "crm_diff -o old.xml -n new.xml > patch.xml",
@@ -45,10 +45,11 @@ final class CrmDiff implements Command {
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
         if (!words.operands().isEmpty()) {
-            throw new UsageError("what is '" + words.operand(0, "") + "'? Files are given with -o, -n and -p");
+            throw new UsageError(
+                    "unexpected argument '" + words.operand(0, "") + "'; specify files with -o, -n and -p");
         }
         if (words.has("cib") && words.has("no-version")) {
-            throw new UsageError("--cib and --no-version exclude each other");
+            throw new UsageError("--cib and --no-version are mutually exclusive");
         }
         boolean newGiven = words.has("new") || words.has("new-string") || words.has("patch");
         Element before = document(session, "original", "original-string", newGiven);
@@ -72,7 +73,7 @@ final class CrmDiff implements Command {
         if (words.has("stdin") && piped) {
             return session.readXml("-");
         }
-        throw new Refusal(ExitCode.DATA, "the " + file + " document is missing; name its file with --" + file);
+        throw new Refusal(ExitCode.DATA, "the " + file + " document is missing; specify its file with --" + file);
     }
 
     private static ExitCode patched(Session session, Element before, Element patch) throws Refusal {
@@ -99,7 +100,7 @@ final class CrmDiff implements Command {
         try {
             return PlainPatch.between(before, after, versions);
         } catch (IllegalArgumentException e) {
-            throw new Refusal(ExitCode.DATA, Optional.ofNullable(e.getMessage()).orElse("no patch leads there"));
+            throw new Refusal(ExitCode.DATA, Optional.ofNullable(e.getMessage()).orElse("cannot compute a patch"));
         }
     }
 }

@@ -28,13 +28,13 @@ final class CrmError implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "crm_error",
-                "tells what an error number means",
+                "shows the meaning of an error code",
                 List.of("[--exit | --rc] [--name] NUMBER...", "[--exit | --rc] [--name] --list"),
                 List.of(
                         Option.flag('X', "exit", "the numbers are exit codes of programs"),
-                        Option.flag('r', "rc", "the numbers are what newer functions of Pacemaker return"),
+                        Option.flag('r', "rc", "the numbers are Pacemaker's standard return codes"),
                         Option.flag('n', "name", "print the name as well"),
-                        Option.flag('l', "list", "print all there are"),
+                        Option.flag('l', "list", "list all codes"),
                         Common.VERBOSE),
                 List.of("crm_error -X 105", "crm_error -r -- -1005", "crm_error --exit --list"));
     }
@@ -54,7 +54,7 @@ final class CrmError implements Command {
         List<Code> found = new ArrayList<>();
         for (String operand : words.operands()) {
             if (!operand.matches("-?\\d{1,9}")) {
-                throw new UsageError("'" + operand + "' is no number");
+                throw new UsageError("'" + operand + "' is not a number");
             }
             found.add(code(kind, Integer.parseInt(operand)));
         }

@@ -25,18 +25,18 @@ final class CrmFailcount implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "crm_failcount",
-                "shows or forgets how often a resource failed on a node",
+                "shows or clears the fail count of a resource on a node",
                 List.of("-r RESOURCE [-N NODE] -G [-n OPERATION [-I INTERVAL]]", "-r RESOURCE [-N NODE] -D"),
                 List.of(
                         Option.value('r', "resource", "RESOURCE", "the resource"),
                         Option.flag('G', "query", "print the count"),
-                        Option.flag('D', "delete", "forget its failures on the node"),
-                        Option.value('N', "node", "NODE", "on this node; without it, the one the command runs on"),
-                        Option.value('U', "uname", "NODE", "the same, as Heartbeat called it"),
+                        Option.flag('D', "delete", "clear the resource's failures on the node"),
+                        Option.value('N', "node", "NODE", "the node; default: the local node"),
+                        Option.value('U', "uname", "NODE", "same as --node (Heartbeat's spelling)"),
                         Option.value('n', "operation", "OPERATION", "failures of this operation only"),
                         Option.value('I', "interval", "INTERVAL", "the interval of that operation"),
                         Option.flag('q', "quiet", "print the value only"),
-                        Option.flag('Q', "quiet", "the same, as older versions had it"),
+                        Option.flag('Q', "quiet", "same as -q (older spelling)"),
                         Common.LONG_TIMEOUT,
                         Common.REASON,
                         Common.DRY_RUN,

@@ -55,43 +55,41 @@ final class CrmMon implements Command {
                 "shows the state of the cluster",
                 List.of("[-1] [-r] [-n] [-f] [-A] [-o|-t] [--output-as text|xml|json]"),
                 List.of(
-                        Option.flag('1', "one-shot", "show it once and end; otherwise again and again"),
-                        Option.flag('r', "inactive", "also resources that are stopped"),
-                        Option.flag('n', "group-by-node", "resources under the node they run on"),
+                        Option.flag('1', "one-shot", "show the status once and exit"),
+                        Option.flag('r', "inactive", "also show stopped resources"),
+                        Option.flag('n', "group-by-node", "group resources by node"),
                         Option.flag('f', "failcounts", "fail counts"),
                         Option.flag('o', "operations", "operation history"),
                         Option.flag('t', "timing-details", "operation history with times"),
                         Option.flag('A', "show-node-attributes", "node attributes"),
                         Option.perhaps('L', "neg-locations", "PREFIX", "constraints that keep resources off nodes"),
-                        Option.flag('b', "brief", "how many resources of each type are active, instead of each"),
+                        Option.flag('b', "brief", "show only the number of active resources of each type"),
                         Option.flag('c', TICKETS, "the tickets of the site"),
-                        Option.value('I', "include", "SECTIONS", "also these sections, such as tickets,bans; or none"),
-                        Option.value('U', "exclude", "SECTIONS", "without these sections, such as nodes; or all"),
-                        Option.value(' ', "node", "NODE", "only what is about this node, or those of this tag"),
-                        Option.value(' ', "resource", "ID", "only what is about this resource, or those of this tag"),
+                        Option.value(
+                                'I', "include", "SECTIONS", "include these sections, such as tickets,bans; or none"),
+                        Option.value('U', "exclude", "SECTIONS", "exclude these sections, such as nodes; or all"),
+                        Option.value(' ', "node", "NODE", "show only this node, or the nodes with this tag"),
+                        Option.value(' ', "resource", "ID", "show only this resource, or the resources with this tag"),
                         Option.flag('R', "show-detail", "node ids, and every instance of clones"),
-                        Option.flag('D', "hide-headers", "without the summary"),
+                        Option.flag('D', "hide-headers", "hide the summary"),
                         Option.perhaps(
-                                'm',
-                                "fence-history",
-                                "LEVEL",
-                                "fencings that succeeded as well, unless LEVEL is 0 or 1"),
-                        Option.flag('s', "simple-status", "one line for monitoring programs; 0 if all is well, else 1"),
+                                'm', "fence-history", "LEVEL", "also show successful fencing, unless LEVEL is 0 or 1"),
+                        Option.flag('s', "simple-status", "one line for monitoring tools; exit 0 if healthy, else 1"),
                         Option.value(' ', "output-as", "FORMAT", "text (default), html, xml or json"),
-                        Option.flag(' ', "html-cgi", "html with the header that a web server passes on"),
+                        Option.flag(' ', "html-cgi", "html with a CGI header"),
                         Option.value(' ', "html-title", "TITLE", "title of the page"),
                         Option.value(' ', "html-stylesheet", "URI", "a style sheet for the page"),
-                        Option.value('h', "as-html", "FILE", "the same as --output-as=html --output-to=FILE"),
-                        Option.flag('w', "web-cgi", "the same as --output-as=html --html-cgi"),
-                        Option.flag('d', "daemonize", "go on in the background; with --output-to"),
-                        Option.value('p', "pid-file", "FILE", "where that writes the number of its process"),
-                        Option.value('E', "external-agent", "FILE", "not done here; says what to do"),
-                        Option.value('e', "external-recipient", "TEXT", "the same"),
-                        Option.flag('W', "watch-fencing", "the same"),
-                        Option.value(' ', "output-to", "FILE", "write to a file instead"),
-                        Option.value('i', "interval", "SECONDS", "how often to show it again (5)"),
-                        Option.flag('X', "as-xml", "the same as --output-as=xml"),
-                        Option.flag('N', "disable-ncurses", "accepted; there are no curses"),
+                        Option.value('h', "as-html", "FILE", "same as --output-as=html --output-to=FILE"),
+                        Option.flag('w', "web-cgi", "same as --output-as=html --html-cgi"),
+                        Option.flag('d', "daemonize", "run in the background; use with --output-to"),
+                        Option.value('p', "pid-file", "FILE", "with --daemonize: write the process id here"),
+                        Option.value('E', "external-agent", "FILE", "not supported; use alerts"),
+                        Option.value('e', "external-recipient", "TEXT", "not supported; use alerts"),
+                        Option.flag('W', "watch-fencing", "not supported; use alerts"),
+                        Option.value(' ', "output-to", "FILE", "write the output to a file"),
+                        Option.value('i', "interval", "SECONDS", "refresh interval (5)"),
+                        Option.flag('X', "as-xml", "same as --output-as=xml"),
+                        Option.flag('N', "disable-ncurses", "ignored; ncurses is not used"),
                         Common.VERBOSE,
                         Common.QUIET),
                 List.of("crm_mon -1", "crm_mon -r -1", "crm_mon --output-as=json | jq .nodes"));
@@ -104,8 +102,8 @@ final class CrmMon implements Command {
             if (words.has(not)) {
                 throw new Refusal(
                         ExitCode.UNIMPLEMENTED,
-                        "The cluster itself calls programs when something happens, once for all nodes: give them in the"
-                                + " section <alerts> of the configuration.");
+                        "This option is not supported. To run programs on cluster events,"
+                                + " configure them in the <alerts> section of the configuration.");
             }
         }
         String format = format(words);
@@ -135,7 +133,7 @@ final class CrmMon implements Command {
         boolean html = words.has("as-html") || words.has("web-cgi") || words.has("html-cgi");
         String format = words.has("as-xml") ? "xml" : words.value("output-as").orElse(html ? "html" : "text");
         if (!FORMATS.contains(format)) {
-            throw new UsageError("there is no output format '" + format + "'; there is text, html, xml and json");
+            throw new UsageError("unknown output format '" + format + "'; use text, html, xml or json");
         }
         return format;
     }
@@ -204,7 +202,7 @@ final class CrmMon implements Command {
         String given = words.value("interval").orElse("5");
         String number = given.replaceFirst("s(ec)?$", "");
         if (!number.matches("[0-9]{1,5}(\\.[0-9]{1,3})?") || Double.parseDouble(number) <= 0) {
-            throw new UsageError("--interval " + given + " is no number of seconds above 0");
+            throw new UsageError("--interval " + given + " is not a number of seconds above 0");
         }
         return Math.max(100, Math.round(Double.parseDouble(number) * 1000));
     }

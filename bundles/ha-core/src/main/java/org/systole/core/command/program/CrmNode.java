@@ -24,16 +24,16 @@ final class CrmNode implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "crm_node",
-                "shows what this node knows of the membership",
+                "shows the cluster membership as this node sees it",
                 List.of("-l | -n | -i | -p | -q", "-N ID", "-R NODE --force"),
                 List.of(
                         Option.flag('l', "list", "list the nodes with id, name and state"),
                         Option.flag('n', "name", "print this node's name"),
                         Option.flag('i', "cluster-id", "print this node's id"),
-                        Option.flag('p', "partition", "print the nodes this node hears, itself among them"),
+                        Option.flag('p', "partition", "print the nodes in this node's partition"),
                         Option.flag('q', "quorum", "print 1 with quorum, 0 without"),
                         Option.value('N', "name-for-id", "ID", "print the name of the node with this id"),
-                        Option.value('R', "remove", "NODE", "take a node that is down out of the cluster"),
+                        Option.value('R', "remove", "NODE", "remove a node that is down from the cluster"),
                         Common.FORCE,
                         Common.LONG_TIMEOUT,
                         Common.REASON,
@@ -48,7 +48,7 @@ final class CrmNode implements Command {
         Parsed words = session.words();
         List<String> asked = QUESTIONS.stream().filter(words::has).toList();
         if (asked.size() != 1) {
-            throw new UsageError("ask one thing: -l, -n, -i, -p, -q, -N ID or -R NODE");
+            throw new UsageError("specify exactly one command: -l, -n, -i, -p, -q, -N ID or -R NODE");
         }
         Snapshot snapshot = session.snapshot();
         switch (asked.get(0)) {
@@ -64,7 +64,7 @@ final class CrmNode implements Command {
                 NodeId node = NodeRemoval.certainlyOff(session, words.need("remove"));
                 if (!words.has("force")) {
                     throw new UsageError(
-                            "what the cluster knows of " + node + " is lost with it; say --force to go on");
+                            "removing " + node + " deletes all cluster state about it; add --force to proceed");
                 }
                 return NodeRemoval.of(session, node);
             }

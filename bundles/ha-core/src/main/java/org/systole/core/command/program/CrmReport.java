@@ -50,27 +50,27 @@ final class CrmReport implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "crm_report",
-                "makes an archive of what happened in the cluster, for crm history and for whoever is asked for help",
+                "creates an archive of cluster events, for crm history and for support requests",
                 List.of("-f TIME [-t TIME] [-S | -n NODES] [NAME]"),
                 List.of(
-                        Option.value('f', "from", "TIME", "since then: \"2030-1-31 12:00:00\", 2030-1-31 or 12:00"),
-                        Option.value('t', "to", "TIME", "until then; otherwise until now"),
-                        Option.value('n', "nodes", "NODES", "only these nodes, with blanks between them"),
-                        Option.flag('S', "single-node", "only the node this is typed on"),
+                        Option.value('f', "from", "TIME", "start time: \"2030-1-31 12:00:00\", 2030-1-31 or 12:00"),
+                        Option.value('t', "to", "TIME", "end time; default: now"),
+                        Option.value('n', "nodes", "NODES", "only these nodes, separated by spaces"),
+                        Option.flag('S', "single-node", "only the local node"),
                         Option.value(' ', "dest", "NAME", "name of the archive, without .tar.bz2"),
-                        Option.value('p', "mask", "PATTERN", "also mask values of names like that"),
-                        Option.flag('M', "no-logs", "accepted; the nodes' log of plans and operations is always there"),
-                        Option.value('l', "logfile", "FILE", "also this file of yours"),
-                        Option.value('L', "log-pattern", "PATTERN", "accepted"),
-                        Option.value('c', "cluster", "TYPE", "accepted"),
-                        Option.flag('C', "corosync", "accepted"),
-                        Option.value('u', "user", "USER", "accepted; nodes answer through the cluster"),
-                        Option.value('e', "rsh", "COMMAND", "the same"),
-                        Option.flag('D', "max-depth", "accepted"),
-                        Option.flag('d', "as-directory", "not done here; tar xf makes a directory of it"),
-                        Option.value('T', "cts", "TEST", "not done here"),
-                        Option.flag(' ', "cts-log", "not done here"),
-                        Option.flag(' ', "sos-mode", "accepted"),
+                        Option.value('p', "mask", "PATTERN", "also mask values whose name matches"),
+                        Option.flag('M', "no-logs", "ignored; plans and operations are always included"),
+                        Option.value('l', "logfile", "FILE", "also include this file"),
+                        Option.value('L', "log-pattern", "PATTERN", "ignored"),
+                        Option.value('c', "cluster", "TYPE", "ignored"),
+                        Option.flag('C', "corosync", "ignored"),
+                        Option.value('u', "user", "USER", "ignored; data is collected through the cluster"),
+                        Option.value('e', "rsh", "COMMAND", "ignored; data is collected through the cluster"),
+                        Option.flag('D', "max-depth", "ignored"),
+                        Option.flag('d', "as-directory", "not supported; unpack the archive with tar xf"),
+                        Option.value('T', "cts", "TEST", "not supported"),
+                        Option.flag(' ', "cts-log", "not supported"),
+                        Option.flag(' ', "sos-mode", "ignored"),
                         Option.flag(' ', "features", "print the version"),
                         Option.flag('v', "version", "print the version"),
                         Common.VERBOSE),
@@ -79,7 +79,7 @@ final class CrmReport implements Command {
 
     /** A time of the caller's, as it is or as a part of it. */
     static Instant time(String option, String given, Instant now, ZoneId zone) throws UsageError {
-        String wrong = "--" + option + " " + given + " is no time such as \"2030-1-31 12:00:00\"";
+        String wrong = "--" + option + " " + given + " is not a time such as \"2030-1-31 12:00:00\"";
         Matcher parts = TIME.matcher(given.strip());
         if (given.isBlank() || !parts.matches()) {
             throw new UsageError(wrong);
@@ -109,7 +109,7 @@ final class CrmReport implements Command {
         }
         for (String not : List.of("as-directory", "cts", "cts-log")) {
             if (words.has(not)) {
-                throw new Refusal(ExitCode.UNIMPLEMENTED, "--" + not + " is not done here; see crm_report --help.");
+                throw new Refusal(ExitCode.UNIMPLEMENTED, "--" + not + " is not supported; see crm_report --help.");
             }
         }
         Instant now = session.clock().instant();
@@ -133,15 +133,14 @@ final class CrmReport implements Command {
             if (content.length > LARGEST) {
                 throw new Refusal(
                         ExitCode.CANNOT_CREATE,
-                        "The report would be larger than " + (LARGEST >> 20) + " MiB; ask for less: -f, -t, -S.");
+                        "The report would be larger than " + (LARGEST >> 20) + " MiB; narrow it with -f, -t or -S.");
             }
             session.terminal().write(file, content);
         } catch (IOException e) {
             throw new Refusal(ExitCode.CANNOT_CREATE, file + " cannot be written: " + e.getMessage());
         }
-        session.println(
-                "The report is in " + file + ". Secrets in the configuration are masked; look through it all the"
-                        + " same before you give it away.");
+        session.println("The report is in " + file
+                + ". Secrets in the configuration are masked, but review the report before you share it.");
     }
 
     /** What the archive holds, below a directory of its name. */
@@ -209,7 +208,11 @@ final class CrmReport implements Command {
             for (String node : asked) {
                 if (!present.contains(new NodeId(node))) {
                     throw new Refusal(
-                            ExitCode.NO_SUCH_OBJECT, node + " is not here, and cannot be asked; there is " + present);
+                            ExitCode.NO_SUCH_OBJECT,
+                            node + " is not reachable; reachable nodes: "
+                                    + String.join(
+                                            ", ",
+                                            present.stream().map(NodeId::value).toList()));
                 }
             }
             return asked.isEmpty() ? present : asked.stream().map(NodeId::new).toList();
@@ -234,7 +237,7 @@ final class CrmReport implements Command {
                         Packed.is(content.get()) ? Packed.pack(masked) : masked,
                         plan.at());
             } catch (IOException | Xml.Malformed e) {
-                session.warn("crm_report: " + plan.node() + " has " + plan.input() + " damaged: " + e.getMessage());
+                session.warn("crm_report: " + plan.node() + " has a corrupt " + plan.input() + ": " + e.getMessage());
             }
         }
 
@@ -245,7 +248,8 @@ final class CrmReport implements Command {
                 return more.isEmpty() ? masked : also(masked, Pattern.compile(more.get()));
             } catch (PatternSyntaxException e) {
                 throw new Refusal(
-                        ExitCode.USAGE, "-p " + more.get() + " is no regular expression: " + e.getDescription());
+                        ExitCode.USAGE,
+                        "-p " + more.get() + " is not a valid regular expression: " + e.getDescription());
             }
         }
 

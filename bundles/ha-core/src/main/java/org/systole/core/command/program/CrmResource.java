@@ -89,39 +89,38 @@ final class CrmResource implements Command {
     /** What is done here, past the cluster. */
     private static List<Option> calls() {
         return List.of(
-                Option.perhaps(' ', "validate", "LEVEL", "have the agent check its parameters"),
-                Option.perhaps(' ', "force-check", "LEVEL", "have the agent look here whether it runs"),
-                Option.flag(' ', "force-start", "have the agent start it here, while the cluster leaves it alone"),
-                Option.flag(' ', "force-stop", "have the agent stop it here"),
-                Option.flag(' ', "force-promote", "have the agent promote it here, like --force-start"),
-                Option.flag(' ', "force-demote", "have the agent demote it here"),
+                Option.perhaps(' ', "validate", "LEVEL", "have the agent validate its parameters"),
+                Option.perhaps(' ', "force-check", "LEVEL", "run the monitor operation locally"),
+                Option.flag(' ', "force-start", "start the resource locally while it is unmanaged"),
+                Option.flag(' ', "force-stop", "stop the resource locally, bypassing the cluster"),
+                Option.flag(' ', "force-promote", "promote the resource locally, like --force-start"),
+                Option.flag(' ', "force-demote", "demote the resource locally, bypassing the cluster"),
                 Option.value(' ', "class", "CLASS", "with --validate and without -r: the agent's class, such as ocf"),
                 Option.value(' ', "provider", "PROVIDER", "its provider, such as heartbeat"),
                 Option.value(' ', "agent", "TYPE", "its type, such as IPaddr2"),
-                Option.value(' ', "option", "NAME=VALUE", "a parameter for it"));
+                Option.value(' ', "option", "NAME=VALUE", "a parameter for the agent"));
     }
 
     private static List<Option> queries() {
         return List.of(
                 Option.value('r', "resource", "ID", "the resource: a primitive, group or clone"),
-                Option.flag('L', "list", "list resources and where they are"),
+                Option.flag('L', "list", "list resources and their locations"),
                 Option.flag('l', "list-raw", "list the ids of all instances"),
-                Option.flag('W', "locate", "say where it runs"),
-                Option.flag('Y', "why", "say why it runs where it does, or why not"),
+                Option.flag('W', "locate", "show where the resource is running"),
+                Option.flag('Y', "why", "explain where it runs, or why it is stopped"),
                 Option.flag('q', "query-xml", "print its configuration"),
-                Option.flag('w', "query-xml-raw", "the same"),
+                Option.flag('w', "query-xml-raw", "same as --query-xml"),
                 Option.flag('O', "list-operations", "list its operations on the nodes"),
-                Option.flag('o', "list-all-operations", "the same"),
-                Option.flag('a', "constraints", "list the constraints that name it"),
-                Option.flag('A', "stack", "list where it may be, and the same of all it is colocated with"),
-                Option.flag(' ', "digests", "print the digests by which changed parameters are noticed; with -N"),
-                Option.perhaps(
-                        ' ', "list-agents", "STANDARD:PROVIDER", "list the agents there are, or those of one kind"),
-                Option.flag(' ', "list-standards", "list the classes of agents there are"),
-                Option.flag(' ', "list-ocf-providers", "list the providers of ocf agents there are"),
+                Option.flag('o', "list-all-operations", "same as --list-operations"),
+                Option.flag('a', "constraints", "list the constraints that refer to it"),
+                Option.flag('A', "stack", "list its location and colocation constraints, recursively"),
+                Option.flag(' ', "digests", "print the digests that detect parameter changes; with -N"),
+                Option.perhaps(' ', "list-agents", "STANDARD:PROVIDER", "list all agents, or those of one kind"),
+                Option.flag(' ', "list-standards", "list the available agent classes"),
+                Option.flag(' ', "list-ocf-providers", "list the available OCF providers"),
                 Option.value(
                         ' ', "list-ocf-alternatives", "TYPE", "list the providers that have an agent of that type"),
-                Option.value(' ', "show-metadata", "AGENT", "print what class:provider:type says of itself"),
+                Option.value(' ', "show-metadata", "AGENT", "print the metadata of class:provider:type"),
                 Option.value('g', "get-parameter", "NAME", "print a parameter"));
     }
 
@@ -130,29 +129,29 @@ final class CrmResource implements Command {
                 Option.value('p', "set-parameter", "NAME", "set a parameter to the value of -v"),
                 Option.value('v', "parameter-value", "VALUE", "the value"),
                 Option.value('d', "delete-parameter", "NAME", "remove a parameter"),
-                Option.flag('m', "meta", "the parameter is an option for the cluster, such as target-role"),
-                Option.flag('z', "utilization", "the parameter says what the resource uses up"),
+                Option.flag('m', "meta", "the parameter is a meta attribute, such as target-role"),
+                Option.flag('z', "utilization", "the parameter is a utilization attribute"),
                 Option.value('s', "set-name", "ID", "only in the set with this id"),
                 Option.value('i', "nvpair", "ID", "the parameter with this XML id"),
-                Option.flag(' ', "recursive", "also of all that is colocated with it"),
-                Option.flag('M', "move", "move it, to -N or just away, by a constraint that --clear removes"),
-                Option.flag('B', "ban", "keep it off a node, by a constraint that --clear removes"),
-                Option.flag('U', "clear", "remove what --move and --ban left"),
-                Option.value('u', "lifetime", "TIME", "the constraint ends after this, such as PT30M"),
-                Option.flag(' ', "promoted", "the constraint is about the promoted role only"),
-                Option.flag(' ', "master", "the same"),
-                Option.flag('C', "cleanup", "forget failures, so that it is tried again"),
-                Option.flag('R', "refresh", "forget what is known about it, so that it is looked at again"),
-                Option.flag('e', "expired", "with --clear: only what is over; without -r, of all resources"),
+                Option.flag(' ', "recursive", "also apply to all resources colocated with it"),
+                Option.flag('M', "move", "move it to -N, or away; adds a constraint that --clear removes"),
+                Option.flag('B', "ban", "ban it from a node; adds a constraint that --clear removes"),
+                Option.flag('U', "clear", "remove the constraints of --move and --ban"),
+                Option.value('u', "lifetime", "TIME", "how long the constraint applies, such as PT30M"),
+                Option.flag(' ', "promoted", "the constraint applies to the promoted role only"),
+                Option.flag(' ', "master", "same as --promoted"),
+                Option.flag('C', "cleanup", "clear its failures, so that it is retried"),
+                Option.flag('R', "refresh", "clear its recorded state, so that it is probed again"),
+                Option.flag('e', "expired", "with --clear: only expired constraints; -r is optional"),
                 Option.flag(' ', "restart", "stop it, start it again, and wait for both"),
-                Option.flag(' ', "wait", "wait until nothing is left to do"),
+                Option.flag(' ', "wait", "wait until no actions are pending"),
                 Option.value('n', "operation", "OPERATION", "with --cleanup: only if this operation failed"),
                 Option.value('I', "interval", "TIME", "the interval of that operation"),
-                Option.flag('F', "fail", "take it for failed on -N, so that the cluster recovers it"),
-                Option.flag('D', "delete", "take it out of the configuration; with -t"),
-                Option.value('t', "resource-type", "ELEMENT", "what it is there: primitive, group, clone"),
+                Option.flag('F', "fail", "mark it as failed on -N, so that the cluster recovers it"),
+                Option.flag('D', "delete", "delete it from the configuration; requires -t"),
+                Option.value('t', "resource-type", "ELEMENT", "its element type: primitive, group, clone"),
                 Option.value('N', "node", "NODE", "the node"),
-                Option.value('H', "host-uname", "NODE", "the same, as Heartbeat called it"),
+                Option.value('H', "host-uname", "NODE", "same as --node (Heartbeat's spelling)"),
                 Option.value('T', "timeout", "SECONDS", Common.TIMEOUT.help()),
                 Common.FORCE,
                 Common.REASON,
@@ -167,11 +166,11 @@ final class CrmResource implements Command {
                 TASKS.keySet().stream().filter(session.words()::has).toList();
         boolean more = asked.size() == 1 && WITH_OPERANDS.contains(asked.get(0));
         if (!session.words().operands().isEmpty() && !more) {
-            throw new UsageError("'" + session.words().operands().get(0)
-                    + "' is not understood; the resource is given with -r, the node with -N");
+            throw new UsageError("unexpected argument '"
+                    + session.words().operands().get(0) + "'; specify the resource with -r and the node with -N");
         }
         if (asked.size() != 1) {
-            throw new UsageError("say what to do, one thing: --" + String.join(", --", TASKS.keySet()));
+            throw new UsageError("specify exactly one command: --" + String.join(", --", TASKS.keySet()));
         }
         return TASKS.get(asked.get(0)).run(session);
     }

@@ -23,13 +23,13 @@ final class CrmRule implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "crm_rule",
-                "tells whether a rule with a date is in effect",
+                "checks whether a date-based rule is in effect",
                 List.of("--check --rule ID [--date DATE] [-X XML]"),
                 List.of(
-                        Option.flag('c', "check", "tell whether the rule is in effect"),
+                        Option.flag('c', "check", "check whether the rule is in effect"),
                         Option.value('r', "rule", "ID", "the id of the rule; may be given several times"),
-                        Option.value('d', "date", "DATE", "at this moment (ISO 8601) and not now"),
-                        Option.value('X', "xml-text", "XML", "look into this configuration; - for standard input"),
+                        Option.value('d', "date", "DATE", "check at this time (ISO 8601) instead of now"),
+                        Option.value('X', "xml-text", "XML", "use this configuration; - for standard input"),
                         Common.VERBOSE),
                 List.of("crm_rule -c -r cli-prefer-rule-web", "crm_rule -c -r by-day -d 2030-01-31T12:00:00Z"));
     }
@@ -45,18 +45,18 @@ final class CrmRule implements Command {
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
         if (!words.has("check")) {
-            throw new UsageError("say what to do: --check");
+            throw new UsageError("specify a command: --check");
         }
         if (words.values("rule").isEmpty()) {
-            throw new UsageError("--check needs the rule: --rule ID");
+            throw new UsageError("--check requires --rule ID");
         }
         ZoneId zone = session.clock().getZone();
         Instant now = session.clock().instant();
         if (words.has("date")) {
             String date = words.need("date");
             now = IsoTime.instant(date, zone)
-                    .orElseThrow(() -> new Refusal(
-                            ExitCode.DATA, "'" + date + "' is no date as ISO 8601 writes it, such as 2030-01-31"));
+                    .orElseThrow(() ->
+                            new Refusal(ExitCode.DATA, "'" + date + "' is not an ISO 8601 date such as 2030-01-31"));
         }
         Element cib = document(session);
         ExitCode last = ExitCode.OK;
@@ -68,7 +68,7 @@ final class CrmRule implements Command {
                 session.answer("Rule " + id + " " + answer.sentence(), element);
             } else {
                 session.answer(element);
-                session.warn("Nobody can tell whether rule " + id + " is in effect: " + answer.sentence());
+                session.warn("Cannot determine whether rule " + id + " is in effect: " + answer.sentence());
             }
         }
         return last;
@@ -100,19 +100,18 @@ final class CrmRule implements Command {
                     ExitCode.UNIMPLEMENTED,
                     dates.isEmpty()
                             ? "it has no date"
-                            : "it has " + dates.size() + " dates, and only one can be judged");
+                            : "it has " + dates.size() + " dates, and only one is supported");
         }
         Element date = dates.get(0);
         boolean spec = date.attribute("operation", "").equals("date_spec");
         if (spec && date.childOrEmpty("date_spec").attribute("years").isEmpty()) {
-            return new Answer(
-                    ExitCode.UNIMPLEMENTED, "its date_spec names no years, so that it is never over; it comes again");
+            return new Answer(ExitCode.UNIMPLEMENTED, "its date_spec has no years, so it recurs and never expires");
         }
         return switch (Validity.of(date, now, zone)) {
             case NOT_YET -> new Answer(ExitCode.NOT_YET, "has not yet taken effect");
             case EXPIRED -> new Answer(ExitCode.EXPIRED, "is expired");
             case IN_EFFECT -> new Answer(ExitCode.OK, spec ? "satisfies conditions" : "is still in effect");
-            case UNREADABLE -> new Answer(ExitCode.UNDETERMINED, "its start or end is no date as ISO 8601 writes it");
+            case UNREADABLE -> new Answer(ExitCode.UNDETERMINED, "its start or end is not an ISO 8601 date");
         };
     }
 }

@@ -41,17 +41,17 @@ final class CrmSimulate implements Command {
                     .run(words.operand(0, "the list"), words.operand(1, "the directory for the results"));
         }
         if (!words.operands().isEmpty()) {
-            throw new UsageError("what is '" + words.operand(0, "") + "'? Name a file with -x FILE");
+            throw new UsageError("unexpected argument '" + words.operand(0, "") + "'; specify a file with -x FILE");
         }
         if (words.has("profile")) {
             return SimulateProfile.run(session);
         }
         String format = words.value("output-as").orElse("text");
         if (!FORMATS.contains(format)) {
-            throw new UsageError("there is no output format '" + format + "'; there is text, xml and json");
+            throw new UsageError("unknown output format '" + format + "'; use text, xml or json");
         }
         if (words.has("in-place") && !words.has("xml-file")) {
-            throw new UsageError("--in-place writes to the file of -x FILE; name one");
+            throw new UsageError("--in-place requires -x FILE");
         }
         Element cib = cib(session, words);
         SimulateReport report = SimulateInput.report(cib, words, session.clock());
@@ -69,7 +69,7 @@ final class CrmSimulate implements Command {
                 .filter(words::has)
                 .count();
         if (sources > 1) {
-            throw new UsageError("say only one of: -L, -x FILE, -p");
+            throw new UsageError("specify only one of: -L, -x FILE, -p");
         }
         if (words.has("xml-file") || words.has("xml-pipe")) {
             return SimulateInput.read(session.terminal(), words.has("xml-pipe") ? "-" : words.need("xml-file"));

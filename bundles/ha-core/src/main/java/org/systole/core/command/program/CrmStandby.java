@@ -21,18 +21,18 @@ final class CrmStandby implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "crm_standby",
-                "lets a node run no resources, or run them again",
+                "puts a node in standby, or brings it back online",
                 List.of("[-N NODE] -v on|off [-l reboot|forever]", "[-N NODE] --query", "[-N NODE] --delete"),
                 List.of(
-                        Option.value('N', "node", "NODE", "the node; without it, the one the command runs on"),
-                        Option.value('U', "uname", "NODE", "the same as --node, as Heartbeat called it"),
+                        Option.value('N', "node", "NODE", "the node; default: the local node"),
+                        Option.value('U', "uname", "NODE", "same as --node (Heartbeat's spelling)"),
                         Option.value('v', "update", "VALUE", "on (true) or off (false)"),
-                        Option.flag('G', "query", "print whether it is on"),
-                        Option.flag('D', "delete", "forget the setting, so that the node runs resources"),
-                        Option.value('l', "lifetime", "TIME", "forever (default), or until the next reboot"),
-                        Option.value('i', "id", "ID", "accepted; a node has one such setting"),
+                        Option.flag('G', "query", "print whether the node is in standby"),
+                        Option.flag('D', "delete", "delete the setting, so that the node runs resources"),
+                        Option.value('l', "lifetime", "TIME", "forever (default) or reboot"),
+                        Option.value('i', "id", "ID", "ignored; a node has only one standby setting"),
                         Option.flag('q', "quiet", "with --query: print the value only"),
-                        Option.flag('Q', "quiet", "the same, as older versions had it"),
+                        Option.flag('Q', "quiet", "same as -q (older spelling)"),
                         Common.TIMEOUT,
                         Common.REASON,
                         Common.DRY_RUN,
@@ -44,7 +44,7 @@ final class CrmStandby implements Command {
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
         if (!words.operands().isEmpty()) {
-            throw new UsageError("'" + words.operands().get(0) + "' is not understood; the node is given with -N");
+            throw new UsageError("unexpected argument '" + words.operands().get(0) + "'; specify the node with -N");
         }
         String name = words.value("node")
                 .or(() -> words.value("uname"))

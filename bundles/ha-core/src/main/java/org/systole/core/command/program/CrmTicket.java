@@ -30,25 +30,25 @@ final class CrmTicket implements Command {
                         "-t TICKET --grant | --revoke | --standby | --activate | --cleanup [--force]",
                         "-t TICKET -G NAME [-d VALUE] | -S NAME -v VALUE | -D NAME"),
                 List.of(
-                        Option.flag('l', "info", "print which tickets there are, and whether they are granted"),
-                        Option.flag('L', "details", "the same with all that is known of them"),
+                        Option.flag('l', "info", "list the tickets and whether they are granted"),
+                        Option.flag('L', "details", "list the tickets with all their attributes"),
                         Option.flag('w', "raw", "print their names"),
                         Option.flag('q', "query-xml", "print them as XML"),
-                        Option.flag('c', "constraints", "print the constraints that need them"),
+                        Option.flag('c', "constraints", "print the constraints that depend on them"),
                         Option.value('t', "ticket", "TICKET", "the ticket"),
-                        Option.flag('g', "grant", "grant it to this site; needs --force"),
-                        Option.flag('r', "revoke", "take it from this site; needs --force"),
-                        Option.flag('s', "standby", "stop in order what needs it, and keep it"),
-                        Option.flag('a', "activate", "end its standby"),
-                        Option.flag('C', "cleanup", "forget all that is known of it"),
+                        Option.flag('g', "grant", "grant the ticket to this site; requires --force"),
+                        Option.flag('r', "revoke", "revoke the ticket from this site; requires --force"),
+                        Option.flag('s', "standby", "stop dependent resources cleanly, and keep the ticket"),
+                        Option.flag('a', "activate", "take the ticket out of standby"),
+                        Option.flag('C', "cleanup", "delete all state of the ticket"),
                         Option.value('G', "get-attr", "NAME", "print one of its attributes"),
                         Option.value('S', "set-attr", "NAME", "set one of its attributes"),
                         Option.value('D', "delete-attr", "NAME", "remove one of its attributes"),
                         Option.value('v', "attr-value", "VALUE", "the value for --set-attr"),
-                        Option.value('d', "default", "VALUE", "what --get-attr prints where there is none"),
-                        Option.flag('f', "force", "do it although another site may hold the ticket, or services stop"),
-                        Option.value('n', "set-name", "ID", "accepted; tickets have no sets"),
-                        Option.value('i', "nvpair", "ID", "accepted; tickets have no pairs"),
+                        Option.value('d', "default", "VALUE", "what --get-attr prints if the attribute is not set"),
+                        Option.flag('f', "force", "proceed even if another site may hold it, or resources stop"),
+                        Option.value('n', "set-name", "ID", "ignored; tickets have no sets"),
+                        Option.value('i', "nvpair", "ID", "ignored; tickets have no nvpairs"),
                         Common.LONG_TIMEOUT,
                         Common.DRY_RUN,
                         Common.QUIET,
@@ -71,7 +71,7 @@ final class CrmTicket implements Command {
         boolean change = List.of("grant", "revoke", "standby", "activate", "set-attr", "delete-attr").stream()
                 .anyMatch(words::has);
         if (!change && !words.has("cleanup") && !words.has("get-attr")) {
-            throw new UsageError("say what to do, such as --info, --grant or --revoke");
+            throw new UsageError("specify a command, such as --info, --grant or --revoke");
         }
         String ticket = words.need("ticket");
         if (words.has("get-attr")) {
@@ -95,7 +95,9 @@ final class CrmTicket implements Command {
             return ExitCode.OK;
         }
         if (TicketList.isTrue(state.get(), TicketList.GRANTED)) {
-            force(session, "What needs ticket " + ticket + " stops here as its loss-policy says");
+            force(
+                    session,
+                    "Resources that depend on ticket " + ticket + " will be handled according to their loss-policy");
         }
         ExitCode code = session.submit(new Verb.ChangeTicket(
                 new TicketChange(ticket, new TreeMap<>(), new TreeSet<>(), true), session.origin()));
@@ -109,11 +111,12 @@ final class CrmTicket implements Command {
         SortedMap<String, String> set = wanted(session.words());
         TreeSet<String> removed = new TreeSet<>(session.words().values("delete-attr"));
         if (set.getOrDefault(TicketList.GRANTED, "").equals("true")) {
-            force(session, "Nobody here can tell whether another site holds ticket " + ticket);
+            force(session, "This cluster cannot verify whether another site holds ticket " + ticket);
         } else if (set.containsKey(TicketList.GRANTED) || removed.contains(TicketList.GRANTED)) {
             force(
                     session,
-                    "What needs ticket " + ticket + " stops here as its loss-policy says; --standby stops it in order");
+                    "Resources that depend on ticket " + ticket
+                            + " will be handled according to their loss-policy; --standby stops them cleanly");
         }
         Element before = TicketList.state(session, ticket).orElse(Element.of("ticket_state", "id", ticket));
         if (set.getOrDefault(TicketList.GRANTED, "").equals("true") && !TicketList.isTrue(before, TicketList.GRANTED)) {
@@ -134,12 +137,12 @@ final class CrmTicket implements Command {
         List<String> names = words.values("set-attr");
         List<String> values = words.values("attr-value");
         if (names.size() != values.size()) {
-            throw new UsageError("each --set-attr NAME needs its --attr-value VALUE");
+            throw new UsageError("each --set-attr NAME requires an --attr-value VALUE");
         }
         for (int i = 0; i < names.size(); i++) {
             if (!names.get(i).matches("[A-Za-z_][A-Za-z0-9_.-]*")
                     || names.get(i).equals("id")) {
-                throw new UsageError("'" + names.get(i) + "' can be no attribute of a ticket");
+                throw new UsageError("'" + names.get(i) + "' is not a valid ticket attribute name");
             }
             set.put(names.get(i), values.get(i));
         }
@@ -158,7 +161,7 @@ final class CrmTicket implements Command {
 
     private static void force(Session session, String why) throws Refusal {
         if (!session.words().has("force")) {
-            throw new Refusal(ExitCode.NOT_ALLOWED, why + ". Repeat with --force if that is meant.");
+            throw new Refusal(ExitCode.NOT_ALLOWED, why + ". Repeat with --force to proceed.");
         }
     }
 }

@@ -36,23 +36,20 @@ final class CrmVerify implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "crm_verify",
-                "checks a configuration and says what is wrong, where, and what to do",
+                "checks a configuration and reports each problem with its location and a fix",
                 List.of("--live-check", "-x FILE [--strict] [--repair OUT]", "-X XML", "-p"),
                 List.of(
-                        Option.flag('L', "live-check", "check what the cluster uses now"),
+                        Option.flag('L', "live-check", "check the running configuration"),
                         Option.value('x', "xml-file", "FILE", "check a file"),
                         Option.value('X', "xml-text", "XML", "check this argument"),
                         Option.flag('p', "xml-pipe", "check the standard input"),
                         Option.value(
-                                ' ',
-                                "repair",
-                                "OUT",
-                                "mend stray, missing and misspelt end tags, and write the result"),
-                        Option.value('S', "save-xml", "FILE", "write what was checked, if it is valid"),
-                        Option.flag(' ', "strict", "end with 1 if there are warnings"),
+                                ' ', "repair", "OUT", "fix stray, missing and misspelt end tags, and write the result"),
+                        Option.value('S', "save-xml", "FILE", "save the checked configuration, if it is valid"),
+                        Option.flag(' ', "strict", "exit with 1 if there are warnings"),
                         Common.VERBOSE,
                         Common.QUIET),
-                List.of("crm_verify -x cib.xml", "crm_verify -x cib.xml --repair mended.xml", "crm_verify -L"));
+                List.of("crm_verify -x cib.xml", "crm_verify -x cib.xml --repair fixed.xml", "crm_verify -L"));
     }
 
     @Override
@@ -62,7 +59,7 @@ final class CrmVerify implements Command {
                 .filter(words::has)
                 .count();
         if (sources != 1 || !words.operands().isEmpty()) {
-            throw new UsageError("say what to check, one of: -L, -x FILE, -X XML, -p");
+            throw new UsageError("specify exactly one input: -L, -x FILE, -X XML, -p");
         }
         if (words.has("live-check")) {
             List<Finding> findings = new ArrayList<>(live(session));
@@ -144,7 +141,7 @@ final class CrmVerify implements Command {
             Texts.write(session.terminal(), file, mended);
             session.println(file + ": written, with " + repaired.changes().size() + " changes");
         } else {
-            session.println(source + ": well-formed as it is; " + file + " was not written");
+            session.println(source + ": already well-formed; " + file + " was not written");
         }
         Parsed words = session.words();
         return print(

@@ -25,16 +25,16 @@ final class Crmadmin implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "crmadmin",
-                "says who coordinates the cluster, and whether it is at work",
+                "shows which node is the coordinator (DC), and whether it is busy",
                 List.of("-D | -S NODE | -N | -P"),
                 List.of(
-                        Option.flag('D', "dc_lookup", "print the node that coordinates"),
-                        Option.value('S', "status", "NODE", "print whether the node coordinates, and is at work"),
+                        Option.flag('D', "dc_lookup", "print the name of the coordinator"),
+                        Option.value('S', "status", "NODE", "print the node's controller state"),
                         Option.perhaps('N', "nodes", "TYPE", "list the nodes; all of them are of type cluster"),
-                        Option.flag('B', "bash-export", "with --nodes, as lines of shell"),
-                        Option.flag('P', "pacemakerd", "print whether this node runs"),
-                        Option.value('i', "ipc-name", "NAME", "accepted; there is no such thing here"),
-                        Option.value('t', "timeout", "SECONDS", "accepted; the node answers at once"),
+                        Option.flag('B', "bash-export", "with --nodes: print shell export statements"),
+                        Option.flag('P', "pacemakerd", "print whether this node is running"),
+                        Option.value('i', "ipc-name", "NAME", "ignored (for compatibility)"),
+                        Option.value('t', "timeout", "SECONDS", "ignored; the node responds immediately"),
                         Option.flag('q', "quiet", "print values only"),
                         Common.VERBOSE),
                 List.of("crmadmin -D", "crmadmin -S node1"));
@@ -45,7 +45,7 @@ final class Crmadmin implements Command {
         Parsed words = session.words();
         List<String> asked = QUESTIONS.stream().filter(words::has).toList();
         if (asked.size() != 1) {
-            throw new UsageError("ask one thing: -D, -S NODE, -N or -P");
+            throw new UsageError("specify exactly one command: -D, -S NODE, -N or -P");
         }
         Snapshot now = session.snapshot();
         boolean quiet = words.has("quiet");
@@ -70,7 +70,7 @@ final class Crmadmin implements Command {
 
     private static String coordinator(Snapshot now) throws Refusal {
         return leading(now)
-                .orElseThrow(() -> new Refusal(ExitCode.NOT_CONNECTED, "No node coordinates the cluster now."));
+                .orElseThrow(() -> new Refusal(ExitCode.NOT_CONNECTED, "The cluster currently has no coordinator."));
     }
 
     private static Optional<String> leading(Snapshot now) {
@@ -87,7 +87,7 @@ final class Crmadmin implements Command {
                 .findFirst()
                 .orElseThrow();
         if (!line.online()) {
-            throw new Refusal(ExitCode.TIMEOUT, node + " is " + line.state() + " and does not answer.");
+            throw new Refusal(ExitCode.TIMEOUT, node + " is " + line.state() + " and does not respond.");
         }
         if (!line.coordinator()) {
             return "S_NOT_DC";

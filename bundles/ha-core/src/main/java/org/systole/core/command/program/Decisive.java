@@ -61,11 +61,11 @@ final class Decisive {
         boolean runs = !explanation.fate().leaves().isEmpty();
         String fate = runs ? "will " + explanation.fate().words() : "will not be started";
         if (explanation.causes().isEmpty()) {
-            lines.add(fate + "; no single cause decides that, what was weighed stands below.");
+            lines.add(fate + "; there is no single cause, see the factors below.");
             return lines;
         }
         boolean several = explanation.causes().size() > 1;
-        lines.add(fate + (several ? "; each of these alone is reason enough:" : " because:"));
+        lines.add(fate + (several ? "; each of these causes is sufficient:" : " because:"));
         explanation.causes().forEach(c -> lines.add(sentence(c)));
         lines.add((several ? "Without all of them" : "Without that") + " it would "
                 + explanation.otherwise().words() + ".");

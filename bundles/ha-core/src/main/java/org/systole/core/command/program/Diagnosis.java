@@ -18,12 +18,12 @@ final class Diagnosis {
         List<String> found = new ArrayList<>(Reports.problems(snapshot, report));
         report.failures()
                 .forEach(f ->
-                        found.add(f.operation().task() + " of " + f.resource() + " on " + f.node() + " ended with '"
+                        found.add(f.operation().task() + " of " + f.resource() + " on " + f.node() + " failed with '"
                                 + f.operation().rcText() + "'"
                                 + (f.operation().reason().isEmpty()
                                         ? ""
                                         : ", " + f.operation().reason())
-                                + "; once that is mended: crm_resource --cleanup -r " + f.resource()));
+                                + "; after fixing the cause, run: crm_resource --cleanup -r " + f.resource()));
         snapshot.plan().ifPresent(plan -> {
             plan.steps().stream()
                     .filter(s -> !s.blocked().isEmpty() && !Steps.text(s).isEmpty())
@@ -36,7 +36,7 @@ final class Diagnosis {
                 .forEach(found::add);
         found.stream().distinct().forEach(f -> session.println("* " + f));
         if (found.isEmpty()) {
-            session.println("Nothing is wrong as far as " + snapshot.self() + " can see.");
+            session.println("No problems found from node " + snapshot.self() + ".");
         }
         return found.isEmpty() ? ExitCode.OK : ExitCode.ERROR;
     }

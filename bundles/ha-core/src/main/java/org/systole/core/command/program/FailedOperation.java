@@ -20,7 +20,7 @@ final class FailedOperation {
         }
         String interval = words.value("interval").orElse("0");
         Duration span = Text.span(interval)
-                .orElseThrow(() -> new UsageError("--interval " + interval + " is no time, such as 10s"));
+                .orElseThrow(() -> new UsageError("--interval " + interval + " is not a duration such as 10s"));
         return "#" + words.need("operation") + "_" + span.toMillis();
     }
 

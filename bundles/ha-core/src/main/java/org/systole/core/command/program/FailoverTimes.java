@@ -67,8 +67,8 @@ final class FailoverTimes {
                         .thenComparingInt(s -> s.operation().call()))
                 .forEach(s -> lines.add(line(s)));
         plan.filter(p -> p.ended() > 0)
-                .ifPresent(p -> lines.add(show.time(p.ended()) + "  done     all that was decided, "
-                        + (p.ended() - p.at()) + " s after the decision"));
+                .ifPresent(p -> lines.add(show.time(p.ended()) + "  done     plan completed, " + (p.ended() - p.at())
+                        + " s after the decision"));
     }
 
     private String line(Start start) {

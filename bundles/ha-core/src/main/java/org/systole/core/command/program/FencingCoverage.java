@@ -67,11 +67,11 @@ final class FencingCoverage {
     }
 
     static ExitCode run(Session session) throws Refusal, UsageError {
-        String verb = session.words().operand(1, "what to do, check or drill,");
+        String verb = session.words().operand(1, "the subcommand (check or drill)");
         return switch (verb) {
             case "check" -> of(session).print(session);
             case "drill" -> drill(session);
-            default -> throw new UsageError("there is no 'systole fencing " + verb + "'; it is check or drill");
+            default -> throw new UsageError("unknown subcommand 'systole fencing " + verb + "'; use check or drill");
         };
     }
 
@@ -119,11 +119,12 @@ final class FencingCoverage {
 
     private ExitCode print(Session session) {
         if (!isEnabled()) {
-            session.warn("fencing is off (stonith-enabled=false): no node is fenced, whatever devices there are");
+            session.warn(
+                    "fencing is disabled (stonith-enabled=false): no node is fenced, even if devices are configured");
         }
         nodes().forEach(n -> lines(n).forEach(session::println));
         if (wrong.isEmpty()) {
-            session.println("Every node can be fenced, and that was proved.");
+            session.println("Every node can be fenced, as verified by device checks.");
             return ExitCode.OK;
         }
         wrong.forEach(session::warn);
@@ -210,8 +211,9 @@ final class FencingCoverage {
         wrong.addAll(levels.unusable());
         if (levels.levels().isEmpty()) {
             lines.add(node + "\tNO DEVICE");
-            wrong.add(node + " has no fencing device: when it fails, its services are recovered nowhere. Name it in"
-                    + " pcmk_host_map or pcmk_host_list of a device");
+            wrong.add(node
+                    + " has no fence device: if it fails, its resources cannot be recovered. Add it to pcmk_host_map or"
+                    + " pcmk_host_list of a device");
         }
         for (int i = 0; i < levels.levels().size(); i++) {
             for (Device device : levels.levels().get(i).devices()) {
@@ -219,12 +221,12 @@ final class FencingCoverage {
             }
         }
         if (!levels.levels().isEmpty() && !isProved(node)) {
-            unproved.add("nobody has proved that " + node + " can be fenced"
+            unproved.add("no device check has verified that " + node + " can be fenced"
                     + devices(node).stream()
                             .flatMap(d -> reports.on(d.id(), d.digest()).stream())
                             .filter(r -> !r.ok())
                             .findFirst()
-                            .map(r -> ": " + r.device() + " told " + r.node() + ": " + r.said())
+                            .map(r -> ": " + r.device() + " failed from " + r.node() + ": " + r.said())
                             .orElse("; run: systole fencing drill"));
             wrong.add(unproved.get(unproved.size() - 1));
         }
@@ -255,8 +257,8 @@ final class FencingCoverage {
                 .map(r -> r.node() + " " + age(r) + " ago: " + r.said())
                 .collect(Collectors.joining("; "));
         return device + "\tfrom "
-                + (able.isEmpty() ? "NOBODY" : able.stream().map(NodeId::value).collect(Collectors.joining(" ")))
-                + (proved.isEmpty() ? "\tnot proved" : "\tproved by " + proved)
+                + (able.isEmpty() ? "NO NODE" : able.stream().map(NodeId::value).collect(Collectors.joining(" ")))
+                + (proved.isEmpty() ? "\tnot verified" : "\tverified by " + proved)
                 + (failed.isEmpty() ? "" : "\tFAILED from " + failed);
     }
 

@@ -31,8 +31,8 @@ final class FencingOrders {
         Duration patience = session.patience(PATIENCE.plusSeconds(Math.max(0, delay)));
         Optional<FencingRecord> recent = recent(node, how);
         if (recent.isPresent()) {
-            session.println(node + " was fenced at "
-                    + Instant.ofEpochSecond(recent.get().ended()) + " already, which is recent enough");
+            session.println(node + " was already fenced at "
+                    + Instant.ofEpochSecond(recent.get().ended()) + ", which is within --tolerance");
             return ExitCode.OK;
         }
         long before = session.snapshot().fencing().stream()
@@ -41,7 +41,7 @@ final class FencingOrders {
         String reason = session.words()
                 .value("reason")
                 .or(() -> session.words().value("tag"))
-                .orElse("asked for by " + session.terminal().user());
+                .orElse("requested by " + session.terminal().user());
         session.submit(new Verb.Fence(node, how, reason, session.origin(), delay));
         if (session.words().has("dry-run") || session.words().has("no-wait")) {
             return ExitCode.OK;
@@ -53,7 +53,8 @@ final class FencingOrders {
         String delay = session.words().value("delay").orElse("0");
         if (!delay.matches("-1|[0-9]{1,4}s?")) {
             throw new UsageError("--delay " + delay
-                    + " is no number of seconds from 0 to 9999; -1 is for no delay at all, whatever the devices say");
+                    + " is not a number of seconds from 0 to 9999; -1 disables"
+                    + " all delays, including those of the devices");
         }
         return Long.parseLong(delay.replace("s", ""));
     }
@@ -62,7 +63,7 @@ final class FencingOrders {
     private Optional<FencingRecord> recent(NodeId node, String how) throws UsageError {
         String tolerance = session.words().value("tolerance").orElse("0");
         if (!tolerance.matches("[0-9]{1,6}s?")) {
-            throw new UsageError("--tolerance " + tolerance + " is no number of seconds");
+            throw new UsageError("--tolerance " + tolerance + " is not a number of seconds");
         }
         long since = session.clock().instant().getEpochSecond() - Long.parseLong(tolerance.replace("s", ""));
         return session.snapshot().fencing().stream()
@@ -94,13 +95,13 @@ final class FencingOrders {
         String last = session.snapshot().fencing().stream()
                 .filter(f -> f.target().equals(node))
                 .reduce((a, b) -> b)
-                .map(f -> "the newest attempt: " + FencingHistory.line(f, FencingHistory.show(session)))
+                .map(f -> "latest attempt: " + FencingHistory.line(f, FencingHistory.show(session)))
                 .orElse("no attempt was made");
         String problems = String.join("\n", session.snapshot().problems());
         throw new Refusal(
                 ExitCode.TIMEOUT,
-                node + " is not confirmed within " + patience.toSeconds() + " s. Attempts go on; " + last
-                        + (problems.isEmpty() ? "" : "\n" + problems));
+                "fencing of " + node + " was not confirmed within " + patience.toSeconds()
+                        + " s. The cluster keeps retrying; " + last + (problems.isEmpty() ? "" : "\n" + problems));
     }
 
     private static void pause() throws Refusal {
@@ -108,7 +109,7 @@ final class FencingOrders {
             new CountDownLatch(1).await(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refusal(ExitCode.TIMEOUT, "The node is stopping; the fencing may yet be done.");
+            throw new Refusal(ExitCode.TIMEOUT, "The node is stopping; the fencing may still complete.");
         }
     }
 }

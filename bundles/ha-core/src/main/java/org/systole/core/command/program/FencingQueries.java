@@ -45,7 +45,7 @@ final class FencingQueries {
         List<Device> all = devices().all();
         all.forEach(d -> session.println(d.id() + "\t" + d.type() + targets(d)));
         if (all.isEmpty()) {
-            session.println("No fencing device is configured.");
+            session.println("No fence device is configured.");
         }
         return ExitCode.OK;
     }
@@ -88,10 +88,10 @@ final class FencingQueries {
         List<String> where = ResourceMoves.runningOn(session, device.id());
         session.println(
                 where.isEmpty()
-                        ? id + " is not running; it is used for fencing all the same unless it is disabled."
+                        ? id + " is not running; it is still used for fencing unless it is disabled."
                         : id + " is running on " + String.join(" ", where));
         look(device, Kind.MONITOR);
-        session.println(id + " answers " + session.snapshot().self());
+        session.println(id + " responds to " + session.snapshot().self());
         return ExitCode.OK;
     }
 
@@ -100,7 +100,7 @@ final class FencingQueries {
         return devices()
                 .device(known)
                 .orElseThrow(() ->
-                        new Refusal(ExitCode.NO_SUCH_OBJECT, "'" + id + "' is no fencing device, or it is disabled."));
+                        new Refusal(ExitCode.NO_SUCH_OBJECT, "'" + id + "' is not a fence device, or it is disabled."));
     }
 
     private Outcome.Confirmed look(Device device, Kind kind) throws Refusal, UsageError {
@@ -108,12 +108,13 @@ final class FencingQueries {
                 .look(device.id(), kind, session.patience(PATIENCE))
                 .orElseThrow(() -> new Refusal(
                         ExitCode.UNAVAILABLE,
-                        device.id() + " was not looked at: no node runs here, or one is just being fenced with it."));
+                        device.id()
+                                + " was not checked: no node is running here, or the device is busy fencing a node."));
         if (outcome instanceof Outcome.Confirmed confirmed) {
             return confirmed;
         }
         String why = outcome instanceof Outcome.Failed f ? f.reason() : ((Outcome.Unknown) outcome).reason();
-        throw new Refusal(ExitCode.ERROR, device.id() + " does not answer as it should: " + why);
+        throw new Refusal(ExitCode.ERROR, device.id() + " failed the device check: " + why);
     }
 
     /** The nodes a device can fence: those the configuration names, else what the device lists. */
@@ -138,8 +139,8 @@ final class FencingQueries {
                         ExitCode.NO_SUCH_OBJECT,
                         "There is no fencing driver '" + type + "' on this node; "
                                 + (tools.types().isEmpty()
-                                        ? "there is none at all, or no node runs here."
-                                        : "there are " + String.join(" ", tools.types()) + ".")));
+                                        ? "no drivers are installed, or no node is running here."
+                                        : "available drivers: " + String.join(" ", tools.types()) + ".")));
     }
 
     ExitCode metadata() throws Refusal, UsageError {

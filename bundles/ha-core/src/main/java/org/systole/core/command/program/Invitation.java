@@ -27,7 +27,7 @@ final class Invitation {
         session.println("On the new machine, " + who + "as root, within " + VALID.toMinutes() + " minutes:");
         session.println("  systole join " + token);
         session.println(
-                "The token lets one machine in, once, and gives it the cluster's keys: show it to nobody else.");
+                "The token is valid for one machine, once, and gives access to the cluster's keys. Keep it secret.");
         return ExitCode.OK;
     }
 }

@@ -29,18 +29,18 @@ final class Iso8601 implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "iso8601",
-                "shows how a date, a duration or a period is read",
+                "shows how a date, a duration or a period is parsed",
                 List.of("--now | --date DATE [--duration DURATION] [--expected TEXT]", "--period PERIOD"),
                 List.of(
-                        Option.flag('n', "now", "the present date and time"),
+                        Option.flag('n', "now", "the current date and time"),
                         Option.value('d', "date", "DATE", "a date, such as '2030-01-31 12:00:00 +01:00' or 2030-031"),
                         Option.value('p', "period", "PERIOD", "a period, such as 2030-01-01/P1M"),
                         Option.value(
-                                'D', "duration", "DURATION", "a duration, such as P1M; with a date also when it ends"),
-                        Option.value('E', "expected", "TEXT", "end with 1 if the date is shown in another way"),
+                                'D', "duration", "DURATION", "a duration, such as P1M; with a date, also show its end"),
+                        Option.value('E', "expected", "TEXT", "exit with 1 if the date differs from TEXT"),
                         Option.flag('s', "seconds", "show dates as seconds since the year 1"),
                         Option.flag('S', "epoch", "show dates as seconds since 1970"),
-                        Option.flag('L', "local", "show dates with the offset they were given with"),
+                        Option.flag('L', "local", "show dates with their original offset"),
                         Option.flag('O', "ordinal", "show the day of the year"),
                         Option.flag('W', "week", "show week and day of the week"),
                         Common.VERBOSE),
@@ -51,7 +51,7 @@ final class Iso8601 implements Command {
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
         if (!words.operands().isEmpty()) {
-            throw new UsageError("what is '" + words.operand(0, "") + "'? A date is given with --date");
+            throw new UsageError("unexpected argument '" + words.operand(0, "") + "'; specify a date with --date");
         }
         ZoneId zone = session.clock().getZone();
         Optional<OffsetDateTime> date = Optional.empty();
@@ -102,8 +102,7 @@ final class Iso8601 implements Command {
     }
 
     private static Refusal invalid(String what, String text, String example) {
-        return new Refusal(
-                ExitCode.INVALID, "'" + text + "' is no " + what + " as ISO 8601 writes it, such as " + example);
+        return new Refusal(ExitCode.INVALID, "'" + text + "' is not an ISO 8601 " + what + " such as " + example);
     }
 
     private static String shown(OffsetDateTime date, Parsed words) {

@@ -111,7 +111,7 @@ final class MonSections {
             known.addAll(MORE.keySet());
             known.addAll(USUAL.keySet());
             throw new UsageError("there is no section '" + name + "'." + DidYouMean.hint(name, known)
-                    + " Sections are: " + String.join(", ", known));
+                    + " Valid sections: " + String.join(", ", known));
         }
     }
 

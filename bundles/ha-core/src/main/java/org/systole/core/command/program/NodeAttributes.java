@@ -39,8 +39,7 @@ final class NodeAttributes {
      */
     static ExitCode promotion(Session session, Optional<String> resource) throws Refusal, UsageError {
         String of = resource.or(() -> CallerEnvironment.resource(session.terminal()))
-                .orElseThrow(() -> new UsageError("no resource is named, and $OCF_RESOURCE_INSTANCE, by which an agent"
-                        + " knows its own, is not set"));
+                .orElseThrow(() -> new UsageError("no resource is specified, and $OCF_RESOURCE_INSTANCE is not set"));
         return new NodeAttributes(session, "reboot").run("master-" + of);
     }
 
@@ -54,7 +53,7 @@ final class NodeAttributes {
     /** With the attributes that the command line names. */
     ExitCode run() throws Refusal, UsageError {
         if (words.has("utilization") && untilReboot) {
-            throw new UsageError("what a node has of something is configured; it does not end with a reboot");
+            throw new UsageError("utilization attributes are permanent; --lifetime reboot is not supported");
         }
         boolean changes = words.has("update") || words.has("delete");
         if (words.has("pattern")) {
@@ -77,13 +76,14 @@ final class NodeAttributes {
 
     private ExitCode alike(boolean changes) throws Refusal, UsageError {
         if (changes && !untilReboot) {
-            throw new UsageError("--pattern changes only attributes that end with a reboot: -l reboot");
+            throw new UsageError("--pattern can change only transient attributes; add -l reboot");
         }
         List<String> names;
         try {
             names = names(Pattern.compile(words.need("pattern")), changes);
         } catch (PatternSyntaxException e) {
-            throw new UsageError("--pattern " + e.getPattern() + " is no regular expression: " + e.getDescription());
+            throw new UsageError(
+                    "--pattern " + e.getPattern() + " is not a valid regular expression: " + e.getDescription());
         }
         if (!changes) {
             return print(names);

@@ -25,9 +25,9 @@ final class NodeRemoval {
         if (!naming.isEmpty() && !clean && !session.words().has("keep")) {
             throw new Refusal(
                     ExitCode.UNSAFE,
-                    "Nothing was changed, as the configuration still names " + node + ": "
+                    "Nothing was changed, because the configuration still refers to " + node + ": "
                             + naming.stream().map(NodeRemoval::told).collect(Collectors.joining(", "))
-                            + ". Say --clean to remove that as well, or --keep to leave it.");
+                            + ". Add --clean to remove these references, or --keep to keep them.");
         }
         of(session, node);
         if (clean) {
@@ -43,15 +43,16 @@ final class NodeRemoval {
         Element node = new ResourceTree(session.cib()).node(name);
         NodeId uname = new NodeId(node.attribute("uname", node.id()));
         if (session.snapshot().present().contains(uname)) {
-            throw new Refusal(ExitCode.UNSAFE, uname + " is a member; let it leave first: systole drain " + uname);
+            throw new Refusal(ExitCode.UNSAFE, uname + " is still a member; drain it first: systole drain " + uname);
         }
         boolean mayRun = Reports.of(session.snapshot()).nodes().stream()
                 .anyMatch(n -> n.name().equals(uname.value()) && (n.online() || n.unclean()));
         if (mayRun) {
             throw new Refusal(
                     ExitCode.UNSAFE,
-                    uname + " is not certainly off and may run services; wait until it is fenced, or see to it and say"
-                            + " stonith_admin --confirm " + uname);
+                    uname
+                            + " is not confirmed down and may be running resources; wait until"
+                            + " it is fenced, or power it off and run stonith_admin --confirm " + uname);
         }
         return uname;
     }

@@ -17,8 +17,8 @@ final class NodeRole {
         String name = session.words().operand(1, "the node");
         List<String> more = session.words().operands().stream().skip(2).toList();
         if (!more.isEmpty() && !more.equals(List.of("off"))) {
-            throw new UsageError("'" + String.join(" ", more) + "' has no place here; a node is a witness with"
-                    + " 'systole witness " + name + "', and none with 'systole witness " + name + " off'");
+            throw new UsageError("unexpected argument '" + String.join(" ", more) + "'; use 'systole witness " + name
+                    + "' to make the node a witness, or 'systole witness " + name + " off' to undo that");
         }
         NodeId node = NodeRemoval.certainlyOff(session, name);
         return session.submit(new Verb.ChangeNodes(

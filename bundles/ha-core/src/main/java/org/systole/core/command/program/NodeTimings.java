@@ -30,7 +30,7 @@ final class NodeTimings {
         }
         Pace before = Optional.ofNullable(used.get(session.snapshot().self()))
                 .orElseThrow(() -> new Refusal(
-                        ExitCode.NOT_CONNECTED, "This node has not said yet which times it uses; try again soon."));
+                        ExitCode.NOT_CONNECTED, "This node has not published its timings yet; try again shortly."));
         long keepalive = before.keepaliveMillis();
         long deadtime = before.deadtimeMillis();
         for (String word : given) {
@@ -39,13 +39,14 @@ final class NodeTimings {
             } else if (word.startsWith("deadtime=")) {
                 deadtime = millis(word);
             } else {
-                throw new UsageError("'" + word + "' is none of the times that can be changed; write keepalive=TIME or"
-                        + " deadtime=TIME, as in deadtime=5s");
+                throw new UsageError("'" + word
+                        + "' is not a timing that can be changed; use keepalive=TIME"
+                        + " or deadtime=TIME, such as deadtime=5s");
             }
         }
         if (deadtime < 2 * keepalive) {
             throw new UsageError("deadtime " + deadtime + " ms is less than twice keepalive " + keepalive
-                    + " ms, so one lost packet would get a healthy node fenced; give deadtime=" + 4 * keepalive
+                    + " ms, so one lost packet would get a healthy node fenced; use deadtime=" + 4 * keepalive
                     + "ms or more");
         }
         return session.submit(new Verb.ChangeNodes(
@@ -63,6 +64,6 @@ final class NodeTimings {
                 .map(Duration::toMillis)
                 .filter(millis -> millis > 0 && millis <= Duration.ofHours(1).toMillis())
                 .orElseThrow(() -> new UsageError("'" + word
-                        + "' is no time up to an hour; write seconds as in 2 or 1.5, or milliseconds as in 1500ms"));
+                        + "' is not a duration of up to one hour; use seconds (2 or 1.5) or milliseconds (1500ms)"));
     }
 }

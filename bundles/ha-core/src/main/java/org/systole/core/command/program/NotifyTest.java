@@ -12,9 +12,9 @@ final class NotifyTest {
     private NotifyTest() {}
 
     static ExitCode run(Session session) throws Refusal, UsageError {
-        String verb = session.words().operand(1, "what to do, test,");
+        String verb = session.words().operand(1, "the subcommand (test)");
         if (!verb.equals("test")) {
-            throw new UsageError("there is no 'systole notify " + verb + "'; it is test");
+            throw new UsageError("unknown subcommand 'systole notify " + verb + "'; use test");
         }
         String recipient =
                 session.words().operands().stream().skip(2).findFirst().orElse("");
@@ -23,8 +23,7 @@ final class NotifyTest {
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,
                     recipient.isEmpty()
-                            ? "The configuration has no alerts, so nobody is told anything; docs/notifying.md has"
-                                    + " examples."
+                            ? "No alerts are configured; see docs/notifying.md for examples."
                             : "No alert has the recipient or the id '" + recipient + "'.");
         }
         told.forEach(t ->

@@ -20,8 +20,7 @@ final class ParameterDigests {
 
     static ExitCode print(Session session) throws Refusal, UsageError {
         String id = session.words().need("resource");
-        String node =
-                CrmResource.node(session).orElseThrow(() -> new UsageError("--node is missing and cannot be left out"));
+        String node = CrmResource.node(session).orElseThrow(() -> new UsageError("--node is required"));
         ResourceTree tree = new ResourceTree(session.cib());
         Element resource = tree.resource(id);
         String uname = tree.node(node).attribute("uname", node);

@@ -53,36 +53,40 @@ public final class PlanForecast implements Session.Forecast {
             return cleanedUp(cleanUp);
         }
         if (verb instanceof Verb.Fail fail) {
-            return "Dry run, nothing was changed.\n" + fail.resource() + " would be taken for failed on " + fail.node()
-                    + ". What follows shows: crm_simulate -L -R -i " + fail.resource() + "_monitor_10000@"
+            return "Dry run, nothing was changed.\n" + fail.resource() + " would be marked as failed on " + fail.node()
+                    + ". To see the consequences, run: crm_simulate -L -R -i " + fail.resource() + "_monitor_10000@"
                     + fail.node() + "=1\n";
         }
         if (verb instanceof Verb.ReleaseBrake) {
-            return "Dry run, nothing was changed.\nNodes that the safety brake keeps from being fenced would be fenced.\n";
+            return "Dry run, nothing was changed.\nNodes whose fencing is blocked by the circuit breaker would be"
+                    + " fenced.\n";
         }
         if (verb instanceof Verb.ProveDevices) {
-            return "Dry run, nothing was changed.\nEvery node would look at its fencing devices, and switch nothing.\n";
+            return "Dry run, nothing was changed.\nEvery node would check"
+                    + " its fence devices without switching anything.\n";
         }
         if (verb instanceof Verb.ForgetFencings) {
-            return "Dry run, nothing was changed.\nEnded fencings would be forgotten; no resource would be touched.\n";
+            return "Dry run, nothing was changed.\nCompleted fencing history would be cleared; no resource would be"
+                    + " affected.\n";
         }
         if (verb instanceof Verb.KeepSecret secret) {
             return "Dry run, nothing was changed.\nEvery node would "
-                    + (secret.value().isPresent() ? "know" : "forget") + " the " + secret
-                    + "; no resource would be touched.\n";
+                    + (secret.value().isPresent() ? "store" : "delete") + " the " + secret
+                    + "; no resource would be affected.\n";
         }
         if (verb instanceof Verb.KeepUser user) {
             return "Dry run, nothing was changed.\nEvery node would "
-                    + (user.role().isPresent() || user.digest().isPresent() ? "know" : "forget") + " the " + user
-                    + "; no resource would be touched.\n";
+                    + (user.role().isPresent() || user.digest().isPresent() ? "store" : "delete") + " the " + user
+                    + "; no resource would be affected.\n";
         }
         Change change = change(now.cib(), verb);
         if (now.quorate()
                 && leaving(verb)
                         .filter(node -> !now.keepsQuorumWithout(node.value()))
                         .isPresent()) {
-            return "Dry run, nothing was changed.\n" + change.sentence() + "\nThe remaining nodes would have no quorum:"
-                    + " they would start nothing, and treat their resources as no-quorum-policy says.\n";
+            return "Dry run, nothing was changed.\n" + change.sentence()
+                    + "\nThe remaining nodes would have no quorum: they would start nothing, and handle their resources"
+                    + " according to no-quorum-policy.\n";
         }
         Plan before = plan(now, now.cib());
         Plan after = plan(now, change.cib());
@@ -92,7 +96,7 @@ public final class PlanForecast implements Session.Forecast {
         StringBuilder out = new StringBuilder("Dry run, nothing was changed.\n");
         out.append(change.sentence()).append('\n');
         if (caused.isEmpty()) {
-            out.append("No resource would be touched.\n");
+            out.append("No resource would be affected.\n");
         } else {
             out.append("The cluster would then:\n");
             caused.forEach(w -> out.append("  ").append(w).append('\n'));
@@ -118,10 +122,10 @@ public final class PlanForecast implements Session.Forecast {
 
     /** What follows is not known before the probes have answered, so no plan is shown. */
     private static String cleanedUp(Verb.CleanUp cleanUp) {
-        return "Dry run, nothing was changed.\nWhat is known of " + cleanUp.resource()
+        return "Dry run, nothing was changed.\nThe recorded state of " + cleanUp.resource()
                 + cleanUp.node().map(n -> " on " + n).orElse(" on all nodes")
-                + " would be forgotten, and it would be probed there again. What follows depends on what the probes"
-                + " find: a resource found running is left alone.\n";
+                + " would be cleared, and it would be probed again. Further actions depend on the probe results: a"
+                + " resource that is found running keeps running.\n";
     }
 
     @Override
@@ -198,20 +202,21 @@ public final class PlanForecast implements Session.Forecast {
                     "Then " + ticket.change().sentence() + ".");
         }
         if (verb instanceof Verb.Fence fence && fence.how().equals("on")) {
-            return new Change(cib, "The devices of node " + fence.node() + " would switch it on.");
+            return new Change(cib, "The devices of node " + fence.node() + " would unfence it.");
         }
         if (verb instanceof Verb.Fence fence) {
             return new Change(
                     StatusEdits.down(cib, fence.node().value()),
-                    "Node " + fence.node() + " would be fenced (" + fence.how() + "); what it runs is lost there.");
+                    "Node " + fence.node() + " would be fenced (" + fence.how()
+                            + "); its resources would be lost there.");
         }
         if (verb instanceof Verb.ConfirmDown confirm) {
             return new Change(
                     StatusEdits.down(cib, confirm.node().value()),
-                    "Node " + confirm.node() + " would be taken for down and clean.");
+                    "Node " + confirm.node() + " would be marked as safely down.");
         }
         if (verb instanceof Verb.RemoveNode remove) {
-            return new Change(cib, remove.node() + " would be no node of this cluster any more.");
+            return new Change(cib, remove.node() + " would be removed from the cluster.");
         }
         if (verb instanceof Verb.ChangeNodes nodes) {
             return new Change(cib, "Then " + nodes.change().sentence() + ".");
@@ -219,7 +224,7 @@ public final class PlanForecast implements Session.Forecast {
         Verb.Drain drain = (Verb.Drain) verb;
         return new Change(
                 StatusEdits.attribute(cib, drain.node().value(), "standby", Optional.of("on")),
-                "Node " + drain.node() + " would stop everything it runs and leave.");
+                "Node " + drain.node() + " would stop all its resources and leave the cluster.");
     }
 
     private static Change configuration(Element cib, Verb.ChangeConfiguration change) throws Refusal {

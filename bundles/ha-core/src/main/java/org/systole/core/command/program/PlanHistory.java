@@ -23,12 +23,12 @@ final class PlanHistory {
     private PlanHistory() {}
 
     static ExitCode run(Session session) throws Refusal, UsageError {
-        String word = session.words().operand(1, "plans, plan with the name of one, or audit,");
+        String word = session.words().operand(1, "the subcommand (plans, plan or audit)");
         return switch (word) {
             case "plans" -> list(session);
-            case "plan" -> show(session, session.words().operand(2, "the plan, as systole history plans names it,"));
+            case "plan" -> show(session, session.words().operand(2, "the plan name (see systole history plans)"));
             case "audit" -> AuditHistory.list(session);
-            default -> throw new UsageError("systole history has no '" + word + "'."
+            default -> throw new UsageError("unknown history subcommand '" + word + "'."
                     + DidYouMean.hint(word, List.of("plans", "plan", "audit")));
         };
     }
@@ -69,7 +69,7 @@ final class PlanHistory {
                 .findFirst()
                 .orElseThrow(() -> new Refusal(
                         ExitCode.NO_SUCH_OBJECT,
-                        "No node that is here remembers a plan '" + asked + "'."
+                        "No reachable node has a plan '" + asked + "'."
                                 + DidYouMean.hint(
                                         asked,
                                         all.stream().map(PlanHistory::name).toList())));
@@ -80,8 +80,8 @@ final class PlanHistory {
     private static String text(Session session, NodeId node, String file) throws Refusal {
         byte[] content = session.plans()
                 .file(node, file)
-                .orElseThrow(() ->
-                        new Refusal(ExitCode.NO_SUCH_OBJECT, node + " has " + file + " no more, or does not answer."));
+                .orElseThrow(() -> new Refusal(
+                        ExitCode.NO_SUCH_OBJECT, node + " no longer has " + file + ", or does not respond."));
         try {
             return new String(Packed.plain(file, content), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -37,7 +37,7 @@ final class PlannedMove {
 
     static ExitCode run(Session session) throws Refusal, UsageError {
         String id = session.words().operand(1, "the resource");
-        String name = session.words().operand(2, "the node to move it to");
+        String name = session.words().operand(2, "the target node");
         ResourceTree tree = new ResourceTree(session.cib());
         tree.need(id);
         return new PlannedMove(session, id, tree.node(name).attribute("uname", name)).run();
@@ -45,7 +45,7 @@ final class PlannedMove {
 
     private ExitCode run() throws Refusal, UsageError {
         if (ResourceMoves.runningOn(session, id).equals(List.of(node))) {
-            session.println(id + " is on " + node + " already; nothing to do.");
+            session.println(id + " is already on " + node + "; nothing to do.");
             return ExitCode.OK;
         }
         Element wish = Element.of("rsc_location", "id", constraint, "rsc", id, "node", node, "score", "INFINITY");
@@ -58,12 +58,12 @@ final class PlannedMove {
         session.println(id + " is on " + node + ".");
         String back = whereItWouldGo();
         if (!back.isEmpty()) {
-            session.println("Without the constraint " + constraint + " it would go to " + back
-                    + ", so the constraint stays. To let it go: crm_resource --clear -r " + id);
+            session.println("Without the constraint " + constraint + " it would move to " + back
+                    + ", so the constraint is kept. To remove it: crm_resource --clear -r " + id);
             return ExitCode.OK;
         }
         session.change(Operation.DELETE, "", Optional.of(Element.of("rsc_location", "id", constraint)));
-        session.println("It stays there by itself, so no constraint is left behind.");
+        session.println("It stays there without a constraint, so the temporary constraint was removed.");
         return ExitCode.OK;
     }
 
@@ -75,8 +75,8 @@ final class PlannedMove {
                 throw new Refusal(
                         ExitCode.TIMEOUT,
                         id + " is not on " + node + " after " + patience.toSeconds()
-                                + "s. It is still wanted there: systole" + " why " + id
-                                + " says what keeps it, crm_resource --clear -r " + id + " gives up.");
+                                + "s. The move is still requested: systole why " + id
+                                + " shows what blocks it, and crm_resource --clear -r " + id + " cancels it.");
             }
             ResourceRepair.pause();
         }

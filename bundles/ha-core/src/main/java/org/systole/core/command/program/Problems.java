@@ -32,7 +32,7 @@ final class Problems {
         problems.cluster();
         report.nodes().stream().filter(n -> !n.state().equals("online")).forEach(problems::node);
         if (report.summary().maintenance()) {
-            problems.add(false, "", "the cluster is in maintenance", "", Order.cluster("resume"));
+            problems.add(false, "", "the cluster is in maintenance mode", "", Order.cluster("resume"));
         }
         report.instances().forEach(problems::instance);
         report.leftovers().forEach(problems::leftover);
@@ -49,9 +49,9 @@ final class Problems {
                     true,
                     "",
                     "no quorum",
-                    "Nothing new is started before " + snapshot.votes().needed() + " of "
+                    "No resources are started until " + snapshot.votes().needed() + " of "
                             + snapshot.votes().expected()
-                            + " nodes hear each other: start those that are down, or mend the network.");
+                            + " nodes can communicate: start the nodes that are down, or repair the network.");
         }
         String self = snapshot.self().value();
         // Their words may be those of a device, a file or a plug-in.
@@ -62,14 +62,15 @@ final class Problems {
         String name = node.name();
         String sentence = "node " + name + " is " + node.state();
         if (node.unclean() && snapshot.votes().margin() < 0) {
-            add(true, name, sentence, "It may still run its services. Start it, or repair the network to it.");
+            add(true, name, sentence, "It may still be running its resources. Start it, or repair the network to it.");
         } else if (node.unclean()) {
             add(
                     true,
                     name,
                     sentence,
-                    "It may still run its services, so they start elsewhere only when it is fenced. Where fencing cannot"
-                            + " work, switch it off by hand, look that it is off, and only then vouch for it.",
+                    "It may still be running its resources, so they start elsewhere only"
+                            + " after it is fenced. If fencing cannot work, power it off manually,"
+                            + " verify that it is off, and only then confirm that it is down.",
                     Order.node(name, "confirmDown"));
         } else if (!node.online()) {
             add(false, name, sentence, "Start it: systemctl start systole on " + name + ".");
@@ -78,7 +79,7 @@ final class Problems {
         } else if (node.maintenance()) {
             add(false, name, sentence, "", Order.node(name, "resume"));
         } else {
-            add(false, name, sentence, "It is on its way into the cluster.");
+            add(false, name, sentence, "It is joining the cluster.");
         }
     }
 
@@ -91,13 +92,13 @@ final class Problems {
                     true,
                     id,
                     id + " is stopped" + (instance.note().isEmpty() ? "" : " (" + instance.note() + ")"),
-                    "What keeps it: systole why " + plain(id));
+                    "To see the cause: systole why " + plain(id));
         } else if (TRANSITIONS.contains(instance.role()) && !instance.disabled()) {
             add(
                     false,
                     id,
                     id + " is " + instance.role().toLowerCase(Locale.ROOT),
-                    "It serves clients when that is done.");
+                    "It serves clients when the operation completes.");
         }
         if (instance.places().size() > 1) {
             add(true, id, id + " is active on " + instance.places().size() + " nodes", "The cluster stops it there.");

@@ -17,10 +17,11 @@ final class Replacement {
     private Replacement() {}
 
     static ExitCode run(Session session) throws Refusal, UsageError {
-        NodeId old = NodeRemoval.certainlyOff(session, session.words().operand(1, "the node that is replaced"));
+        NodeId old = NodeRemoval.certainlyOff(session, session.words().operand(1, "the node to replace"));
         String name = session.words().operands().stream().skip(2).findFirst().orElse(old.value());
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
-            throw new UsageError("'" + name + "' is no host name; give what 'uname -n' prints on the new machine");
+            throw new UsageError(
+                    "'" + name + "' is not a valid host name; use the output of 'uname -n' on the new machine");
         }
         NodeId next = new NodeId(name);
         tell(session, old, next);
@@ -51,14 +52,15 @@ final class Replacement {
         if (!next.equals(old)) {
             List<String> following = NodeMentions.told(configuration, old.value(), next.value());
             if (!following.isEmpty()) {
-                session.println("What names " + old + " will name " + next + ":");
+                session.println("These references to " + old + " will change to " + next + ":");
                 following.forEach(one -> session.println("  " + one));
             }
         }
         List<String> devices = NodeMentions.devices(configuration, old.value());
         if (!devices.isEmpty()) {
-            session.println("Fencing devices name " + old + " and stay as they are: " + String.join(", ", devices)
-                    + ". See that they cut the right machine: systole fencing check");
+            session.println(
+                    "These fence devices refer to " + old + " and are not changed: " + String.join(", ", devices)
+                            + ". Verify that they control the correct machine: systole fencing check");
         }
     }
 }

@@ -42,7 +42,7 @@ final class ReportStory {
         ReportStory story = new ReportStory(session, wanted, plans);
         Show show = FencingHistory.show(session);
         story.page
-                .append("What happened in the cluster from ")
+                .append("Cluster report from ")
                 .append(show.time(wanted.from().getEpochSecond()))
                 .append(" to ")
                 .append(show.time(wanted.to().getEpochSecond()))
@@ -50,13 +50,13 @@ final class ReportStory {
                 .append(session.clock().getZone())
                 .append(")\n")
                 .append(Product.NAME_AND_VERSION)
-                .append(", asked on ")
+                .append(", created on ")
                 .append(session.snapshot().self())
                 .append('\n');
         story.missing(parts);
         if (session.snapshot().present().isEmpty()) {
-            story.page.append(
-                    "\nNo node runs here, so this is what its files tell. Ask a node that runs for the others.\n");
+            story.page.append("\nNo node is running here, so this report is based on local files only."
+                    + " To include the other nodes, create the report on a running node.\n");
         } else {
             story.cluster(show);
         }
@@ -64,10 +64,10 @@ final class ReportStory {
         story.page.append(
                 """
 
-                WHERE TO READ ON
-                cluster/    configuration with its versions, status, plans, fencings
-                NODE/       its log, who changed what (audit.log), settings, state, machine, threads
-                NODE/plans/ what plans were made of: crm_simulate -S -x FILE plans it again
+                CONTENTS OF THIS ARCHIVE
+                cluster/    configuration with its versions, status, plans, fencing history
+                NODE/       log file, audit log, settings, state, machine, threads
+                NODE/plans/ scheduler inputs: crm_simulate -S -x FILE recomputes a plan
                 """);
         return story.page.toString();
     }
@@ -84,7 +84,7 @@ final class ReportStory {
             }
         });
         if (!missing.isEmpty()) {
-            head("NOT IN HERE");
+            head("MISSING FROM THIS REPORT");
             missing.forEach(line -> page.append(line).append('\n'));
         }
     }
@@ -92,16 +92,16 @@ final class ReportStory {
     private void cluster(Show show) {
         Snapshot snapshot = session.snapshot();
         ClusterReport report = Reports.of(snapshot);
-        head("HOW IT IS NOW");
+        head("CURRENT STATUS");
         page.append(Status.text(session));
         List<Problem> problems = Problems.of(snapshot, report);
         if (!problems.isEmpty()) {
-            head("WHAT TO DO");
+            head("RECOMMENDED ACTIONS");
             problems.forEach(this::remedy);
         }
-        head("NODES FENCED, AND HOW SERVICES CAME BACK");
+        head("FENCING AND RECOVERY");
         List<String> times = FailoverTimes.of(report, plans, snapshot.fencing(), wanted.from(), wanted.to(), show);
-        page.append(times.isEmpty() ? "  none in this time\n" : "");
+        page.append(times.isEmpty() ? "  none in this period\n" : "");
         times.forEach(line -> page.append("  ").append(line).append('\n'));
     }
 
@@ -124,10 +124,10 @@ final class ReportStory {
                 .filter(line -> TOLD.matcher(line).matches())
                 .forEach(line -> lines.add(line.substring(0, 23) + "  " + node + line.substring(23))));
         lines.sort(Comparator.comparing(line -> line.substring(0, 23)));
-        head("WHAT THE NODES TOLD (docs/messages.md explains the codes)");
+        head("LOG MESSAGES (docs/messages.md explains the codes)");
         int first = Math.max(0, lines.size() - MOST_LINES);
-        page.append(first == 0 ? "" : "  " + first + " earlier lines are in the nodes' logs\n");
-        page.append(lines.isEmpty() ? "  nothing in this time\n" : "");
+        page.append(first == 0 ? "" : "  " + first + " earlier lines are in the nodes' log files\n");
+        page.append(lines.isEmpty() ? "  none in this period\n" : "");
         lines.subList(first, lines.size())
                 .forEach(line -> page.append("  ").append(line).append('\n'));
     }

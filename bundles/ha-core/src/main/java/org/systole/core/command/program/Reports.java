@@ -52,8 +52,8 @@ final class Reports {
         resources
                 .descendants()
                 .filter(e -> agent(e).equals("ocf:pacemaker:remote"))
-                .forEach(p -> notes.put(p.id(), "remote nodes are left alone"));
-        resources.children("bundle").forEach(b -> notes.put(b.id(), "bundles are left alone"));
+                .forEach(p -> notes.put(p.id(), "remote nodes are not managed"));
+        resources.children("bundle").forEach(b -> notes.put(b.id(), "bundles are not managed"));
         return notes;
     }
 
@@ -73,7 +73,7 @@ final class Reports {
         List<String> lines = new ArrayList<>(snapshot.problems());
         report.leftovers()
                 .forEach(id -> lines.add("constraint " + id
-                        + " is left from a move or ban; crm_resource --clear -r RESOURCE removes it"));
+                        + " is left over from a move or ban; crm_resource --clear -r RESOURCE removes it"));
         snapshot.plan().ifPresent(p -> lines.addAll(p.warnings()));
         if (lines.isEmpty()) {
             return "";

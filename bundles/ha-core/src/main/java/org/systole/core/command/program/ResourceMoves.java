@@ -40,12 +40,12 @@ final class ResourceMoves {
         String node = tree.node(to.get()).attribute("uname", to.get());
         List<String> now = runningOn(session, id);
         if (now.equals(List.of(node)) && !words.has("force")) {
-            throw new Refusal(ExitCode.EXISTS, "'" + id + "' is on " + node + " already; --force makes it stay there.");
+            throw new Refusal(ExitCode.EXISTS, "'" + id + "' is already on " + node + "; use --force to pin it there.");
         }
         allow(session, id, node);
         Element constraint = location(PREFER + id, id, node, "INFINITY", session);
         ExitCode code = put(session, constraint);
-        notice(session, "It prefers " + node + " without limit" + until(words, id));
+        notice(session, "It prefers " + node + " with score INFINITY" + until(words, id));
         return code;
     }
 
@@ -73,13 +73,13 @@ final class ResourceMoves {
                 throw new Refusal(
                         now.isEmpty() ? ExitCode.NO_SUCH_OBJECT : ExitCode.MULTIPLE,
                         "'" + id + "' runs on " + (now.isEmpty() ? "no node" : String.join(" and ", now))
-                                + "; name the node to leave with -N.");
+                                + "; specify the node to leave with -N.");
             }
             node = now.get(0);
         }
         Element constraint = location(BAN + id + "-on-" + node, id, node, "-INFINITY", session);
         ExitCode code = put(session, constraint);
-        notice(session, "It cannot run on " + node + ", even as the last node," + until(words, id));
+        notice(session, "It cannot run on " + node + ", even if that is the last node," + until(words, id));
         return code;
     }
 
@@ -149,7 +149,8 @@ final class ResourceMoves {
                     ? now.atZone(ZoneOffset.UTC).plus(Period.parse(text)).toInstant()
                     : now.plus(Duration.parse(text));
         } catch (DateTimeException e) {
-            throw new UsageError("--lifetime '" + lifetime + "' is no ISO 8601 duration, such as PT30M, PT2H or P1D");
+            throw new UsageError(
+                    "--lifetime '" + lifetime + "' is not an ISO 8601 duration such as PT30M, PT2H or P1D");
         }
     }
 
@@ -169,7 +170,7 @@ final class ResourceMoves {
                 .map(Element::id)
                 .toList();
         if (ids.isEmpty()) {
-            session.remark("No " + (expired ? "expired " : "") + "constraint of --move or --ban names "
+            session.remark("No " + (expired ? "expired " : "") + "constraint from --move or --ban refers to "
                     + id.orElse("a resource") + node.map(n -> " and " + n).orElse("") + "; nothing to do.");
             return ExitCode.OK;
         }

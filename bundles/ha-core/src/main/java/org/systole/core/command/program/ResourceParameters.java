@@ -139,7 +139,7 @@ final class ResourceParameters {
         Optional<String> found =
                 allowed.stream().filter(a -> a.equalsIgnoreCase(meant)).findFirst();
         return found.orElseThrow(
-                () -> new UsageError(name + " cannot be '" + value + "'; it is one of " + String.join(", ", allowed)));
+                () -> new UsageError(name + " cannot be '" + value + "'; valid values: " + String.join(", ", allowed)));
     }
 
     /** Roles had other names once, and truth has many. */
@@ -182,7 +182,7 @@ final class ResourceParameters {
     private String there() {
         List<String> names =
                 pairs().all().stream().map(p -> p.attribute("name", "")).toList();
-        return names.isEmpty() ? "" : " There is: " + String.join(", ", names) + ".";
+        return names.isEmpty() ? "" : " Available: " + String.join(", ", names) + ".";
     }
 
     static ExitCode delete(Session session) throws Refusal, UsageError {

@@ -117,7 +117,7 @@ final class ResourceQueries {
                         .toList();
         found.forEach(c -> session.print(Xml.print(c)));
         if (found.isEmpty()) {
-            session.println("No constraint names " + id + ".");
+            session.println("No constraint refers to " + id + ".");
         }
         return ExitCode.OK;
     }

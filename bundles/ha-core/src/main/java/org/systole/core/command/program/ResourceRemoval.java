@@ -17,9 +17,9 @@ final class ResourceRemoval {
         Element resource = new ResourceTree(session.cib()).resource(id);
         String type = session.words()
                 .value("resource-type")
-                .orElseThrow(() -> new UsageError("say what " + id + " is: -t " + resource.name()));
+                .orElseThrow(() -> new UsageError("specify the type of " + id + ": -t " + resource.name()));
         if (!type.equals(resource.name())) {
-            session.remark(id + " is no " + type + " but a " + resource.name() + "; nothing was deleted.");
+            session.remark(id + " is not a " + type + " but a " + resource.name() + "; nothing was deleted.");
             return ExitCode.OK;
         }
         return session.change(Operation.DELETE, Element.of(resource.name(), "id", resource.id()));

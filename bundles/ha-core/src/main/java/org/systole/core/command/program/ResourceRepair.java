@@ -40,8 +40,7 @@ final class ResourceRepair {
     /** Says that a resource has failed, though no monitor has found that. */
     static ExitCode fail(Session session) throws Refusal, UsageError {
         String id = session.words().need("resource");
-        String name =
-                CrmResource.node(session).orElseThrow(() -> new UsageError("--node is missing and cannot be left out"));
+        String name = CrmResource.node(session).orElseThrow(() -> new UsageError("--node is required"));
         ResourceTree tree = new ResourceTree(session.cib());
         tree.need(id);
         NodeId node = new NodeId(tree.node(name).attribute("uname", name));
@@ -58,7 +57,7 @@ final class ResourceRepair {
         List<String> targets = FailedOperation.only(session, node, targets(session, tree, everything));
         if (targets.isEmpty()) {
             session.println((session.words().has("resource") ? "It has no" : "No resource has")
-                    + " failures on record; nothing to clean up. --refresh looks at it again all the same.");
+                    + " recorded failures; nothing to clean up. Use --refresh to probe again anyway.");
             return ExitCode.OK;
         }
         for (String target : targets) {
@@ -109,7 +108,8 @@ final class ResourceRepair {
             if (System.nanoTime() - end >= 0) {
                 throw new Refusal(
                         ExitCode.TIMEOUT,
-                        "After " + patience.toSeconds() + "s there is still something to do; see systole status.");
+                        "Timed out after " + patience.toSeconds()
+                                + "s with actions still pending; see systole status.");
             }
             pause();
             Snapshot now = session.snapshot();
@@ -147,7 +147,7 @@ final class ResourceRepair {
     static void pause() throws Refusal {
         try {
             if (new CountDownLatch(1).await(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("nobody counts this latch down");
+                throw new IllegalStateException("unexpected release of the latch");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

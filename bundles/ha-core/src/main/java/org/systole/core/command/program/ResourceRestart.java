@@ -34,15 +34,16 @@ final class ResourceRestart {
     static ExitCode restart(Session session) throws Refusal, UsageError {
         String id = session.words().need("resource");
         if (CrmResource.node(session).isPresent()) {
-            throw new UsageError("--restart is for the whole resource; for one node type: crm_resource --ban -r " + id
-                    + " -N NODE, then --wait, then --clear -r " + id);
+            throw new UsageError(
+                    "--restart applies to the whole resource; to restart it on one node, run: crm_resource --ban -r "
+                            + id + " -N NODE, then --wait, then --clear -r " + id);
         }
         Element resource = new ResourceTree(session.cib()).resource(id);
         if (ResourceMoves.runningOn(session, id).isEmpty()) {
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,
-                    "'" + id + "' runs on no node, so there is nothing to restart; crm_resource --why -r " + id
-                            + " says why.");
+                    "'" + id + "' is not running, so there is nothing to restart; crm_resource --why -r " + id
+                            + " shows the cause.");
         }
         return new ResourceRestart(session, resource.id(), session.patience(PATIENCE)).run(resource);
     }
@@ -107,8 +108,9 @@ final class ResourceRestart {
             if (System.nanoTime() - end >= 0) {
                 throw new Refusal(
                         ExitCode.TIMEOUT,
-                        id + " is not " + what + " in time. It is wanted as before; crm_resource --why -r " + id
-                                + " says what keeps it.");
+                        id + " was not " + what
+                                + " within the timeout. Its original target-role was restored; crm_resource --why -r "
+                                + id + " shows the cause.");
             }
             ResourceRepair.pause();
         }

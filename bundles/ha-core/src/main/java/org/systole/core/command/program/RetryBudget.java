@@ -100,14 +100,15 @@ final class RetryBudget {
                     "clients of " + patience.file() + " give up after "
                             + patience.total().toSeconds() + " s (ClientRetryLimit " + limit
                             + " x ClientRetryDelayMilliSecs " + patience.delayMillis()
-                            + (patience.assumed() ? ", PVFS2's own, as the file is not here" : "") + "), but "
-                            + server.id() + " may be away for "
+                            + (patience.assumed() ? ", PVFS2's defaults, because the file cannot be read here" : "")
+                            + "), but "
+                            + server.id() + " may be unavailable for "
                             + total().toSeconds() + " s: " + detection.toSeconds()
-                            + " to notice (interval and timeout of"
-                            + " its monitor), " + fencing.toSeconds() + " to fence (stonith-timeout), "
+                            + " to detect the failure (monitor interval and timeout), " + fencing.toSeconds()
+                            + " to fence (stonith-timeout), "
                             + start.toSeconds() + " to start",
                     "set ClientRetryDelayMilliSecs to " + enough + " or more in " + patience.file()
-                            + ", or shorten these limits");
+                            + ", or reduce these timeouts");
         }
     }
 

@@ -77,7 +77,7 @@ final class SimulateBatch {
             return failed(place, e.getMessage());
         } catch (RuntimeException e) {
             // The others must not suffer from a bug that one input shows.
-            return failed(place, "a bug in Systole, please report it with " + fields[1] + ": " + e);
+            return failed(place, "internal error (a bug in Systole), please report it with " + fields[1] + ": " + e);
         } catch (StackOverflowError e) {
             return failed(place, fields[1] + " is nested or linked too deeply");
         }

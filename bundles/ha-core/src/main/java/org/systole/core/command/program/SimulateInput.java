@@ -33,8 +33,8 @@ final class SimulateInput {
         if (!root.name().equals("cib") || root.child("configuration").isEmpty()) {
             throw new Refusal(
                     ExitCode.DATA,
-                    root.location() + ": <" + root.name() + "> is no <cib> with a <configuration>;"
-                            + " give what cibadmin -Q prints");
+                    root.location() + ": <" + root.name()
+                            + "> is not a <cib> with a <configuration>; use the output of cibadmin -Q");
         }
         return LegacyImport.saved(root);
     }
@@ -43,7 +43,7 @@ final class SimulateInput {
         try {
             return Xml.parse(source, text);
         } catch (Xml.Malformed e) {
-            throw new Refusal(ExitCode.DATA, e.getMessage() + "; crm_verify -x FILE --repair OUT may mend it");
+            throw new Refusal(ExitCode.DATA, e.getMessage() + "; crm_verify -x FILE --repair OUT may fix it");
         }
     }
 
@@ -82,8 +82,8 @@ final class SimulateInput {
             return Moment.of(cib, clock.instant()).in(RuleZone.of(zone));
         }
         Instant at = IsoTime.instant(moment.get(), zone)
-                .orElseThrow(() -> new UsageError("--set-datetime " + moment.get()
-                        + " is no moment as ISO 8601 writes it, such as 2030-01-31T12:00:00Z"));
+                .orElseThrow(() -> new UsageError(
+                        "--set-datetime " + moment.get() + " is not an ISO 8601 time such as 2030-01-31T12:00:00Z"));
         ZoneId hours = IsoTime.offset(moment.get()).map(ZoneId.class::cast).orElse(zone);
         return Moment.chosen(at, moment.get()).in(new RuleZone(zone, hours));
     }

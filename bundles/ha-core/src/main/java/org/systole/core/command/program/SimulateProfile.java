@@ -19,7 +19,7 @@ final class SimulateProfile {
         String directory = session.words().need("profile");
         String repeat = session.words().value("repeat").orElse("1");
         if (!repeat.matches("[1-9]\\d{0,5}")) {
-            throw new UsageError("--repeat " + repeat + " is no number of times from 1 to 999999");
+            throw new UsageError("--repeat " + repeat + " is not a number from 1 to 999999");
         }
         List<String> files = files(session, directory);
         session.println("Timings:");
@@ -32,14 +32,16 @@ final class SimulateProfile {
 
     private static List<String> files(Session session, String directory) throws Refusal {
         if (!(session.terminal() instanceof FolderView folder)) {
-            throw new Refusal(ExitCode.UNAVAILABLE, "--profile works where the directory is, not over this way");
+            throw new Refusal(
+                    ExitCode.UNAVAILABLE,
+                    "--profile needs direct access to the directory, which this interface does not have");
         }
         try {
             List<String> files = folder.list(directory).stream()
                     .filter(f -> f.endsWith(".xml"))
                     .toList();
             if (files.isEmpty()) {
-                throw new Refusal(ExitCode.NO_INPUT, directory + " holds no file that ends with .xml");
+                throw new Refusal(ExitCode.NO_INPUT, directory + " contains no .xml files");
             }
             return files;
         } catch (IOException e) {

@@ -68,7 +68,9 @@ final class Status {
         int nodes = report.nodes().size();
         String health = !snapshot.quorate()
                 ? "NO QUORUM"
-                : problems.isEmpty() ? "HEALTHY" : "NEEDS A LOOK (" + problems.size() + ")";
+                : problems.isEmpty()
+                        ? "HEALTHY"
+                        : "DEGRADED (" + problems.size() + (problems.size() == 1 ? " problem)" : " problems)");
         ClusterReport.LastChange change = report.summary().lastChange();
         String by = change.user().isEmpty() ? "" : " by " + change.user() + " with " + change.client();
         return String.format(

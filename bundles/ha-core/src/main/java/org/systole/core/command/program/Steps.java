@@ -61,7 +61,7 @@ public final class Steps {
             List<Plan.Step> next =
                     left.stream().filter(s -> done.containsAll(s.after())).toList();
             if (next.isEmpty()) {
-                throw new IllegalStateException("the plan goes in a circle: " + left);
+                throw new IllegalStateException("the plan contains a cycle: " + left);
             }
             next.stream()
                     .filter(s -> s.blocked().isEmpty())

@@ -40,7 +40,7 @@ final class StonithAdmin implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "stonith_admin",
-                "fences nodes by hand, and shows what was fenced",
+                "fences nodes manually, and shows the fencing history",
                 List.of(
                         "--fence NODE | --reboot NODE | --unfence NODE",
                         "--confirm NODE | --release-brake --reason TEXT",
@@ -49,45 +49,45 @@ final class StonithAdmin implements Command {
                         "--list-targets DEVICE | --query DEVICE",
                         "--metadata --agent TYPE | --validate --agent TYPE --option NAME=VALUE"),
                 List.of(
-                        Option.value('F', "fence", "NODE", "switch the node off and leave it off"),
-                        Option.value('B', "reboot", "NODE", "switch the node off and on again"),
-                        Option.value('U', "unfence", "NODE", "have the node's devices switch it on"),
-                        Option.value('C', "confirm", "NODE", "vouch that the node is down and runs nothing"),
-                        Option.flag(' ', "release-brake", "let fencing go on although the safety brake holds it"),
-                        Option.value('H', "history", "NODE", "show fencings of a node, or of all with '*'"),
-                        Option.flag('c', "cleanup", "with --history, forget it"),
-                        Option.value('h', "last", "NODE", "say when the node was fenced last"),
+                        Option.value('F', "fence", "NODE", "power off the node"),
+                        Option.value('B', "reboot", "NODE", "power-cycle the node"),
+                        Option.value('U', "unfence", "NODE", "unfence the node: its devices switch it on"),
+                        Option.value('C', "confirm", "NODE", "confirm that the node is down and runs nothing"),
+                        Option.flag(' ', "release-brake", "resume fencing that the circuit breaker blocks"),
+                        Option.value('H', "history", "NODE", "show the fencing history of a node, or of all with '*'"),
+                        Option.flag('c', "cleanup", "with --history: clear the history"),
+                        Option.value('h', "last", "NODE", "show when the node was last fenced"),
                         Option.value('l', "list", "NODE", "list the devices that can fence the node"),
                         Option.flag('L', "list-registered", "list the configured devices"),
-                        Option.flag('I', "list-installed", "list the fencing drivers there are"),
+                        Option.flag('I', "list-installed", "list the installed fencing drivers"),
                         Option.value('s', "list-targets", "DEVICE", "list the nodes that the device can fence"),
-                        Option.value('Q', "query", "DEVICE", "ask a device whether it answers this node"),
-                        Option.flag('M', "metadata", "show what a driver takes"),
-                        Option.flag('K', "validate", "say whether parameters would do"),
+                        Option.value('Q', "query", "DEVICE", "check that a device responds to this node"),
+                        Option.flag('M', "metadata", "show the parameters of a driver"),
+                        Option.flag('K', "validate", "validate the parameters of a driver"),
                         Option.value('a', "agent", "TYPE", "the driver, with --metadata and --validate"),
                         Option.value('o', "option", "NAME=VALUE", "a parameter, with --validate"),
-                        Option.value('e', "env-option", "NAME", "the same, with the value of $OCF_RESKEY_NAME"),
-                        Option.value('t', "timeout", "SECONDS", "how long to wait for a fencing (120), or an answer"),
+                        Option.value('e', "env-option", "NAME", "like --option; the value is $OCF_RESKEY_NAME"),
+                        Option.value('t', "timeout", "SECONDS", "how long to wait for fencing (120) or a device"),
                         Option.value(
                                 'y',
                                 "delay",
                                 "SECONDS",
-                                "wait before fencing, beside what the devices say; -1 for no delay at all"),
+                                "delay before fencing, in addition to device delays; -1 disables all delays"),
                         Option.flag('n', "as-node-id", "with --last, NODE is the id of a node, not its name"),
                         Option.value(
                                 ' ',
                                 "tolerance",
                                 "SECONDS",
-                                "be content if the same succeeded not longer ago than this"),
+                                "do nothing if the same fencing succeeded within this time"),
                         Option.flag(' ', "no-wait", "do not wait until the node is fenced"),
-                        Option.value('T', "tag", "TEXT", "the same as --reason"),
-                        Option.flag('b', "broadcast", "accepted; the history is the same on all nodes"),
-                        Option.value('R', "register", "DEVICE", "not done here; says what to do"),
-                        Option.value('D', "deregister", "DEVICE", "not done here; says what to do"),
-                        Option.value('r', "register-level", "TARGET", "not done here; says what to do"),
-                        Option.value('d', "deregister-level", "TARGET", "not done here; says what to do"),
-                        Option.value('v', "device", "DEVICE", "goes with the levels that are not registered here"),
-                        Option.value('i', "index", "LEVEL", "the same"),
+                        Option.value('T', "tag", "TEXT", "same as --reason"),
+                        Option.flag('b', "broadcast", "ignored; the history is the same on all nodes"),
+                        Option.value('R', "register", "DEVICE", "not supported; use cibadmin"),
+                        Option.value('D', "deregister", "DEVICE", "not supported; use cibadmin"),
+                        Option.value('r', "register-level", "TARGET", "not supported; use cibadmin"),
+                        Option.value('d', "deregister-level", "TARGET", "not supported; use cibadmin"),
+                        Option.value('v', "device", "DEVICE", "only for --register-level, which is not supported"),
+                        Option.value('i', "index", "LEVEL", "only for the unsupported level options"),
                         Common.REASON,
                         Common.DRY_RUN,
                         Option.flag('q', "quiet", "print less"),
@@ -104,12 +104,12 @@ final class StonithAdmin implements Command {
         if (ELSEWHERE.stream().anyMatch(words::has)) {
             throw new Refusal(
                     ExitCode.UNSAFE,
-                    "Devices and levels stand in the configuration, so that every node has them: add a primitive of"
-                            + " class stonith, or a fencing-level, with cibadmin.");
+                    "Devices and levels are stored in the configuration, so that every node has"
+                            + " them: add a primitive of class stonith, or a fencing-level, with cibadmin.");
         }
         List<String> asked = TASKS.stream().filter(words::has).toList();
         if (asked.size() != 1 || !words.operands().isEmpty()) {
-            throw new UsageError("say what to do, one thing: --" + String.join(", --", TASKS));
+            throw new UsageError("specify exactly one command: --" + String.join(", --", TASKS));
         }
         belongs(words, "as-node-id", asked.get(0), List.of("last"));
         belongs(words, "delay", asked.get(0), List.of("fence", "reboot", "unfence"));
@@ -146,7 +146,8 @@ final class StonithAdmin implements Command {
 
     private static void belongs(Parsed words, String option, String task, List<String> tasks) throws UsageError {
         if (words.has(option) && !tasks.contains(task)) {
-            throw new UsageError("--" + option + " goes with --" + String.join(", --", tasks) + ", not with --" + task);
+            throw new UsageError(
+                    "--" + option + " can be used with --" + String.join(", --", tasks) + ", not with --" + task);
         }
     }
 

@@ -63,7 +63,7 @@ final class SupportReport {
 
     static ExitCode run(Session session) throws Refusal, UsageError {
         if (session.words().operands().size() > 1) {
-            throw new UsageError("report takes no '" + session.words().operand(1, "") + "'; see systole --help");
+            throw new UsageError("unexpected argument '" + session.words().operand(1, "") + "'; see systole --help");
         }
         Instant now = session.clock().instant();
         TreeSet<NodeId> nodes = nodes(session);
@@ -79,8 +79,8 @@ final class SupportReport {
         if (content.length > LARGEST) {
             throw new Refusal(
                     ExitCode.CANNOT_CREATE,
-                    "The report would have " + (content.length >> 20) + " MiB, and " + (LARGEST >> 20)
-                            + " is the most; ask for less with --from, --to or --nodes.");
+                    "The report would be " + (content.length >> 20) + " MiB, but the limit is " + (LARGEST >> 20)
+                            + " MiB; narrow it with --from, --to or --nodes.");
         }
         try {
             session.terminal().write(file, content);
@@ -96,12 +96,11 @@ final class SupportReport {
     private static void tell(Session session, String file, SortedMap<NodeId, Part> parts) {
         parts.forEach((node, part) -> {
             if (!part.trouble().isEmpty()) {
-                session.warn("Nothing of " + node + ": " + part.trouble());
+                session.warn("No data from " + node + ": " + part.trouble());
             }
         });
         session.println("The report is in " + session.terminal().place(file)
-                + "; it begins with report.txt. Known secrets are masked; look through"
-                + " it all the same before you give it away.");
+                + "; start with report.txt. Known secrets are masked, but review the report before you share it.");
     }
 
     private static String folder(String file) {

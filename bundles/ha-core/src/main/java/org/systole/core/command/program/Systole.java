@@ -55,60 +55,63 @@ final class Systole implements Command {
     public Syntax syntax() {
         return new Syntax(
                 "systole",
-                "the verbs of every day; crm_resource, cibadmin and the others have the details",
+                "everyday cluster administration; crm_resource, cibadmin and the other tools offer more options",
                 List.of(
                         "node --base DIR             run a node in the foreground",
                         "configure DIR MCAST KEY NODE...   prepare a node's directory",
-                        "join TOKEN                  make this machine a node of a running cluster",
-                        "fence-device TYPE ...       drive one fencing device by hand; it has a --help of its own",
-                        "agent CLASS:PROVIDER:TYPE ACTION...   call one resource agent by hand; agent --help",
-                        "status                      is all well, and what happens next",
-                        "why RESOURCE [NODE]         why it runs where it does, or why not",
-                        "move RESOURCE NODE          move it, and leave no constraint behind if it stays by itself",
-                        "standby NODE | online NODE  let a node run nothing, or run things again",
-                        "drain NODE | --all          stop everything on a node, or on all, and let it leave",
-                        "invite                      let a new machine join; prints the token it needs",
-                        "remove NODE                 take a node that is down out of the cluster",
-                        "replace OLD [NEW]           let a new machine take the place of one that is down; prints its token",
-                        "witness NODE [off]          have a node that is down only vote, or run services again",
-                        "timings [keepalive=TIME] [deadtime=TIME]   how nodes watch each other; changes it on all of them",
-                        "give-up NODE... --confirm   go on without a majority of the nodes that is off for good",
-                        "fencing check | drill       which devices can fence each node, and was that proved; prove it"
-                                + " now",
-                        "history                     what happened lately",
-                        "history plans | plan PLAN   what was decided, when and why; what crm_simulate makes it of",
-                        "history audit               who asked for which change, at any node, and what came of it",
-                        "config history | show V | diff V [V] | blame ID | rollback V   versions of the configuration",
-                        "apply -f FILE               make the objects in the file as they are there",
-                        "notify test [RECIPIENT]     send a message to everybody the alerts name, or to one",
-                        "user list | add NAME ROLE | role NAME ROLE | password NAME | remove NAME   who comes in by a"
-                                + " password",
-                        "diagnose                    what is wrong, and what to do",
-                        "report                      one archive with logs, states and plans of all nodes, to ask for help",
+                        "join TOKEN                  join this machine to a running cluster",
+                        "fence-device TYPE ...       operate a fence device manually; see fence-device --help",
+                        "agent CLASS:PROVIDER:TYPE ACTION...   call a resource agent manually; see agent --help",
+                        "status                      show cluster health and pending actions",
+                        "why RESOURCE [NODE]         explain where a resource runs, or why it is stopped",
+                        "move RESOURCE NODE          move a resource; keeps a constraint only if one is needed",
+                        "standby NODE | online NODE  put a node in standby, or bring it back online",
+                        "drain NODE | --all          stop the resources of a node, or of all, and leave the cluster",
+                        "invite                      print a token with which a new machine can join",
+                        "remove NODE                 remove a node that is down from the cluster",
+                        "replace OLD [NEW]           replace a node that is down; prints a join token",
+                        "witness NODE [off]          make a node that is down a witness, or a regular node again",
+                        "timings [keepalive=TIME] [deadtime=TIME]   show or set the heartbeat timings of all nodes",
+                        "give-up NODE... --confirm   recover quorum after a majority of the nodes is permanently lost",
+                        "fencing check | drill       show which devices can fence each node; drill checks them now",
+                        "history                     show recent operations and fencing",
+                        "history plans | plan PLAN   list scheduler plans, or print the input of one for crm_simulate",
+                        "history audit               show the audit log: who requested which change, and the result",
+                        "config history | show V | diff V [V] | blame ID | rollback V   manage configuration versions",
+                        "apply -f FILE               create or update the configuration objects in a file",
+                        "notify test [RECIPIENT]     send a test alert to all recipients, or to one",
+                        "user list | add NAME ROLE | role NAME ROLE | password"
+                                + " NAME | remove NAME   manage user accounts",
+                        "diagnose                    list problems and how to fix them",
+                        "report                      create a support archive with data from all nodes",
                         "version"),
                 List.of(
                         Option.value('t', "timeout", "SECONDS", Common.TIMEOUT.help()),
                         Option.flag(
                                 'a',
                                 "all",
-                                "drain: all nodes, to end the whole site; config history, history plans and audit: all of them"),
-                        Option.value('f', "file", "FILE", "apply: a configuration or a section of it, - for a pipe"),
-                        Option.flag(' ', "prune", "apply: remove what the file lacks from the sections it has"),
+                                "drain: all nodes (shuts down the cluster); config"
+                                        + " history, history plans and audit: all entries"),
+                        Option.value('f', "file", "FILE", "apply: a configuration or one section; - for stdin"),
+                        Option.flag(' ', "prune", "apply: remove objects missing from the file's sections"),
                         Option.value(
                                 ' ',
                                 "since",
                                 "V",
-                                "apply: the file is version V with changes in it; what others changed since stays"),
-                        Option.flag(' ', "exit-code", "apply: 2 if anything was different, 0 if not"),
-                        Option.flag(' ', "clean", "remove: also constraints and fencing levels that are for the node"),
-                        Option.flag(' ', "keep", "remove: leave them"),
-                        Option.flag(' ', "confirm", "give-up: you vouch that these nodes are off, and stay so"),
+                                "apply: the file is based on version V; keep changes that others made since"),
+                        Option.flag(' ', "exit-code", "apply: exit with 2 if anything differed, otherwise 0"),
+                        Option.flag(' ', "clean", "remove: also remove the node's constraints and fencing levels"),
+                        Option.flag(' ', "keep", "remove: keep the node's constraints and fencing levels"),
+                        Option.flag(' ', "confirm", "give-up: confirm that these nodes are off and will stay off"),
                         Option.value(
-                                ' ', "from", "TIME", "report: since then, 12:00 or \"2030-1-31 12:00\"; else 3 hours"),
-                        Option.value(' ', "to", "TIME", "report: until then; otherwise until now"),
-                        Option.value(' ', "nodes", "NODES", "report: only of these, with blanks between them"),
-                        Option.value(' ', "output", "FILE", "report: where to write it, - for a pipe"),
-                        Option.flag('y', "yes", "apply, config rollback: also if running services stop"),
+                                ' ',
+                                "from",
+                                "TIME",
+                                "report: start time, 12:00 or \"2030-1-31 12:00\"; default: 3 hours before the end"),
+                        Option.value(' ', "to", "TIME", "report: end time; default: now"),
+                        Option.value(' ', "nodes", "NODES", "report: only these nodes, separated by spaces"),
+                        Option.value(' ', "output", "FILE", "report: output file; - for stdout"),
+                        Option.flag('y', "yes", "apply, config rollback: proceed even if resources stop"),
                         Common.REASON,
                         Common.DRY_RUN,
                         Common.QUIET,
@@ -118,11 +121,11 @@ final class Systole implements Command {
 
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
-        String verb = session.words().operand(0, "the verb, one of " + String.join(", ", VERBS.keySet()) + ",");
+        String verb = session.words().operand(0, "the subcommand (" + String.join(", ", VERBS.keySet()) + ")");
         Task task = VERBS.get(verb);
         if (task == null) {
             throw new UsageError(
-                    "there is no verb '" + verb + "'." + DidYouMean.hint(verb, List.copyOf(VERBS.keySet())));
+                    "unknown subcommand '" + verb + "'." + DidYouMean.hint(verb, List.copyOf(VERBS.keySet())));
         }
         return task.run(session);
     }
@@ -146,7 +149,7 @@ final class Systole implements Command {
         if (session.words().has("all")) {
             return drainAll(session);
         }
-        String name = session.words().operand(1, "the node, or --all,");
+        String name = session.words().operand(1, "the node (or --all)");
         String node = new ResourceTree(session.cib()).node(name).attribute("uname", name);
         return session.submit(new Verb.Drain(new NodeId(node), session.origin()));
     }
@@ -154,8 +157,8 @@ final class Systole implements Command {
     /** The cluster acts on these requests together; the node that is asked comes last, as it passes them on. */
     private static ExitCode drainAll(Session session) throws Refusal, UsageError {
         if (session.words().operands().size() > 1) {
-            throw new UsageError("--all drains every node; leave out "
-                    + session.words().operands().get(1) + ", or --all");
+            throw new UsageError("--all drains every node; omit either "
+                    + session.words().operands().get(1) + " or --all");
         }
         String self = session.snapshot().self().value();
         List<String> online = Reports.of(session.snapshot()).nodes().stream()
@@ -165,7 +168,7 @@ final class Systole implements Command {
                 .toList();
         if (session.words().has("dry-run")) {
             session.println("All nodes that are online (" + String.join(", ", online)
-                    + ") would stop everything they run and leave; nothing would move.");
+                    + ") would stop all their resources and leave the cluster; nothing would move.");
             return ExitCode.OK;
         }
         Refusal first = null;
@@ -173,7 +176,7 @@ final class Systole implements Command {
             try {
                 session.submit(new Verb.Drain(new NodeId(node), session.origin()));
             } catch (Refusal e) {
-                session.warn(node + " was not asked to leave: " + e.getMessage());
+                session.warn(node + " was not drained: " + e.getMessage());
                 first = first == null ? e : first;
             }
         }

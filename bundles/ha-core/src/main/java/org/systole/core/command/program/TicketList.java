@@ -115,7 +115,7 @@ final class TicketList {
                 : session.cib()
                         .childOrEmpty("status")
                         .child("tickets")
-                        .orElseThrow(() -> new Refusal(ExitCode.NO_SUCH_OBJECT, "nothing is known of any ticket"));
+                        .orElseThrow(() -> new Refusal(ExitCode.NO_SUCH_OBJECT, "no ticket state is recorded"));
         session.print("State XML:\n\n" + Xml.print(found));
         return ExitCode.OK;
     }
@@ -128,7 +128,7 @@ final class TicketList {
         if (found.isEmpty()) {
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,
-                    "no constraint needs " + asked.map(t -> "ticket " + t).orElse("a ticket"));
+                    "no constraint depends on " + asked.map(t -> "ticket " + t).orElse("a ticket"));
         }
         session.println("Constraints XML:\n");
         found.forEach(c -> session.print(Xml.print(c)));

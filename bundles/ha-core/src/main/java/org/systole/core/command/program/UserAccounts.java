@@ -32,17 +32,17 @@ final class UserAccounts {
     private UserAccounts() {}
 
     static ExitCode run(Session session) throws Refusal, UsageError {
-        String task = session.words().operand(1, "what to do, one of " + String.join(", ", TASKS.keySet()) + ",");
+        String task = session.words().operand(1, "the subcommand (" + String.join(", ", TASKS.keySet()) + ")");
         if (!TASKS.containsKey(task)) {
             throw new UsageError(
-                    "systole user has no '" + task + "'." + DidYouMean.hint(task, List.copyOf(TASKS.keySet())));
+                    "unknown user subcommand '" + task + "'." + DidYouMean.hint(task, List.copyOf(TASKS.keySet())));
         }
         List<String> words =
                 session.words().operands().subList(2, session.words().operands().size());
         if (words.size() != TASKS.get(task)) {
             // What is too much may be a password, so it is not said again.
-            throw new UsageError("systole user " + task + " takes " + TASKS.get(task) + " words behind it, not "
-                    + words.size() + "; passwords are asked for, or read from the standard input");
+            throw new UsageError("systole user " + task + " takes " + TASKS.get(task) + " argument(s), not "
+                    + words.size() + "; passwords are prompted for, or read from standard input");
         }
         return switch (task) {
             case "list" -> list(session);
@@ -73,12 +73,12 @@ final class UserAccounts {
 
     private static String possible(String name) throws UsageError {
         if (TAKEN.contains(name.toLowerCase(Locale.ROOT))) {
-            throw new UsageError("'" + name + "' has a meaning of its own here; take another name");
+            throw new UsageError("'" + name + "' is a reserved name; choose another one");
         }
         if (!name.matches("[\\p{L}\\p{N}][\\p{L}\\p{N}._@-]{0,63}")) {
-            throw new UsageError(
-                    "'" + name + "' can be no user's name: it takes letters, digits and . _ @ -, 64 at most,"
-                            + " and begins with a letter or digit");
+            throw new UsageError("'" + name
+                    + "' is not a valid user name: use at most 64 letters,"
+                    + " digits and . _ @ -, starting with a letter or digit");
         }
         return name;
     }
@@ -86,7 +86,7 @@ final class UserAccounts {
     private static Role role(String word) throws UsageError {
         List<String> all = Stream.of(Role.values()).map(Role::word).toList();
         return Role.of(word)
-                .orElseThrow(() -> new UsageError("there is no role '" + word + "'; there is "
+                .orElseThrow(() -> new UsageError("there is no role '" + word + "'; valid roles: "
                         + all.stream().collect(Collectors.joining(", ")) + "." + DidYouMean.hint(word, all)));
     }
 
@@ -98,7 +98,7 @@ final class UserAccounts {
         String typed = Texts.read(session.terminal(), Terminal.PASSWORD).replaceFirst("\\R$", "");
         Optional<String> problem = PasswordDigest.problem(typed);
         if (problem.isPresent()) {
-            throw new Refusal(ExitCode.DATA, "This can be no password of " + name + ": " + problem.get() + ".");
+            throw new Refusal(ExitCode.DATA, "Invalid password for " + name + ": " + problem.get() + ".");
         }
         return Optional.of(PasswordDigest.of(typed).text());
     }

@@ -48,7 +48,7 @@ final class Why {
         List<String> unhappy =
                 why.tree.roots().stream().map(Element::id).filter(why::unhappy).toList();
         if (unhappy.isEmpty()) {
-            session.println("Every resource runs as it should; ask about one with -r RESOURCE.");
+            session.println("All resources are running normally; use -r RESOURCE to explain one.");
         }
         for (String id : unhappy) {
             session.print(why.text(id, node));
@@ -165,10 +165,10 @@ final class Why {
             out.add("This node has no quorum: nothing is started until a majority of the nodes is back.");
         }
         if (report.summary().maintenance()) {
-            out.add("The cluster is in maintenance: crm_attribute -n maintenance-mode -v false ends it.");
+            out.add("The cluster is in maintenance mode; to end it, run: crm_attribute -n maintenance-mode -v false");
         }
         if (snapshot.plan().isEmpty()) {
-            out.add("This node has made no plan yet; reasons follow as soon as it has.");
+            out.add("This node has not computed a plan yet; reasons are shown once it has.");
         }
         out.addAll(snapshot.problems());
         return out;
@@ -176,9 +176,10 @@ final class Why {
 
     private static String remedy(NodeLine line) {
         if (line.unclean()) {
-            return "; it is fenced first, or a human vouches for it: stonith_admin --confirm " + line.name();
+            return "; it must be fenced first, or an operator must confirm that it is down: stonith_admin --confirm "
+                    + line.name();
         }
-        return line.standby() ? "; crm_standby -N " + line.name() + " -v off ends it" : "";
+        return line.standby() ? "; to end standby, run: crm_standby -N " + line.name() + " -v off" : "";
     }
 
     private Map<String, Set<String>> reasons(Set<String> names) {
@@ -211,7 +212,7 @@ final class Why {
         String outcome = operation.status() == 0
                 ? operation.rcText() + " (" + operation.rc() + ")"
                 : operation.statusText().toLowerCase(Locale.ROOT);
-        return "the " + operation.task() + " of " + failure.resource() + " ended as " + outcome + " after "
+        return "the " + operation.task() + " of " + failure.resource() + " failed with result " + outcome + " after "
                 + operation.tookMillis() + " ms"
                 + (operation.reason().isEmpty() ? "" : ": " + operation.reason());
     }

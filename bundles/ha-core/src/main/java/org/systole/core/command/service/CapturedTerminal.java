@@ -84,13 +84,13 @@ final class CapturedTerminal implements Terminal {
         if (path.equals("-") && !input.isEmpty()) {
             return input.getBytes(StandardCharsets.UTF_8);
         }
-        throw new IOException("Files cannot be read by way of " + way + "; give the XML itself with --xml-text.");
+        throw new IOException("Files cannot be read over " + way + "; pass the XML with --xml-text.");
     }
 
     @Override
     public void write(String path, byte[] content) throws IOException {
         if (!ARCHIVE.matcher(path).matches()) {
-            throw new IOException("Files cannot be written by way of " + way + "; take the output instead.");
+            throw new IOException("Files cannot be written over " + way + "; use the command's output instead.");
         }
         Files.createDirectories(archives, PosixFilePermissions.asFileAttribute(OWNER));
         forgetOld();

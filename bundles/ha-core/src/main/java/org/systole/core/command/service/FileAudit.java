@@ -46,7 +46,7 @@ final class FileAudit implements Audit {
             Files.writeString(
                     file, line + "\n", StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            log.warn("SY-1214 The line above could not be written to {}: {}", file, e.getMessage());
+            log.warn("SY-1214 Cannot write the previous message to the audit log {}: {}", file, e.getMessage());
         }
     }
 

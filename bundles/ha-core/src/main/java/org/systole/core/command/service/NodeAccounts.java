@@ -45,7 +45,7 @@ public final class NodeAccounts implements Accounts {
         PasswordDigest digest = user.map(User::digest).map(PasswordDigest::read).orElse(PasswordDigest.NOBODYS);
         try {
             if (!one.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                log.warn("SY-1708 {} was not let in: too many passwords are being tried.", name);
+                log.warn("SY-1708 Login of {} was rejected: too many concurrent login attempts.", name);
                 return Optional.empty();
             }
         } catch (InterruptedException e) {

@@ -65,7 +65,7 @@ public final class NodeCommands implements Console {
                                 .keep(change)),
                         PlanForecast.withScheduler(cluster.clock()),
                         cluster.clock()),
-                (program, bug) -> log.error("SY-1701 Command {} failed on a bug.", program, bug));
+                (program, bug) -> log.error("SY-1701 Command {} failed with an internal error.", program, bug));
         this.server = new CommandServer(
                 Conversation.socketIn(process.base()), Caller.MEMBERS, commands, CommandServer.Limits.USUAL);
         try {

@@ -88,7 +88,7 @@ public final class NodeInstruments implements Instruments {
                     r.said(),
                     r.at())));
             if (found.isEmpty()) {
-                all.add(new Device(device.id(), device.type(), "", false, List.of(), "nobody has looked at it", 0));
+                all.add(new Device(device.id(), device.type(), "", false, List.of(), "not checked yet", 0));
             }
         }
         return all;

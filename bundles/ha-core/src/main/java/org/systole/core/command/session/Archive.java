@@ -81,7 +81,7 @@ public final class Archive {
     private static void put(byte[] header, int offset, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (offset == 0 && (bytes.length > NAME || bytes.length == 0) || offset == 345 && bytes.length > 155) {
-            throw new IllegalArgumentException(text + " is too long a path for an archive; give it a shorter name");
+            throw new IllegalArgumentException(text + " is too long for a path in an archive; use a shorter name");
         }
         System.arraycopy(bytes, 0, header, offset, bytes.length);
     }

@@ -42,14 +42,14 @@ public final class Packed {
             byte[] result = read(out);
             fed.join();
             if (process.waitFor() != 0) {
-                throw new IOException("bzip2 finds it damaged");
+                throw new IOException("bzip2 reports corrupt data");
             }
             return result;
         } catch (CompletionException e) {
-            throw new IOException("bzip2 finds it damaged", e);
+            throw new IOException("bzip2 reports corrupt data", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("there was no time left", e);
+            throw new IOException("the operation was interrupted", e);
         } finally {
             process.destroyForcibly();
         }
@@ -61,7 +61,7 @@ public final class Packed {
         for (int n = out.read(part); n >= 0; n = out.read(part)) {
             result.write(part, 0, n);
             if (result.size() > LARGEST) {
-                throw new IOException("it holds more than " + (LARGEST >> 20) + " MiB");
+                throw new IOException("it is larger than " + (LARGEST >> 20) + " MiB");
             }
         }
         return result.toByteArray();

@@ -39,7 +39,7 @@ public final class Printout implements Terminal {
     public static Printout of(Terminal terminal, Parsed words) throws UsageError {
         String format = words.value("output-as").orElse("text");
         if (!FORMATS.contains(format)) {
-            throw new UsageError("there is no output format '" + format + "'; there is text, xml and json");
+            throw new UsageError("unknown output format '" + format + "'; use text, xml or json");
         }
         return new Printout(terminal, format, words.value("output-to").orElse("-"));
     }

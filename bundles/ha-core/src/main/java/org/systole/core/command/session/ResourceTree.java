@@ -137,7 +137,7 @@ public final class ResourceTree {
                 .findFirst()
                 .orElseThrow(() -> new Refusal(
                         ExitCode.NO_SUCH_OBJECT,
-                        "There is no node with id '" + id + "'; ids are "
+                        "There is no node with id '" + id + "'; valid ids: "
                                 + String.join(
                                         ", ",
                                         all.stream()

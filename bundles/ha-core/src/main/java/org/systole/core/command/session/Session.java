@@ -186,7 +186,7 @@ public final class Session {
         try {
             String token = surroundings.cluster().invitations().invite(valid, place);
             record("done: one machine may join"
-                    + place.map(p -> " as " + p.next() + " in the place of " + p.old())
+                    + place.map(p -> " as " + p.next() + " in place of " + p.old())
                             .orElse(""));
             return token;
         } catch (Invitations.Refused e) {
@@ -382,7 +382,8 @@ public final class Session {
             record("refused: --safe, and services would stop");
             throw new Refusal(
                     ExitCode.UNSAFE,
-                    "Nothing was changed, as --safe is given and this would also stop services that are not named:\n  "
+                    "Nothing was changed: --safe is set, and this would also stop resources that the command does not"
+                            + " name:\n  "
                             + String.join("\n  ", others));
         }
     }
@@ -437,14 +438,14 @@ public final class Session {
                     .submit(verb, patience)
                     .get(patience.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            return new Answer.Unknown("no answer within " + patience.toSeconds()
-                    + "s; it may yet be done. Look with crm_mon -1, then repeat it if need be");
+            return new Answer.Unknown("no response within " + patience.toSeconds()
+                    + "s; the request may still complete. Check with crm_mon -1, then retry if necessary");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Answer.Unknown("the node is stopping; it may yet be done");
+            return new Answer.Unknown("the node is stopping; the request may still complete");
         } catch (ExecutionException e) {
-            return new Answer.Unknown("the node failed while it worked on this: " + e.getCause()
-                    + "; it may yet be done. Its log has more");
+            return new Answer.Unknown("the node failed while processing the request: " + e.getCause()
+                    + "; the request may still complete. See the node's log file");
         }
     }
 
@@ -456,7 +457,7 @@ public final class Session {
     public Duration patience(Duration otherwise) throws UsageError {
         String given = words.value("timeout").orElse(otherwise.toSeconds() + "s");
         if (!given.matches("[1-9][0-9]{0,4}s?")) {
-            throw new UsageError("--timeout " + given + " is no number of seconds from 1 to 99999");
+            throw new UsageError("--timeout " + given + " is not a number of seconds from 1 to 99999");
         }
         return Duration.ofSeconds(Long.parseLong(given.replace("s", "")));
     }

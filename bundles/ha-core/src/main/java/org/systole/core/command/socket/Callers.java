@@ -47,7 +47,7 @@ final class Callers {
                 return new TreeSet<>(List.of(said.out().split("\0")));
             }
             throw new IOException(
-                    "the groups of " + user + " cannot be told: " + said.err().strip());
+                    "cannot determine the groups of " + user + ": " + said.err().strip());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the node is stopping", e);

@@ -125,8 +125,8 @@ public final class CommandServer implements AutoCloseable {
         place.prepare();
         if (Files.exists(socket)) {
             if (answers()) {
-                throw new IOException("Another node already serves at " + socket
-                        + "; stop it, or give this one another base directory.");
+                throw new IOException("Another node is already listening on " + socket
+                        + "; stop it, or use a different base directory for this node.");
             }
             Files.delete(socket);
         }
@@ -136,7 +136,7 @@ public final class CommandServer implements AutoCloseable {
         try (SocketChannel probe = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             return probe.isConnected();
         } catch (IOException e) {
-            log.debug("the socket left by an earlier run is dead socket={} reason={}", socket, e.getMessage());
+            log.debug("found a stale socket from a previous run socket={} reason={}", socket, e.getMessage());
             return false;
         }
     }
@@ -146,10 +146,10 @@ public final class CommandServer implements AutoCloseable {
             try {
                 take(server.accept());
             } catch (AsynchronousCloseException e) {
-                log.debug("no more commands are taken socket={}", socket);
+                log.debug("no longer accepting commands socket={}", socket);
                 return;
             } catch (IOException e) {
-                log.warn("SY-1702 a command could not be taken socket={} reason={}", socket, e.getMessage());
+                log.warn("SY-1702 cannot accept a command connection socket={} reason={}", socket, e.getMessage());
             }
         }
     }
@@ -167,7 +167,7 @@ public final class CommandServer implements AutoCloseable {
         try {
             refusals.execute(() -> sayBusy(client));
         } catch (RejectedExecutionException e) {
-            log.warn("SY-1703 more callers than can even be told to wait; one was dropped socket={}", socket);
+            log.warn("SY-1703 too many waiting clients; a connection was dropped socket={}", socket);
             client.close();
         }
     }
@@ -179,10 +179,10 @@ public final class CommandServer implements AutoCloseable {
             conversation.receive();
             conversation.send(Frame.of(
                     Frame.Kind.ERR,
-                    "This node is at work on " + limits.workers() + " commands already; try again in a moment.\n"));
+                    "This node is already running " + limits.workers() + " commands; try again in a moment.\n"));
             conversation.send(Frame.exit(ExitCode.UNAVAILABLE.number()));
         } catch (IOException e) {
-            log.debug("a caller left before it was told to wait socket={} reason={}", socket, e.getMessage());
+            log.debug("a client disconnected before the busy response socket={} reason={}", socket, e.getMessage());
         } finally {
             tooSlow.cancel(false);
         }
@@ -195,16 +195,16 @@ public final class CommandServer implements AutoCloseable {
             UnixDomainPrincipal peer = client.getOption(ExtendedSocketOptions.SO_PEERCRED);
             Frame call = conversation.receive();
             if (call.kind() != Frame.Kind.CALL) {
-                throw new Frame.Broken("a conversation begins with " + Frame.Kind.CALL + ", not " + call.kind());
+                throw new Frame.Broken("the first frame must be " + Frame.Kind.CALL + ", not " + call.kind());
             }
             List<String> words = call.words();
             tooSlow.cancel(false);
             tooSlow = closeAfter(client, limits.command());
             conversation.send(Frame.exit(run(words, conversation, peer).number()));
         } catch (Frame.Broken e) {
-            log.warn("SY-1704 a command was not understood socket={} reason={}", socket, e.getMessage());
+            log.warn("SY-1704 received an invalid command request socket={} reason={}", socket, e.getMessage());
         } catch (IOException | UncheckedIOException e) {
-            log.debug("a client went away before its command ended socket={} reason={}", socket, e.getMessage());
+            log.debug("a client disconnected before its command finished socket={} reason={}", socket, e.getMessage());
         } finally {
             tooSlow.cancel(false);
         }
@@ -229,7 +229,7 @@ public final class CommandServer implements AutoCloseable {
         return watchdog.schedule(
                 () -> {
                     log.warn(
-                            "SY-1706 a command took longer than {}s and was cut off socket={}",
+                            "SY-1706 a command timed out after {}s and was disconnected socket={}",
                             limit.toSeconds(),
                             socket);
                     client.close();

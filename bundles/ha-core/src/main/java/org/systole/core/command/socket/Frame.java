@@ -100,8 +100,8 @@ public record Frame(Kind kind, byte[] content) {
         ByteBuffer in = ByteBuffer.wrap(content);
         if (!in.hasRemaining() || in.get() != PROTOCOL) {
             throw new Broken(
-                    "the client speaks another version of the command protocol; use the commands of this node's"
-                            + " own version");
+                    "the client uses a different version of the command protocol; use commands of the same version as"
+                            + " this node");
         }
         List<String> words = new ArrayList<>();
         while (in.hasRemaining()) {
@@ -113,7 +113,7 @@ public record Frame(Kind kind, byte[] content) {
     private static String piece(ByteBuffer in) throws Broken {
         int length = in.remaining() < 4 ? -1 : in.getInt();
         if (length < 0 || length > in.remaining()) {
-            throw new Broken("a word is longer than its frame");
+            throw new Broken("an argument is longer than its frame");
         }
         byte[] bytes = new byte[length];
         in.get(bytes);
@@ -141,7 +141,7 @@ public record Frame(Kind kind, byte[] content) {
         return switch (content.length) {
             case 4 -> ByteBuffer.wrap(content).getInt();
             case 8 -> ByteBuffer.wrap(content).getLong();
-            default -> throw new Broken("a number of " + content.length + " bytes");
+            default -> throw new Broken("invalid number length: " + content.length + " bytes");
         };
     }
 
@@ -164,7 +164,7 @@ public record Frame(Kind kind, byte[] content) {
     public static Frame receive(DataInputStream from) throws IOException {
         int ordinal = from.readUnsignedByte();
         if (ordinal >= Kind.values().length) {
-            throw new Broken("a frame of unknown kind " + ordinal);
+            throw new Broken("unknown frame type " + ordinal);
         }
         Kind kind = Kind.values()[ordinal];
         int length = from.readInt();

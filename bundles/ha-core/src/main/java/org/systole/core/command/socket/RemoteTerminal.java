@@ -73,7 +73,7 @@ final class RemoteTerminal implements Terminal {
             case CONTENT -> frame.content();
             case FAILED -> throw new IOException(frame.text());
             case CALL, OUT, ERR, READ, WRITE, AGAIN, EXIT -> throw new Frame.Broken(
-                    "the client said " + frame.kind() + " when it was asked for a file");
+                    "the client sent " + frame.kind() + " in response to a file request");
         };
     }
 

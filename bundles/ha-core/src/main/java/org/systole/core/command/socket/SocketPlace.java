@@ -65,7 +65,7 @@ final class SocketPlace {
             return Optional.of(
                     socket.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(group));
         } catch (UserPrincipalNotFoundException e) {
-            log.debug("only the node's own user can give commands, as there is no group {}", group);
+            log.debug("only the node's own user can run commands, because group {} does not exist", group);
             return Optional.empty();
         }
     }
@@ -77,7 +77,7 @@ final class SocketPlace {
                     .setGroup(to);
             return true;
         } catch (IOException e) {
-            log.warn("SY-1707 members of {} cannot give commands: {}", to.getName(), e.toString());
+            log.warn("SY-1707 members of {} cannot run commands: {}", to.getName(), e.toString());
             return false;
         }
     }

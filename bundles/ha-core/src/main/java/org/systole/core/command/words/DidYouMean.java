@@ -14,6 +14,6 @@ public final class DidYouMean {
         }
         return Nearest.to(word, candidates)
                 .map(c -> " Did you mean '" + c + "'?")
-                .orElseGet(() -> " There is: " + String.join(", ", candidates) + ".");
+                .orElseGet(() -> " Available: " + String.join(", ", candidates) + ".");
     }
 }

@@ -34,9 +34,7 @@ public record Parsed(Map<String, List<String>> options, List<String> operands) {
 
     /** The argument of an option that cannot be left out. */
     public String need(String name) throws UsageError {
-        return value(name)
-                .filter(v -> !v.isEmpty())
-                .orElseThrow(() -> new UsageError("--" + name + " is missing and cannot be left out"));
+        return value(name).filter(v -> !v.isEmpty()).orElseThrow(() -> new UsageError("--" + name + " is required"));
     }
 
     /** The operand at a place, for people called that. */

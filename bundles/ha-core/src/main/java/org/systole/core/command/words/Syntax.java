@@ -20,20 +20,20 @@ import org.systole.cib.Nearest;
  */
 public record Syntax(String program, String purpose, List<String> usage, List<Option> options, List<String> examples) {
     /** Understood by every command. */
-    public static final Option HELP = Option.flag(' ', "help", "print this text");
+    public static final Option HELP = Option.flag(' ', "help", "print this help");
 
     private static final Option SHORT_HELP = Option.flag('h', HELP.name(), HELP.help());
 
     /** Understood by every command that can change something, and so has {@code --dry-run}. */
     private static final Option SAFE =
-            Option.flag(' ', "safe", "change nothing if a service would stop that is not named here");
+            Option.flag(' ', "safe", "refuse if a resource that the command does not name would stop");
 
-    private static final Option HELP_ALL = Option.flag('?', "help-all", "the same");
+    private static final Option HELP_ALL = Option.flag('?', "help-all", "same as --help");
     private static final Option VERSION = Option.flag('$', "version", "print the version");
     private static final List<Option> OUTPUT = List.of(
             Option.value(' ', "output-as", "FORMAT", "text (default), xml or json"),
-            Option.value(' ', "output-to", "FILE", "write to a file instead"),
-            Option.flag(' ', "text-fancy", "accepted; there is one layout"));
+            Option.value(' ', "output-to", "FILE", "write the output to a file"),
+            Option.flag(' ', "text-fancy", "ignored (for compatibility)"));
 
     /** Help on a part of the options: all of it is shown. */
     private static final Pattern PARTIAL_HELP = Pattern.compile("help-[a-z]+");
@@ -115,7 +115,7 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
         List<String> names = options.stream().map(Option::name).toList();
         String hint = Nearest.to(name, names)
                 .map(n -> ". Did you mean --" + n + "?")
-                .orElse(". " + program + " --help lists what there is.");
+                .orElse(". " + program + " --help lists the options.");
         throw new UsageError("unknown option --" + name + hint);
     }
 
@@ -126,7 +126,7 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
                     .filter(o -> o.letter() == letter && letter != ' ')
                     .findFirst()
                     .orElseThrow(() -> new UsageError(
-                            "unknown option -" + letter + ". " + program + " --help lists what there is."));
+                            "unknown option -" + letter + ". " + program + " --help lists the options."));
             if (option.takesArgument()) {
                 String attached = letters.substring(i + 1);
                 add(found, option, attached.isEmpty() ? argument("-" + letter, option, rest) : attached);
@@ -164,9 +164,10 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
             out.append("\nExamples:\n");
             examples.forEach(e -> out.append("  ").append(e).append('\n'));
         }
-        out.append("\nThe node is found by --base DIR, else $SYSTOLE_BASE, else /var/lib/systole.\n");
-        out.append("Exit codes: 0 done, 64 wrong usage, 77 not permitted, 102 no node here, 105 no such object,\n");
-        out.append("106 no quorum, 124 no answer in time; docs/commands.md has them all.\n");
+        out.append("\nThe node's directory is --base DIR, $SYSTOLE_BASE or /var/lib/systole, in that order.\n");
+        out.append("Exit codes: 0 success, 64 invalid arguments, 77 not permitted, 102 no local node, 105 no such"
+                + " object,\n");
+        out.append("106 no quorum, 124 timed out; see docs/commands.md for all codes.\n");
         return out.toString();
     }
 

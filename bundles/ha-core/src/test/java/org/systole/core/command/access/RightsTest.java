@@ -256,7 +256,7 @@ class RightsTest {
                 .hasMessageContaining("haclient");
         assertThatThrownBy(() -> Rights.of(ANA, with("")).readable())
                 .isInstanceOf(NotAllowed.class)
-                .hasMessageContaining("no role");
+                .hasMessageContaining("no ACL role");
     }
 
     @Test

@@ -73,7 +73,7 @@ class AgentQueriesTest {
     @Test
     void saysWhoKnowsAnAgentThatThisNodeLacks() {
         assertThat(run("crm_resource", "--show-metadata", "ocf:site:Lamp")).isEqualTo(ExitCode.NO_SUCH_OBJECT);
-        assertThat(terminal.err()).contains("This node has no agent 'ocf:site:Lamp'; ask node2.");
+        assertThat(terminal.err()).contains("This node has no agent 'ocf:site:Lamp'; run the command on node2.");
         assertThat(run("crm_resource", "--show-metadata", "ocf:site:Lump")).isEqualTo(ExitCode.NO_SUCH_OBJECT);
         assertThat(terminal.err()).contains("There is no agent 'ocf:site:Lump'. Did you mean 'ocf:site:Lamp'?");
     }

@@ -67,7 +67,7 @@ class ApplyTest {
                 "<configuration><resources><primitive id=\"new\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>"
                         + "</resources><constraints/></configuration>");
         assertThat(apply("--prune")).isEqualTo(ExitCode.UNSAFE);
-        assertThat(terminal.out()).contains("Running services this stops:", "server0_address on node1 stops");
+        assertThat(terminal.out()).contains("This change stops running resources:", "server0_address on node1 stops");
         assertThat(object("server0")).isPresent();
         assertThat(apply("--prune", "--yes")).isEqualTo(ExitCode.OK);
         assertThat(object("server0")).isEmpty();

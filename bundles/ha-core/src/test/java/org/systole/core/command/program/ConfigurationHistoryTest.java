@@ -76,7 +76,8 @@ class ConfigurationHistoryTest {
         assertThat(run("systole", "config", "rollback", "0.12")).isEqualTo(ExitCode.OK);
         terminal.clear();
         assertThat(run("systole", "config", "rollback", stopped)).isEqualTo(ExitCode.UNSAFE);
-        assertThat(terminal.out()).contains("Running services this stops:\n", "  server0_address on node1 stops\n");
+        assertThat(terminal.out())
+                .contains("This change stops running resources:\n", "  server0_address on node1 stops\n");
         assertThat(terminal.err()).contains("--yes");
         assertThat(configuration()).isEqualTo(before);
         assertThat(run("systole", "config", "rollback", stopped, "--yes")).isEqualTo(ExitCode.OK);

@@ -51,7 +51,7 @@ class ConfigurationReviewTest {
                 .allMatch(f -> f.line() > 0 && f.code().equals("not-well-formed"));
         assertThat(review.review("0.12", "<primitive id='x'/>").findings())
                 .singleElement()
-                .matches(f -> f.sentence().contains("<primitive> is no configuration"));
+                .matches(f -> f.sentence().contains("<primitive> is not a configuration"));
         assertThat(review.review("0.99", text).findings()).singleElement().matches(f -> f.sentence()
                 .contains("no version '0.99'"));
     }

@@ -31,7 +31,7 @@ class DrainAllTest {
         cluster.answering(new Answer.Refused(ExitCode.ERROR.number(), "it is not a member"));
         assertThat(systole("systole", "drain", "--all")).isEqualTo(ExitCode.ERROR);
         assertThat(cluster.asked()).hasSizeGreaterThan(1);
-        assertThat(terminal.err()).contains("was not asked to leave: it is not a member");
+        assertThat(terminal.err()).contains("was not drained: it is not a member");
     }
 
     @Test

@@ -133,12 +133,12 @@ class FencingCoverageTest {
         assertThat(check()).isEqualTo(ExitCode.ERROR);
 
         assertThat(terminal.out())
-                .contains("node1\tlevel 1\tpdu (stonith:apc)\tfrom node2 node5\tnot proved")
+                .contains("node1\tlevel 1\tpdu (stonith:apc)\tfrom node2 node5\tnot verified")
                 .contains("node5\tNO DEVICE");
         assertThat(terminal.err())
                 .contains(
-                        "node5 has no fencing device",
-                        "nobody has proved that node1 can be fenced; run: systole fencing");
+                        "node5 has no fence device",
+                        "no device check has verified that node1 can be fenced; run: systole fencing");
     }
 
     @Test
@@ -153,11 +153,11 @@ class FencingCoverageTest {
         assertThat(check()).as("node5 is still not covered").isEqualTo(ExitCode.ERROR);
 
         assertThat(terminal.out())
-                .contains("node1\tlevel 1\tpdu (stonith:apc)\tfrom node2 node5\tproved by node5 40 s ago"
+                .contains("node1\tlevel 1\tpdu (stonith:apc)\tfrom node2 node5\tverified by node5 40 s ago"
                         + "\tFAILED from node2 40 s ago: wrong password")
                 .contains(
-                        "node2\tlevel 1\tpdu (stonith:apc)\tfrom node1 node5\tproved by node1 40 s ago, node5 40 s ago");
-        assertThat(terminal.err()).doesNotContain("nobody has proved");
+                        "node2\tlevel 1\tpdu (stonith:apc)\tfrom node1 node5\tverified by node1 40 s ago, node5 40 s ago");
+        assertThat(terminal.err()).doesNotContain("no device check has verified");
     }
 
     @Test
@@ -166,8 +166,8 @@ class FencingCoverageTest {
         check();
 
         assertThat(terminal.err())
-                .contains("nobody has proved that node1")
-                .doesNotContain("nobody has proved that node2");
+                .contains("no device check has verified that node1")
+                .doesNotContain("no device check has verified that node2");
     }
 
     @Test
@@ -190,6 +190,6 @@ class FencingCoverageTest {
                         now - 40,
                         List.of("node2: wrong password")));
         assertThat(fencing.nodes().get(2).devices()).isEmpty();
-        assertThat(fencing.problems()).singleElement().asString().startsWith("node5 has no fencing device");
+        assertThat(fencing.problems()).singleElement().asString().startsWith("node5 has no fence device");
     }
 }

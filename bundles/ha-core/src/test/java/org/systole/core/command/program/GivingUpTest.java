@@ -22,7 +22,7 @@ class GivingUpTest {
     @Test
     void needsSomebodyWhoVouches() {
         assertThat(systole("systole", "give-up", "node2", "node3")).isEqualTo(ExitCode.UNSAFE);
-        assertThat(terminal.err()).contains("you vouch that [node2, node3] are switched off");
+        assertThat(terminal.err()).contains("confirm that these nodes are powered off", "wiped: node2, node3.");
         assertThat(systole("systole", "give-up", "node2", "--confirm", "--dry-run"))
                 .isEqualTo(ExitCode.OK);
         assertThat(cluster.givenUp()).isEmpty();
@@ -43,7 +43,7 @@ class GivingUpTest {
         terminal.by(Caller.user("ana", List.of(Caller.MEMBERS)));
         ExitCode code = systole("systole", "give-up", "node2", "--confirm");
         assertThat(code).isNotEqualTo(ExitCode.OK);
-        assertThat(terminal.err()).contains("ana may give up no nodes");
+        assertThat(terminal.err()).contains("permission denied: ana may not give up nodes");
         assertThat(cluster.givenUp()).isEmpty();
     }
 }

@@ -69,8 +69,8 @@ class LeftAloneViewTest {
         assertThat(run("crm_mon", "-1", "-r"))
                 .contains(
                         "* 1 node configured",
-                        "* far\t(ocf:pacemaker:remote):\t Stopped (remote nodes are left alone)",
-                        "* store\t(bundle):\t Stopped (bundles are left alone)")
+                        "* far\t(ocf:pacemaker:remote):\t Stopped (remote nodes are not managed)",
+                        "* store\t(bundle):\t Stopped (bundles are not managed)")
                 .doesNotContain("OFFLINE", "Remarks");
     }
 
@@ -78,8 +78,8 @@ class LeftAloneViewTest {
     void theStatusNamesEachReasonOnce() {
         assertThat(run("systole", "status").lines().filter(l -> l.startsWith("  ! ")))
                 .containsExactly(
-                        "  ! far is stopped (remote nodes are left alone)",
-                        "  ! store is stopped (bundles are left alone)",
+                        "  ! far is stopped (remote nodes are not managed)",
+                        "  ! store is stopped (bundles are not managed)",
                         "  ! web is stopped");
     }
 

@@ -58,7 +58,7 @@ class NodesCommandsTest {
         assertThat(type("systole", "replace", "node1", "node9")).isEqualTo(ExitCode.OK);
         assertThat(terminal.out())
                 .contains(
-                        "What names node1 will name node9:\n  constraint p0 of server0",
+                        "These references to node1 will change to node9:\n  constraint p0 of server0",
                         "On the new machine, node9, as root, within 60 minutes:\n  systole join 10.0.0.1:3535/");
         assertThat(cluster.invited()).contains(new Replace(NODE1, new NodeId("node9"), List.of(), false));
         assertThat(cluster.asked()).as("it happens when the machine joins").isEmpty();
@@ -81,7 +81,7 @@ class NodesCommandsTest {
     void whoIsThereStays() {
         assertThat(type("systole", "replace", "node2", "node9")).isEqualTo(ExitCode.UNSAFE);
         assertThat(type("systole", "witness", "node2")).isEqualTo(ExitCode.UNSAFE);
-        assertThat(terminal.err()).contains("node2 is a member; let it leave first: systole drain node2");
+        assertThat(terminal.err()).contains("node2 is still a member; drain it first: systole drain node2");
         assertThat(type("systole", "replace", "node1", "a b")).isEqualTo(ExitCode.USAGE);
         assertThat(cluster.asked()).isEmpty();
     }

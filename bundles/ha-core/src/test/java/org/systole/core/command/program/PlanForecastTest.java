@@ -80,7 +80,7 @@ class PlanForecastTest {
         CibRequest bump = new CibRequest(CibRequest.Operation.BUMP, "", Optional.empty(), "ana", "cibadmin", "");
 
         assertThat(forecast(new Verb.ChangeConfiguration(bump, "ana cibadmin")))
-                .contains("No resource would be touched.");
+                .contains("No resource would be affected.");
     }
 
     @Test

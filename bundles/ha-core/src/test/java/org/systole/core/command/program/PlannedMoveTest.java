@@ -77,7 +77,7 @@ class PlannedMoveTest {
 
         assertThat(run("systole", "move", "server0", "node5")).isEqualTo(ExitCode.OK);
 
-        assertThat(terminal.out()).contains("server0 is on node5.", "It stays there by itself");
+        assertThat(terminal.out()).contains("server0 is on node5.", "It stays there without a constraint");
         assertThat(constraint("cli-prefer-server0")).isEmpty();
     }
 
@@ -89,7 +89,7 @@ class PlannedMoveTest {
 
         assertThat(run("systole", "move", "server0", "node5")).isEqualTo(ExitCode.OK);
 
-        assertThat(terminal.out()).contains("it would go to node1, so the constraint stays");
+        assertThat(terminal.out()).contains("it would move to node1, so the constraint is kept");
         assertThat(constraint("cli-prefer-server0")).isPresent();
     }
 

@@ -78,7 +78,8 @@ class ResourceRestartTest {
         assertThat(run("crm_resource", "--restart", "-r", "server0", "--timeout", "1"))
                 .isEqualTo(ExitCode.TIMEOUT);
 
-        assertThat(terminal.err()).contains("server0 is not stopped in time", "crm_resource --why -r server0");
+        assertThat(terminal.err())
+                .contains("server0 was not stopped within the timeout", "crm_resource --why -r server0");
         assertThat(role(cluster.snapshot().cib())).isEmpty();
     }
 
@@ -106,7 +107,7 @@ class ResourceRestartTest {
                 .contains("cli-ban-server0-on-node9")
                 .doesNotContain("cli-ban-server0-on-node0");
         run("crm_resource", "--clear", "--expired", "-r", "server0");
-        assertThat(terminal.err()).contains("No expired constraint of --move or --ban names server0");
+        assertThat(terminal.err()).contains("No expired constraint from --move or --ban refers to server0");
         assertThat(run("crm_resource", "--clear")).isEqualTo(ExitCode.USAGE);
     }
 }

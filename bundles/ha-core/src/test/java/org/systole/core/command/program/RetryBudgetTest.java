@@ -44,7 +44,7 @@ class RetryBudgetTest {
             assertThat(finding.severity()).isEqualTo(Finding.Severity.WARNING);
             assertThat(finding.sentence())
                     .contains("give up after 10 s (ClientRetryLimit 5 x ClientRetryDelayMilliSecs 2000)")
-                    .contains("pvfs0 may be away for 150 s: 30 to notice")
+                    .contains("pvfs0 may be unavailable for 150 s: 30 to detect the failure")
                     .contains("30 to fence")
                     .contains("90 to start");
             assertThat(finding.fix()).contains("ClientRetryDelayMilliSecs to 30000 or more");
@@ -73,7 +73,8 @@ class RetryBudgetTest {
             assertThat(finding.code()).isEqualTo("client-retry-budget");
             assertThat(finding.severity()).isEqualTo(Finding.Severity.INFO);
             assertThat(finding.sentence())
-                    .contains("5 x ClientRetryDelayMilliSecs 2000, PVFS2's own, as the file is not here)");
+                    .contains(
+                            "5 x ClientRetryDelayMilliSecs 2000, PVFS2's defaults, because the file cannot be read here)");
         });
     }
 }

@@ -158,7 +158,7 @@ class SupportReportTest {
         assertThat(Typed.on(cluster, terminal, "systole", "report", "--output", "night.tar.gz"))
                 .as(terminal.err())
                 .isEqualTo(ExitCode.OK);
-        assertThat(terminal.err()).contains("Nothing of node2: it did not answer within 30 s");
+        assertThat(terminal.err()).contains("No data from node2: it did not answer within 30 s");
 
         Path report = extract("night.tar.gz").resolve("night");
         assertThat(report.resolve("report.txt"))
@@ -168,7 +168,7 @@ class SupportReportTest {
                         "coordinator node1",
                         "decided  node3 is unclean",
                         "node3 off confirmed",
-                        "all that was decided, 6 s after",
+                        "plan completed, 6 s after",
                         "node1  INFO ClusterStory: SY-1001 node3 is ?[31mlost")
                 .doesNotContain("another time");
         Map<String, String> all;

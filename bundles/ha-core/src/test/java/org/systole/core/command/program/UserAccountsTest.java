@@ -47,7 +47,7 @@ class UserAccountsTest {
     @Test
     void aPasswordIsNoWord() {
         assertThat(type("systole", "user", "add", "ola", "operator", SECRET)).isEqualTo(ExitCode.USAGE);
-        assertThat(terminal.err()).contains("passwords are asked for").doesNotContain(SECRET);
+        assertThat(terminal.err()).contains("passwords are prompted for").doesNotContain(SECRET);
         assertThat(cluster.asked()).isEmpty();
     }
 
@@ -57,9 +57,9 @@ class UserAccountsTest {
         assertThat(type("systole", "user", "add", "a:b", "viewer")).isEqualTo(ExitCode.USAGE);
         assertThat(type("systole", "user", "add", "ola", "operater")).isEqualTo(ExitCode.USAGE);
         assertThat(terminal.err())
-                .contains("'admin' has a meaning of its own")
-                .contains("'a:b' can be no user's name")
-                .contains("there is viewer, operator, administrator");
+                .contains("'admin' is a reserved name")
+                .contains("'a:b' is not a valid user name")
+                .contains("valid roles: viewer, operator, administrator");
         terminal.file(Terminal.PASSWORD, "short");
         assertThat(type("systole", "user", "add", "ola", "viewer")).isEqualTo(ExitCode.DATA);
         assertThat(terminal.err()).contains("it has 5 characters").doesNotContain("short");

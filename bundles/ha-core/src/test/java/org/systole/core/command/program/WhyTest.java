@@ -54,12 +54,12 @@ class WhyTest {
                         server1 failed on node2 and node4.
                           on node1:
                           on node2: Started
-                            the node is UNCLEAN (offline); it is fenced first, or a human vouches for it: stonith_admin --confirm node2
+                            the node is UNCLEAN (offline); it must be fenced first, or an operator must confirm that it is down: stonith_admin --confirm node2
                           on node3:
-                            the node is standby; crm_standby -N node3 -v off ends it
+                            the node is standby; to end standby, run: crm_standby -N node3 -v off
                           on node4: FAILED
                             FAIL-COUNT [-INFINITY]: it failed to start there
-                            the start of fs1 ended as error (1) after 20 ms: no such device /dev/x
+                            the start of fs1 failed with result error (1) after 20 ms: no such device /dev/x
                           on node5:
                             STICKINESS [200]: it is there now
                           cannot start fs1 on node5: waits for the fencing of node2
@@ -101,6 +101,6 @@ class WhyTest {
                             throw bug;
                         })
                 .run(List.of("systole", "why", "server1"), terminal);
-        assertThat(terminal.out()).contains("STICKINESS [200]").doesNotContain("no plan");
+        assertThat(terminal.out()).contains("STICKINESS [200]").doesNotContain("not computed a plan");
     }
 }

@@ -126,7 +126,7 @@ class NodeCommandsTest {
         commands.end();
 
         assertThat(reply.exitCode()).isEqualTo(66);
-        assertThat(reply.errors()).contains("Files cannot be read by way of jmx");
+        assertThat(reply.errors()).contains("Files cannot be read over jmx");
     }
 
     @Test
@@ -161,6 +161,6 @@ class NodeCommandsTest {
         second.end();
         first.end();
 
-        assertThat(exit.get()).startsWith("69 Another node already serves");
+        assertThat(exit.get()).startsWith("69 Another node is already listening");
     }
 }

@@ -13,7 +13,7 @@ class NodeInstrumentsTest {
     @Test
     void readsThemOffTheSnapshot() {
         assertThat(instruments.devices()).isNotEmpty().allSatisfy(d -> assertThat(d.said())
-                .isEqualTo("nobody has looked at it"));
+                .isEqualTo("not checked yet"));
         assertThat(instruments.versions(1))
                 .singleElement()
                 .extracting(Version::user)

@@ -73,8 +73,7 @@ class PrintoutTest {
     @Test
     void refusesAFormThatThereIsNot() {
         assertThat(run("crm_node -n --output-as=yaml")).isEqualTo(64);
-        assertThat(terminal.err())
-                .isEqualTo("crm_node: there is no output format 'yaml'; there is text, xml and json\n");
+        assertThat(terminal.err()).isEqualTo("crm_node: unknown output format 'yaml'; use text, xml or json\n");
     }
 
     @Test

@@ -203,7 +203,7 @@ class CommandServerTest {
             occupy(two);
 
             List<Frame> frames = call("crm_mon", "-1");
-            assertThat(text(frames, Frame.Kind.ERR)).contains("at work on 2 commands already");
+            assertThat(text(frames, Frame.Kind.ERR)).contains("already running 2 commands");
             assertThat(exit(frames)).isEqualTo(ExitCode.UNAVAILABLE.number());
         }
         await().untilAsserted(() -> assertThat(exit(call("crm_mon", "-1"))).isZero());
@@ -231,7 +231,7 @@ class CommandServerTest {
         try (CommandServer second = server(CommandServer.Limits.USUAL)) {
             assertThatThrownBy(second::start)
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("Another node already serves");
+                    .hasMessageContaining("Another node is already listening");
         }
         assertThat(exit(call("crm_mon", "-1"))).isZero();
     }

@@ -14,7 +14,7 @@ class DidYouMeanTest {
 
     @Test
     void namesAllWhenNothingIsClose() {
-        assertThat(DidYouMean.hint("database", List.of("web", "mail"))).isEqualTo(" There is: web, mail.");
+        assertThat(DidYouMean.hint("database", List.of("web", "mail"))).isEqualTo(" Available: web, mail.");
         assertThat(DidYouMean.hint("database", List.of())).isEmpty();
     }
 }

@@ -90,7 +90,7 @@ class SyntaxTest {
                 .isInstanceOf(UsageError.class)
                 .hasMessage("unknown option --inactiv. Did you mean --inactive?");
         assertThatThrownBy(() -> syntax.parse(List.of("--zzzzzzzz")))
-                .hasMessage("unknown option --zzzzzzzz. crm_mon --help lists what there is.");
+                .hasMessage("unknown option --zzzzzzzz. crm_mon --help lists the options.");
         assertThatThrownBy(() -> syntax.parse(List.of("-1x"))).hasMessageStartingWith("unknown option -x.");
     }
 
