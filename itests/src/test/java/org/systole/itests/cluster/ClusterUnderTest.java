@@ -124,8 +124,12 @@ final class ClusterUnderTest implements AutoCloseable {
         ended = true;
         writer.join(Duration.ofSeconds(30).toMillis());
         List<String> lost = new ArrayList<>(acknowledged);
-        Programs.Ended query = bed().exec(witness, "cibadmin", "-Q");
-        lost.removeIf(id -> query.output().contains("\"" + id + "\""));
+        // The witness applies a change that another node has acknowledged a moment later.
+        StoryCluster.await(SOON, () -> {
+            Programs.Ended query = bed().exec(witness, "cibadmin", "-Q");
+            lost.removeIf(id -> query.output().contains("\"" + id + "\""));
+            return lost.isEmpty();
+        });
         assertThat(lost)
                 .as("acknowledged changes that %s does not know", witness)
                 .isEmpty();
