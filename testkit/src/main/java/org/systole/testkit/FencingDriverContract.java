@@ -162,7 +162,7 @@ public interface FencingDriverContract {
                     .until(() -> caller.getState() == Thread.State.TIMED_WAITING);
             caller.interrupt();
             assertThat(interrupted.get(10, TimeUnit.SECONDS))
-                    .as("the call ended by the interrupt")
+                    .as("the interrupt ended the call")
                     .isTrue();
         }
     }
@@ -218,7 +218,7 @@ public interface FencingDriverContract {
                 assertThat(parameter.name()).matches("[A-Za-z][A-Za-z0-9_-]*");
                 assertThat(parameter.description()).isNotBlank();
                 assertThat(parameter.secret() && !parameter.defaultValue().isEmpty())
-                        .as("secret %s has a default that anybody can read", parameter.name())
+                        .as("secret %s has a default, which is publicly visible", parameter.name())
                         .isFalse();
             });
             assertThat(metadata.parameters())

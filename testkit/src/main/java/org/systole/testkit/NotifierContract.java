@@ -125,7 +125,7 @@ public interface NotifierContract {
                     .until(() -> caller.getState() == Thread.State.TIMED_WAITING);
             caller.interrupt();
             assertThat(interrupted.get(10, TimeUnit.SECONDS))
-                    .as("the call ended by the interrupt")
+                    .as("the interrupt ended the call")
                     .isTrue();
         }
     }

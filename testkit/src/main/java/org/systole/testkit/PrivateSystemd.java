@@ -90,7 +90,7 @@ public final class PrivateSystemd implements AutoCloseable {
         holder.getOutputStream().close();
         try {
             if (!holder.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("systemd did not end within " + STOP_SECONDS + " s");
+                throw new IOException("systemd did not exit within " + STOP_SECONDS + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

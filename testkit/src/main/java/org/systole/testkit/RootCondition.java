@@ -22,12 +22,13 @@ final class RootCondition implements ExecutionCondition {
                 .flatMap(element -> AnnotationSupport.findAnnotation(element, NeedsRoot.class))
                 .orElse(null);
         if (needs == null) {
-            return ConditionEvaluationResult.enabled("nothing special needed");
+            return ConditionEvaluationResult.enabled("no special requirements");
         }
         Optional<String> lack = lack(effectiveCapabilities(), System.getenv("PATH"), needs.programs());
         lack.ifPresent(why -> System.err.println("skipped: " + context.getDisplayName() + ": " + why));
         return lack.map(ConditionEvaluationResult::disabled)
-                .orElseGet(() -> ConditionEvaluationResult.enabled("root, with every program it needs"));
+                .orElseGet(() ->
+                        ConditionEvaluationResult.enabled("running as root, and all required programs are installed"));
     }
 
     static Optional<String> lack(long capabilities, String path, String... programs) {

@@ -60,7 +60,7 @@ public record Given(Map<String, String> parameters) {
         }
         if (!value.matches("\\d{1,5}") || Integer.parseInt(value) < 1 || Integer.parseInt(value) > 65535) {
             throw new IllegalArgumentException(
-                    "parameter " + names[names.length - 1] + "=" + value + " is no port; give 1 to 65535");
+                    "parameter " + names[names.length - 1] + "=" + value + " is not a valid port; use 1 to 65535");
         }
         return Integer.parseInt(value);
     }
@@ -73,7 +73,7 @@ public record Given(Map<String, String> parameters) {
         }
         String seconds = value.replaceFirst("s$", "");
         if (!seconds.matches("\\d{1,5}(\\.\\d{1,3})?")) {
-            throw new IllegalArgumentException("parameter " + name + "=" + value + " is no number of seconds");
+            throw new IllegalArgumentException("parameter " + name + "=" + value + " is not a number of seconds");
         }
         return Duration.ofMillis(Math.round(Double.parseDouble(seconds) * 1000));
     }

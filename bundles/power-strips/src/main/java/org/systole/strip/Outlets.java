@@ -65,7 +65,7 @@ public record Outlets(SortedMap<String, List<String>> byPlug) {
                     .collect(Collectors.joining(", "));
             throw new Trouble(
                     Trouble.Kind.REFUSED,
-                    "plug '" + plug + "' is no outlet of the " + strip.description() + "; write "
+                    "plug '" + plug + "' is not an outlet of the " + strip.description() + "; specify "
                             + strip.outletsAreWritten() + " or its name; it has " + (there.isEmpty() ? "none" : there));
         }
         return carrying;

@@ -27,7 +27,7 @@ final class SecretScript {
                 return secret;
             }
             throw new IllegalArgumentException(
-                    where + " " + failure(done) + "; it has to print the secret and end with 0, on every node");
+                    where + " " + failure(done) + "; it must print the secret and exit with code 0 on every node");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalArgumentException(where + " was interrupted", e);
@@ -36,7 +36,7 @@ final class SecretScript {
 
     private static String failure(Command.Completed done) {
         if (done.timedOut()) {
-            return "did not end within " + LIMIT.toSeconds() + " s";
+            return "timed out after " + LIMIT.toSeconds() + " s";
         }
         if (done.notStarted()) {
             return "could not be started";

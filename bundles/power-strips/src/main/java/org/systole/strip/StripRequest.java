@@ -105,7 +105,7 @@ public final class StripRequest {
                 .sorted()
                 .toList();
         if (!unknown.isEmpty()) {
-            steps.note("parameters nobody reads: " + unknown);
+            steps.note("ignored unknown parameters: " + unknown);
         }
     }
 
@@ -113,7 +113,7 @@ public final class StripRequest {
         List<String> plugs = plugs();
         long start = ticker.nanos();
         try (Strip strip = device.opening().open(deadline.within(device.loginTimeout()))) {
-            steps.note("reached the " + strip.description(), Duration.ofNanos(ticker.nanos() - start));
+            steps.note("connected to the " + strip.description(), Duration.ofNanos(ticker.nanos() - start));
             return switch (request.kind()) {
                 case OFF -> turn(PowerState.OFF, strip, Outlets.find(plugs, strip, deadline));
                 case ON -> turn(PowerState.ON, strip, Outlets.find(plugs, strip, deadline));
@@ -131,7 +131,7 @@ public final class StripRequest {
         }
         String named = new Given(request.parameters()).first("plug", "port");
         if (named.isEmpty()) {
-            throw new IllegalArgumentException("no plug is given; map the node to an outlet of the device, as in"
+            throw new IllegalArgumentException("no plug is specified; map the node to an outlet of the device, as in"
                     + " pcmk_host_map=\"node2:3\", or set parameter plug");
         }
         return List.of(named.strip().split("\\s*,\\s*"));

@@ -67,7 +67,7 @@ public final class Switching {
      */
     public Outcome run(Duration wait, Duration patience, Deadline deadline) throws Trouble, InterruptedException {
         SortedMap<String, Reading> before = read(deadline);
-        steps.note("read before: " + seen(before));
+        steps.note("initial state: " + seen(before));
         for (Map.Entry<String, Reading> outlet : before.entrySet()) {
             forgetWaiting(outlet.getKey(), outlet.getValue(), deadline);
         }
@@ -77,7 +77,7 @@ public final class Switching {
             }
         } catch (Trouble refused) {
             return new Outcome.Failed(
-                    "the " + strip.description() + " did not take the order " + order + ": " + refused.getMessage()
+                    "the " + strip.description() + " rejected the command " + order + ": " + refused.getMessage()
                             + alreadyTaken(),
                     steps.soFar());
         }
@@ -90,7 +90,7 @@ public final class Switching {
                 .filter(entry -> entry.getValue().acknowledged())
                 .map(Map.Entry::getKey)
                 .toList();
-        return taken.isEmpty() ? "" : "; the order was already taken for " + taken;
+        return taken.isEmpty() ? "" : "; the command was already accepted for outlets " + taken;
     }
 
     /**
@@ -109,7 +109,8 @@ public final class Switching {
             if (acknowledged) {
                 nothingWaits.add(outlet);
             }
-            steps.note("outlet " + outlet + ": told to forget what waits" + (acknowledged ? "" : ", no answer"));
+            steps.note("outlet " + outlet + ": sent a cancel for pending commands"
+                    + (acknowledged ? "" : ", no response"));
         } catch (Trouble refused) {
             steps.note("outlet " + outlet + ": cancelling was refused: " + refused.getMessage());
             if (refused.kind() == Trouble.Kind.NO_SUCH_COMMAND) {
@@ -121,7 +122,7 @@ public final class Switching {
     /** A strip that neither shows waiting commands nor can be told to forget one has none. */
     private void knowsNoWaiting(String outlet, Reading reading) {
         if (reading.pending() == Reading.Pending.ABSENT && nothingWaits.add(outlet)) {
-            steps.note("outlet " + outlet + ": this strip has no commands that wait");
+            steps.note("outlet " + outlet + ": this device has no delayed commands");
         }
     }
 
@@ -131,8 +132,8 @@ public final class Switching {
         boolean acknowledged = strip.order(outlet, order, deadline);
         ordered.put(outlet, new Ordered(start, acknowledged));
         steps.note(
-                "order " + order + " to outlet " + outlet
-                        + (acknowledged ? " acknowledged" : ": no answer, reading what became of it"),
+                "command " + order + " to outlet " + outlet
+                        + (acknowledged ? " acknowledged" : ": no response, reading the outlet state"),
                 Duration.ofNanos(ticker.nanos() - start));
     }
 
@@ -233,14 +234,14 @@ public final class Switching {
 
     /** The time is up. What the strip itself reports as not done is failed; what nobody could read is unknown. */
     private Outcome verdict() {
-        String reason = order + " was ordered for outlets " + ordered.keySet() + " of the " + strip.description()
+        String reason = order + " was sent to outlets " + ordered.keySet() + " of the " + strip.description()
                 + last.map(readings -> ", but the last reading was: " + seen(readings))
                         .orElse("");
         if (!lastTrouble.isEmpty()) {
             return new Outcome.Unknown(reason + ", but they can no longer be read: " + lastTrouble, steps.soFar());
         }
         SortedMap<String, PowerState> states = outlets.states(last.orElseThrow());
-        String full = reason + "; look at the strip, and at who else commands it";
+        String full = reason + "; check the device, and whether another client controls it";
         boolean refuted = last.orElseThrow().entrySet().stream()
                 .anyMatch(entry -> contrary(entry.getValue().power())
                         && (entry.getValue().pending() == Reading.Pending.NO || nothingWaits.contains(entry.getKey())));

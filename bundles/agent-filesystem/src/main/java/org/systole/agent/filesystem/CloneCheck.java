@@ -43,8 +43,8 @@ final class CloneCheck {
                         Status.NOT_CONFIGURED,
                         settings.resource() + " is in a clone, but " + settings.device() + " ("
                                 + (type.isEmpty() ? "unknown type" : type)
-                                + ") is destroyed if several nodes mount it; take it out of the clone, or set"
-                                + " force_clones=true if each node has a disk of its own"));
+                                + ") is corrupted if several nodes mount it; remove it from the clone, or set"
+                                + " force_clones=true if each node has its own disk"));
     }
 
     /** Reads the disk itself, not the cache of blkid; empty if the type is unknown. */

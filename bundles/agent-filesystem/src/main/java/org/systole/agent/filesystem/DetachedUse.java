@@ -23,8 +23,9 @@ record DetachedUse(Call call, Source source) {
     }
 
     String reason() {
-        return call.settings().device() + " is not mounted but still in use by the kernel, as after umount -l or in a"
-                + " frozen file system; end the processes that have files open on it";
+        return call.settings().device()
+                + " is not mounted but still in use by the kernel, as after umount -l or in a frozen file system;"
+                + " stop the processes that have files open on it";
     }
 
     private boolean isOpen(Mount mount) {

@@ -23,7 +23,7 @@ public final class FilesystemAgent implements ResourceAgent, ShowsLife {
 
     FilesystemAgent(Machine machine) {
         agent = new MountAgent(
-                machine, "A file system mounted on this node, and on no other", Settings.parameters("off"));
+                machine, "A file system that is mounted on one node at a time", Settings.parameters("off"));
     }
 
     @Override

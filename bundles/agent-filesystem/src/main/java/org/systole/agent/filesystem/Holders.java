@@ -59,7 +59,7 @@ final class Holders {
     record Holder(ProcessId id, String name, char state, String by, boolean mayBeKilled) {
         @Override
         public String toString() {
-            return "process " + id + " (" + name + ", by its " + by + (state == 'D' ? ", stuck in the kernel" : "")
+            return "process " + id + " (" + name + ", through its " + by + (state == 'D' ? ", stuck in the kernel" : "")
                     + ")";
         }
     }
@@ -204,8 +204,8 @@ final class Holders {
     /** What messages say of a mount that is busy. */
     static String shown(List<Holder> holders) {
         return holders.isEmpty()
-                ? "no process that can be seen holds it: a loop device, a swap file, an NFS export or another mount"
-                        + " namespace may"
+                ? "no visible process uses it; a loop device, a swap file, an NFS export or another mount"
+                        + " namespace may be using it"
                 : holders.stream().map(Holder::toString).collect(Collectors.joining(", "));
     }
 }

@@ -56,7 +56,8 @@ final class MountAgent {
             case VALIDATE -> validate(call);
             case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
                     Status.UNIMPLEMENTED,
-                    "a mounted file system knows no " + request.operation().key());
+                    "the file system agent does not support "
+                            + request.operation().key());
         };
     }
 

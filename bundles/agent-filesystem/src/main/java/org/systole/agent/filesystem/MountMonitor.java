@@ -69,7 +69,7 @@ final class MountMonitor {
                 .end(
                         Status.NOT_CONFIGURED,
                         call.settings().device() + " is mounted on " + mount.point()
-                                + ", which belongs to the system; correct device or directory, or unmount it there");
+                                + ", which is a system mount point; correct device or directory, or unmount it there");
     }
 
     private Result missing(Source source, Optional<Mount> there, MountTable table) {
@@ -79,7 +79,7 @@ final class MountMonitor {
                     .failed(call.settings().device() + " is not mounted on "
                             + call.settings().directory()
                             + " but on " + elsewhere.stream().map(Mount::point).collect(Collectors.joining(", "))
-                            + "; no other node may have it meanwhile: stop the resource, or unmount it there");
+                            + "; no other node may mount it until you stop the resource or unmount it there");
         }
         DetachedUse detached = new DetachedUse(call, source);
         if (source.isExclusive() && detached.exists()) {
@@ -111,7 +111,7 @@ final class MountMonitor {
     private Optional<String> readOnly(Mount mount) {
         boolean meant = call.settings().options().contains("ro") || ONLY_READ.contains(mount.fsType());
         return !meant && mount.superOptions().stream().anyMatch(FROZEN::contains)
-                ? Optional.of("has become read-only, as after an error of the disk; see the kernel's log, and check it")
+                ? Optional.of("has become read-only, as after a disk error; check the kernel log and the file system")
                 : Optional.empty();
     }
 
@@ -119,7 +119,7 @@ final class MountMonitor {
         if (call.settings().paths().equals("off") || source.kind() != Source.Kind.BLOCK) {
             return call.steps().ok();
         }
-        Optional<SanPaths.State> state = call.steps().take("look at the paths", () -> new SanPaths(
+        Optional<SanPaths.State> state = call.steps().take("check the paths", () -> new SanPaths(
                         call.machine().commands(), call.machine().sys())
                 .look(call.settings().paths(), source.device(), call.endBy()));
         return state.map(found -> judge(found, mount)).orElseGet(call.steps()::ok);
@@ -134,8 +134,8 @@ final class MountMonitor {
         String lost = state.lost().size() + " of " + state.paths() + " paths are lost" + where;
         if (state.lost().size() == state.paths()) {
             return call.steps()
-                    .failed("all " + lost + ", so the disk cannot be reached from this node; check adapter, cable and"
-                            + " switch");
+                    .failed("all " + lost
+                            + ", so the disk cannot be reached from this node; check the adapter, cable and switch");
         }
         return state.lost().isEmpty() ? call.steps().ok() : call.steps().end(Status.DEGRADED, lost);
     }

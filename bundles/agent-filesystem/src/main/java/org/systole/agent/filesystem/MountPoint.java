@@ -28,7 +28,7 @@ final class MountPoint {
         return Bounded.run(call.deadline().within(LIMIT).left(), () -> Checked.of(real(directory)))
                 .orElseGet(() -> Checked.refused(
                         Status.GENERIC_ERROR,
-                        "directory=" + directory + " of " + call.settings().resource() + " does not answer within "
+                        "directory=" + directory + " of " + call.settings().resource() + " does not respond within "
                                 + LIMIT.toMillis() + " ms; check the file system it is on"));
     }
 

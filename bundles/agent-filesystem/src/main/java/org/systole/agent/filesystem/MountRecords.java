@@ -123,6 +123,6 @@ record MountRecords(Path directory) {
     }
 
     private static void warn(String what, Settings settings, Exception e) {
-        log.warn("SY-1520 The record of the mount of {} cannot be {}: {}", settings.resource(), what, e.toString());
+        log.warn("SY-1520 The mount record of {} cannot be {}: {}", settings.resource(), what, e.toString());
     }
 }

@@ -54,7 +54,7 @@ final class MountStart {
         Optional<Mount> already = table.at(point).filter(source::is);
         if (trouble.isEmpty() && already.isPresent()) {
             call.records().keep(settings, source, already.get());
-            call.steps().note("it is mounted already");
+            call.steps().note("already mounted");
             return call.steps().ok();
         }
         trouble = trouble.isPresent() ? trouble : taken(source, point, table);
@@ -72,11 +72,11 @@ final class MountStart {
         if (directory) {
             return Optional.empty();
         }
-        String remedy = "something else has that name: move it away, or correct directory";
+        String remedy = "another file has that name: move it away, or correct directory";
         if (!isSo(() -> Files.exists(Path.of(point), LinkOption.NOFOLLOW_LINKS))) {
             Optional<String> failure = call.steps().take("create " + point, () -> Bounded.run(
                             call.deadline().within(LOOK_LIMIT).left(), () -> create(point))
-                    .orElse(Optional.of("the file system it is on does not answer")));
+                    .orElse(Optional.of("the file system it is on does not respond")));
             if (failure.isEmpty()) {
                 return Optional.empty();
             }
@@ -86,7 +86,7 @@ final class MountStart {
                 .end(
                         Status.NOT_INSTALLED,
                         "directory=" + settings.directory() + " of " + settings.resource()
-                                + " is no directory on this node; " + remedy));
+                                + " is not a directory on this node; " + remedy));
     }
 
     private static Optional<String> create(String point) {
@@ -117,9 +117,9 @@ final class MountStart {
         return elsewhere.isEmpty()
                 ? Optional.empty()
                 : Optional.of(call.steps()
-                        .failed(settings.device() + " is mounted on this node already, on "
+                        .failed(settings.device() + " is already mounted on this node, on "
                                 + String.join(", ", elsewhere)
-                                + "; unmount it there, so that the cluster alone decides who has it"));
+                                + "; unmount it there, so that only the cluster controls where it is mounted"));
     }
 
     private Optional<Result> unknownType() throws InterruptedException {
@@ -157,7 +157,7 @@ final class MountStart {
             if (completed.exit() < 0 || completed.exit() >= FSCK_ERRORS) {
                 return call.steps()
                         .failed(settings.device() + " was not mounted, because it is damaged: " + completed.summary()
-                                + "; check it by hand: fsck " + source.path());
+                                + "; check it manually: fsck " + source.path());
             }
         }
         return mount(source, point);
@@ -202,11 +202,11 @@ final class MountStart {
                     .end(
                             Status.INVALID_PARAMETER,
                             "device=" + device + " of " + settings.resource()
-                                    + " is a directory; to show it at another place add options=bind");
+                                    + " is a directory; for a bind mount, add options=bind");
         }
         String reason = reason(completed);
         String told = reason.contains("bad option") // the kernel refused, and tells only its own log why
-                ? " (" + settings.told() + "); check both, the kernel says more in its log: journalctl -k"
+                ? " (" + settings.told() + "); check both, and see the kernel log for details: journalctl -k"
                 : "";
         return call.steps()
                 .failed(device + " could not be mounted on " + point + ": " + reason + told

@@ -32,7 +32,7 @@ final class MountStop {
         String point = found.isRefused() ? settings.directory() : found.value();
         if (!endBy.await(POLL, () -> mountCommand(point).isEmpty())) {
             return call.steps()
-                    .failed("an earlier mount of " + point + " has not ended and may still succeed (process "
+                    .failed("an earlier mount of " + point + " has not finished and may still succeed (process "
                             + mountCommand(point).map(String::valueOf).orElse("gone")
                             + "); check the disk or the server");
         }
@@ -66,7 +66,7 @@ final class MountStop {
 
     private String doubt(ResourceMounts resource, Mount mount) {
         return resource.source().refusal().reason() + "; " + mount.source() + " on " + mount.point()
-                + " may belong to the system and stays mounted: correct device, or unmount it by hand";
+                + " may be a system mount and stays mounted: correct device, or unmount it manually";
     }
 
     private Optional<String> unmountAll(ResourceMounts resource, Deadline endBy) throws InterruptedException {
@@ -105,13 +105,13 @@ final class MountStop {
             return system.filter(mount -> !mount.point().equals("/"))
                     .filter(mount -> !resource.atDirectory(before).isEmpty())
                     .map(mount -> settings.device() + " is still mounted on " + mount.point()
-                            + ", which belongs to the system; unmount it there, or correct device");
+                            + ", which is a system mount point; unmount it there, or correct device");
         }
         Source source = resource.source().value();
         Optional<String> container = call.machine().others().apply(source);
         if (container.isPresent()) {
             return Optional.of(settings.device() + " is unmounted here, but still mounted in the mount namespace of "
-                    + container.get() + "; end that, or share the mount with it (propagation slave)");
+                    + container.get() + "; stop that process, or share the mount with it (propagation slave)");
         }
         DetachedUse detached = new DetachedUse(call, source);
         return endBy.await(POLL, () -> !detached.exists()) ? Optional.empty() : Optional.of(detached.reason());

@@ -39,7 +39,7 @@ final class OtherUser {
         String who = lines.stream()
                 .filter(line -> line.matches("mmp_(node_name|device_name|update_date):.*"))
                 .collect(Collectors.joining(", "));
-        return "; its superblock says that it is in use by another (" + who
-                + "): unmount it there, and let the cluster alone decide who has it";
+        return "; according to its superblock, it is in use elsewhere (" + who
+                + "): unmount it there, and let only the cluster mount it";
     }
 }

@@ -54,7 +54,7 @@ final class Probes {
         run(call, Command.of("rm", "-f", file), endBy);
         return !back.ok() || back.out().equals(text)
                 ? trouble("cannot be read", back)
-                : Optional.of("gives back something else than was written to " + file);
+                : Optional.of("returned different data than was written to " + file);
     }
 
     /** Not every file system can do without its cache. */
@@ -78,7 +78,8 @@ final class Probes {
     private Optional<String> stuck(Call call) {
         ProcessId earlier = left.get(call.settings().resource());
         return earlier != null && call.machine().processes().lives(earlier)
-                ? Optional.of("does not answer: process " + earlier + ", an earlier probe, still waits for it")
+                ? Optional.of(
+                        "does not respond: process " + earlier + ", an earlier I/O check, is still waiting for it")
                 : Optional.empty();
     }
 

@@ -62,7 +62,7 @@ final class SanPaths {
         }
         Optional<String> multipath = disks.multipath(disk);
         if (mode.equals("multipath") && multipath.isEmpty()) {
-            return Optional.of(State.unknown(disk + " is no multipath device; correct device or san_paths"));
+            return Optional.of(State.unknown(disk + " is not a multipath device; correct device or san_paths"));
         }
         if (multipath.isEmpty()) {
             return ofStates(disk, disks.paths(disk));

@@ -30,31 +30,34 @@ record Settings(Request request) {
                         "device",
                         "what to mount: /dev/..., -L LABEL, -U UUID, LABEL=..., UUID=..., HOST:/PATH or a directory"),
                 Parameter.required("directory", "absolute path of the mount point; it is created if it is missing"),
+                Parameter.optional("fstype", "", "file system type, as for mount -t; detected by default"),
+                Parameter.optional("options", "", "mount options, as for mount -o"),
                 Parameter.optional(
-                        "fstype", "", "type of the file system, as mount takes it; by default it is found out"),
-                Parameter.optional("options", "", "options, as mount -o takes them"),
-                Parameter.optional(
-                        "run_fsck", "auto", "auto: check only types without a journal before mounting; force; no"),
+                        "run_fsck",
+                        "auto",
+                        "whether to run fsck before mounting: auto (only for types without a journal),"
+                                + " force or no"),
                 Parameter.optional(
                         "fast_stop",
                         "no",
-                        "yes: processes that hold the file system get one second to leave before they "
-                                + "are killed, not five"),
+                        "yes: processes that use the file system get one second instead of five to exit before they"
+                                + " are killed"),
                 Parameter.optional(
                         "force_unmount",
                         "true",
-                        "false: no process is ended for an unmount, which then may fail; safe is true"),
+                        "false: do not kill processes to unmount, so the unmount may fail; safe means true"),
                 Parameter.optional(
                         "san_paths",
                         paths,
-                        "watch the paths to the disk: powerpath (EMC PowerPath), multipath "
-                                + "(device-mapper), sysfs (no program is run), auto, or off"),
+                        "how to monitor the paths to the disk: powerpath (EMC PowerPath), multipath"
+                                + " (device-mapper), sysfs (runs no program), auto, or off"),
                 Parameter.optional(
                         "force_clones",
                         "false",
-                        "true: mount a local file system in a clone; only if each node has a disk of its own"),
-                Parameter.optional("term_signals", "TERM", "signals that ask processes to leave the file system"),
-                Parameter.optional("kill_signals", "KILL", "signals for the processes that remain after that"),
+                        "true: allow a local file system in a clone; only if each node has its own disk"),
+                Parameter.optional(
+                        "term_signals", "TERM", "signals that are sent first to processes that use the file system"),
+                Parameter.optional("kill_signals", "KILL", "signals for the processes that remain after term_signals"),
                 Parameter.optional(
                         "signal_delay", "", "seconds between term_signals and kill_signals; overrides fast_stop"),
                 Parameter.optional(
@@ -79,10 +82,10 @@ record Settings(Request request) {
 
     private Optional<Result> directoryProblem() {
         if (!value("directory").startsWith("/")) {
-            return wrong("directory", "is a relative path; write the absolute path of the mount point");
+            return wrong("directory", "is a relative path; specify the absolute path of the mount point");
         }
         return directory().equals("/")
-                ? wrong("directory", "is the root of the system; give a mount point below it")
+                ? wrong("directory", "is the root directory; specify a mount point below it")
                 : Optional.empty();
     }
 
@@ -94,14 +97,14 @@ record Settings(Request request) {
                 DISKS.contains(value("fstype")) && !List.of("", "auto").contains(value("fstype"));
         boolean name = knownDisk && !isBind() && value("device").matches("[^/:=-][^:=/]*");
         return name || isRelative(value("device")) && DISKS.contains(value("fstype"))
-                ? wrong("device", "is a relative path; write the absolute path of the device or file")
+                ? wrong("device", "is a relative path; specify the absolute path of the device or file")
                 : Optional.empty();
     }
 
     /** Neither to look for a file system nor to unmount it any of these is needed. */
     private Optional<Result> otherProblem() {
         return !value("fstype").matches("[A-Za-z0-9_.-]*") || value("fstype").startsWith("-")
-                ? wrong("fstype", "is no type of a file system")
+                ? wrong("fstype", "is not a valid file system type")
                 : choiceProblem();
     }
 
@@ -112,10 +115,10 @@ record Settings(Request request) {
 
     private Optional<Result> choiceProblem() {
         if (!FSCK.contains(lower("run_fsck"))) {
-            return wrong("run_fsck", "is none of auto, force and no");
+            return wrong("run_fsck", "is invalid; use auto, force or no");
         }
         if (!PATHS.contains(lower("san_paths"))) {
-            return wrong("san_paths", "is none of off, auto, powerpath, multipath and sysfs");
+            return wrong("san_paths", "is invalid; use off, auto, powerpath, multipath or sysfs");
         }
         for (String name : List.of("fast_stop", "force_unmount", "force_clones")) {
             boolean safe = name.equals("force_unmount") && lower(name).equals("safe");
@@ -125,12 +128,12 @@ record Settings(Request request) {
         }
         for (String name : List.of("term_signals", "kill_signals")) {
             if (!value(name).isEmpty() && Signals.parse(value(name)).isEmpty()) {
-                return wrong(name, "is not a list of signals; give names or numbers, such as HUP TERM");
+                return wrong(name, "is not a list of signals; specify names or numbers, such as HUP TERM");
             }
         }
         return value("signal_delay").isEmpty() || signalDelay().isPresent()
                 ? Optional.empty()
-                : wrong("signal_delay", "is not a number of seconds; give one such as 2 or 0.5");
+                : wrong("signal_delay", "is not a number of seconds, such as 2 or 0.5");
     }
 
     /** The mount point, spelled as the kernel spells it, but with links as they are. */

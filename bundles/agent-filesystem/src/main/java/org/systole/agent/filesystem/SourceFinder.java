@@ -58,7 +58,7 @@ final class SourceFinder {
                 .orElseGet(() -> Checked.refused(
                         Status.GENERIC_ERROR,
                         "device=" + device + " of " + settings.resource()
-                                + " does not answer; check the file system it is on"));
+                                + " does not respond; check the file system it is on"));
     }
 
     /** mount follows a link to a disk, and attaches a loop device to a file without being asked to. */
@@ -78,7 +78,7 @@ final class SourceFinder {
                 .orElseGet(() -> Checked.refused(
                         Status.NOT_INSTALLED,
                         "device=" + settings.device() + " of " + settings.resource() + " is "
-                                + (Files.exists(Path.of(device)) ? "no block device" : "not there")
+                                + (Files.exists(Path.of(device)) ? "not a block device" : "missing")
                                 + " on this node; check the disk, its paths, and the name"));
     }
 
@@ -99,7 +99,7 @@ final class SourceFinder {
         boolean silent = completed.timedOut() || completed.notStarted();
         return Checked.refused(
                 silent ? Status.GENERIC_ERROR : Status.NOT_INSTALLED,
-                "device=" + settings.device() + " of " + settings.resource() + " is not found: "
+                "device=" + settings.device() + " of " + settings.resource() + " was not found: "
                         + (silent
                                 ? completed.summary()
                                 : "no disk of this node has " + tag + "; check the disk and its paths"));
@@ -122,7 +122,9 @@ final class SourceFinder {
             return Checked.refused(
                     real.isEmpty() ? Status.GENERIC_ERROR : Status.NOT_INSTALLED,
                     "device=" + settings.device() + " of " + settings.resource()
-                            + (real.isEmpty() ? " does not answer within " + limit.toMillis() + " ms" : " is not there")
+                            + (real.isEmpty()
+                                    ? " does not respond within " + limit.toMillis() + " ms"
+                                    : " does not exist")
                             + "; check the file system it is on");
         }
         String path = real.get().get().toString();

@@ -30,7 +30,9 @@ final class Unconfigured {
             return stop ? new MountStop(call).stop() : refusal;
         }
         if (certainlyNotMounted(call)) {
-            return stop ? call.steps().ok() : Result.notRunning("nothing of it is mounted; " + refusal.reason());
+            return stop
+                    ? call.steps().ok()
+                    : Result.notRunning("nothing is mounted for this resource; " + refusal.reason());
         }
         return stop && isEnoughToUnmount(call) ? new MountStop(call).stop() : refusal;
     }

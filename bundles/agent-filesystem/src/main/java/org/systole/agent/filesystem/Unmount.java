@@ -44,7 +44,9 @@ final class Unmount {
         List<Holder> holders = holders();
         call.settings().termSignals().send(call, killable(holders));
         call.steps()
-                .take("ask to leave: " + Holders.shown(holders), () -> asked.await(POLL, () -> isSettled(deadline)));
+                .take(
+                        "send term_signals to: " + Holders.shown(holders),
+                        () -> asked.await(POLL, () -> isSettled(deadline)));
         while (isMounted() && !deadline.passed() && isBusy()) {
             List<Holder> left = holders();
             call.settings().killSignals().send(call, killable(left));
@@ -98,6 +100,6 @@ final class Unmount {
             return head + last.summary();
         }
         return head + "it is busy; " + Holders.shown(holders())
-                + (call.settings().mayKill() ? "" : " (force_unmount=false, so nobody was ended)");
+                + (call.settings().mayKill() ? "" : " (force_unmount=false, so no process was killed)");
     }
 }

@@ -24,10 +24,10 @@ public final class WatchedFilesystemAgent implements ResourceAgent, ShowsLife {
     WatchedFilesystemAgent(Machine machine) {
         List<Parameter> parameters = new ArrayList<>(Settings.parameters("auto"));
         for (String name : List.of("fsname", "conf_dir")) {
-            parameters.add(
-                    Parameter.optional(name, "", "accepted for older configurations; was for the alarm program"));
+            parameters.add(Parameter.optional(
+                    name, "", "accepted for older configurations; formerly passed to the alarm program"));
         }
-        agent = new MountAgent(machine, "A file system mounted on this node, and the paths to its disk", parameters);
+        agent = new MountAgent(machine, "A mounted file system, with monitoring of the paths to its disk", parameters);
     }
 
     @Override

@@ -138,7 +138,7 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
         disk.must("losetup", "-d", loop);
 
         assertThat(calls.start().reason()).isEmpty();
-        assertThat(calls.start().steps()).extracting(step -> step.what()).contains("it is mounted already");
+        assertThat(calls.start().steps()).extracting(step -> step.what()).contains("already mounted");
         assertThat(calls.monitor().reason()).isEmpty();
         assertThat(calls.stop().reason()).isEmpty();
         assertThat(runs()).isFalse();
@@ -197,7 +197,7 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
         Path elsewhere = Files.createDirectory(disk.dir.resolve("elsewhere"));
         disk.must("mount", device, elsewhere.toString());
 
-        assertThat(calls().start().reason()).contains("mounted on this node already", elsewhere.toString());
+        assertThat(calls().start().reason()).contains("already mounted on this node", elsewhere.toString());
         assertThat(calls().probe().status()).isEqualTo(Status.GENERIC_ERROR);
         assertThat(calls().probe().reason()).contains("but on " + elsewhere);
         assertThat(calls().stop().reason()).isEmpty();
@@ -281,7 +281,7 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
         Files.delete(link);
 
         assertThat(calls.monitor().status()).isEqualTo(Status.GENERIC_ERROR);
-        assertThat(calls.monitor().reason()).contains("not there", "is mounted on");
+        assertThat(calls.monitor().reason()).contains("is missing on this node", "is mounted on");
         assertThat(calls.stop().reason()).isEmpty();
         assertThat(runs()).isFalse();
         assertThat(calls.monitor().status()).isEqualTo(Status.NOT_RUNNING);
@@ -302,7 +302,7 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
 
         assertThat(refused.status()).isEqualTo(Status.GENERIC_ERROR);
         assertThat(refused.reason())
-                .contains("in use by another", "mmp_node_name", one.substring("/dev/".length()), "let the cluster");
+                .contains("in use elsewhere", "mmp_node_name", one.substring("/dev/".length()), "let only the cluster");
         assertThat(disk.mounts()).hasSize(1);
         disk.must("umount", elsewhere.toString());
         assertThat(calls(sameDisk).start().reason()).isEmpty();
@@ -320,13 +320,14 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
         Path file = Files.createFile(disk.dir.resolve("file"));
 
         assertThat(calls("/dev/no-such-disk").start().status()).isEqualTo(Status.NOT_INSTALLED);
-        assertThat(calls("/dev/no-such-disk").start().reason()).contains("device=/dev/no-such-disk", "not there");
-        assertThat(calls("/dev/null").start().reason()).contains("no block device");
+        assertThat(calls("/dev/no-such-disk").start().reason())
+                .contains("device=/dev/no-such-disk", "is missing on this node");
+        assertThat(calls("/dev/null").start().reason()).contains("not a block device");
         assertThat(calls("-L no-such-label").start().reason()).contains("no disk of this node has LABEL=no-such-label");
         assertThat(calls().with("directory", file + "/none").start().reason())
                 .contains("cannot be created", "Not a directory");
         assertThat(calls().with("directory", file.toString()).start().reason())
-                .contains("is no directory", "something else has that name")
+                .contains("is not a directory", "another file has that name")
                 .doesNotContain("mkdir");
         assertThat(calls().with("fstype", "zfs9").start().status()).isEqualTo(Status.NOT_INSTALLED);
         assertThat(calls().with("fstype", "zfs9").start().reason()).contains("fstype=zfs9", "unknown to the kernel");

@@ -254,7 +254,7 @@ class MountStopTest {
         assertThat(holder.waitFor(20, TimeUnit.SECONDS)).isTrue();
         assertThat(Files.readAllLines(received)).containsExactly("HUP", "USR1");
         assertThat(result.steps())
-                .filteredOn(step -> step.what().startsWith("ask to leave"))
+                .filteredOn(step -> step.what().startsWith("send term_signals to"))
                 .singleElement()
                 .satisfies(step -> assertThat(step.took()).isBetween(Duration.ofMillis(500), Duration.ofMillis(4500)));
     }

@@ -90,7 +90,9 @@ class PathMonitorTest {
 
         assertThat(lost.status()).isEqualTo(Status.GENERIC_ERROR);
         assertThat(lost.reason())
-                .contains("all 1 of 1 paths are lost of " + device + " on /san (sda: sda is offline)", "check adapter");
+                .contains(
+                        "all 1 of 1 paths are lost of " + device + " on /san (sda: sda is offline)",
+                        "check the adapter");
         assertThat(ran)
                 .as("nothing is run, least of all something that resets the node")
                 .isEmpty();

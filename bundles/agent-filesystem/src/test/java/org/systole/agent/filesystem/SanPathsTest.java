@@ -127,7 +127,7 @@ class SanPathsTest {
         assertThat(look("auto")).isEqualTo(found("sda", 1));
         write("class/block/sda/device/state", "offline");
         assertThat(look("auto")).isEqualTo(found("sda", 1, "sda is offline"));
-        assertThat(look("multipath").orElseThrow().detail()).contains("no multipath device");
+        assertThat(look("multipath").orElseThrow().detail()).contains("not a multipath device");
     }
 
     @Test

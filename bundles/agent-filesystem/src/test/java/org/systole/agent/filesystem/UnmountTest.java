@@ -130,7 +130,7 @@ class UnmountTest {
 
         assertThat(result.status()).isEqualTo(Status.GENERIC_ERROR);
         assertThat(result.reason())
-                .contains("busy", "process " + holder.pid() + " (sleep, by its cwd)", "force_unmount=false");
+                .contains("busy", "process " + holder.pid() + " (sleep, through its cwd)", "force_unmount=false");
         assertThat(holder.isAlive()).isTrue();
     }
 
@@ -155,7 +155,7 @@ class UnmountTest {
             assertThat(held.available()).isZero();
             assertThat(result.status()).isEqualTo(Status.GENERIC_ERROR);
             assertThat(result.reason())
-                    .contains("process " + ProcessHandle.current().pid() + " (java, by its fd/");
+                    .contains("process " + ProcessHandle.current().pid() + " (java, through its fd/");
         }
         assertThat(calls.stop().reason()).isEmpty();
     }
@@ -204,11 +204,10 @@ class UnmountTest {
         try {
             Result first = calls.within(Duration.ofSeconds(2)).monitor(20);
             assertThat(first.status()).isEqualTo(Status.GENERIC_ERROR);
-            assertThat(first.reason())
-                    .contains("cannot be written to", "did not end", "cannot even be killed: process");
+            assertThat(first.reason()).contains("cannot be written to", "timed out", "cannot be killed: process");
 
             Result second = calls.within(Duration.ofSeconds(2)).monitor(20);
-            assertThat(second.reason()).contains("an earlier probe, still waits for it");
+            assertThat(second.reason()).contains("an earlier I/O check, is still waiting for it");
             assertThat(calls.monitor().status()).as("without touching the disk").isEqualTo(Status.OK);
         } finally {
             disk.must("fsfreeze", "-u", disk.point.toString());

@@ -39,7 +39,7 @@ final class AddressStart {
     private Result start(EarlyQuestion question) throws InterruptedException {
         Iproute ip = new Iproute(commands, deadline);
         Checked<Look> look = steps.take(
-                "look at devices and routes", () -> ip.look(settings.address(), SourceRoutes.destinations(settings)));
+                "list devices and routes", () -> ip.look(settings.address(), SourceRoutes.destinations(settings)));
         if (look.isRefused()) {
             return steps.refused(look);
         }
@@ -58,10 +58,10 @@ final class AddressStart {
 
     private Result alreadyHere(Holding holding, List<Command> sources, Iproute ip) throws InterruptedException {
         if (!settings.nic().isEmpty() && !holding.device().equals(settings.nic())) {
-            return steps.failed("address " + settings.address() + " is on " + holding.device() + " already, not on nic="
+            return steps.failed("address " + settings.address() + " is already on " + holding.device() + ", not on nic="
                     + settings.nic() + "; stop the resource to remove it there");
         }
-        steps.note("it is there already");
+        steps.note("the address is already configured");
         Checked<Boolean> preferred = prefer(sources, ip);
         if (preferred.isRefused()) {
             return steps.refused(preferred);
@@ -72,8 +72,9 @@ final class AddressStart {
 
     private Checked<Boolean> prefer(List<Command> sources, Iproute ip) throws InterruptedException {
         for (Command source : sources) {
-            Checked<Boolean> added =
-                    steps.take("send from it", () -> ip.change("cannot make the address the one to send from", source));
+            Checked<Boolean> added = steps.take(
+                    "set it as the source address",
+                    () -> ip.change("cannot set the address as the preferred source", source));
             if (added.isRefused()) {
                 return added;
             }
@@ -84,14 +85,14 @@ final class AddressStart {
     private Result take(Place place, List<Command> sources, EarlyQuestion question, Iproute ip)
             throws InterruptedException {
         if (settings.asksNetwork()) {
-            Heard heard = steps.take("ask the network for it", () -> question.answer(place.device()));
+            Heard heard = steps.take("check for a duplicate address", () -> question.answer(place.device()));
             if (!heard.owner().isEmpty()) {
-                return steps.failed(
-                        "address " + settings.address() + " is in use on " + place.device() + " by the host with "
-                                + heard.owner() + "; find that host, or set nodad=true if it must not be asked for");
+                return steps.failed("address " + settings.address() + " is in use on " + place.device()
+                        + " by the host with " + heard.owner()
+                        + "; find that host, or set nodad=true to skip duplicate address detection");
             }
             if (!heard.note().isEmpty()) {
-                steps.note("the network could not be asked: " + heard.note());
+                steps.note("duplicate address detection failed: " + heard.note());
             }
         }
         Checked<Boolean> added = steps.take("add it to " + place.device(), () -> add(place, ip));
@@ -154,9 +155,9 @@ final class AddressStart {
         if (settings.inBackground()) {
             announcer.begin(settings.address(), telling);
         } else {
-            String trouble = steps.take("tell the neighbours", telling::tell);
+            String trouble = steps.take("announce the address", telling::tell);
             if (!trouble.isEmpty()) {
-                steps.note("the neighbours were not told: " + trouble);
+                steps.note("the address was not announced: " + trouble);
             }
         }
     }

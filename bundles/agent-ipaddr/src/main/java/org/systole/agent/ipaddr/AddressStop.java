@@ -32,7 +32,7 @@ final class AddressStop {
     }
 
     Result stop() throws InterruptedException {
-        steps.take("end the announcements", () -> {
+        steps.take("stop the announcements", () -> {
             announcer.end(settings.address());
             return true;
         });
@@ -54,7 +54,7 @@ final class AddressStop {
     }
 
     private Checked<Look> look(Iproute ip) throws InterruptedException {
-        return steps.take("look at devices and routes", () -> ip.look(settings.address(), List.of()));
+        return steps.take("list devices and routes", () -> ip.look(settings.address(), List.of()));
     }
 
     /** Something to take away, and how. */
@@ -70,7 +70,7 @@ final class AddressStop {
         for (Route route : SourceRoutes.of(settings.address(), look.ours())) {
             Command command = SourceRoutes.removal(settings.address(), route);
             removals.add(new Removal(
-                    "no longer send from it to " + route.destination(),
+                    "remove the source route to " + route.destination(),
                     ip -> ip.change("cannot remove the route to " + route.destination(), command)));
         }
         for (Holding holding : Holding.of(settings, look.links())) {
@@ -116,6 +116,6 @@ final class AddressStop {
                 ? "the route to " + routes.get(0).destination() + " with the source " + settings.address() + " is"
                 : "address " + settings.address() + " is on " + left.get(0).device();
         return steps.failed(trouble.map(Result::reason)
-                .orElse(again + " again after it was removed; something else adds it: leave it to the cluster alone"));
+                .orElse(again + " again after it was removed; something else adds it: let only the cluster manage it"));
     }
 }

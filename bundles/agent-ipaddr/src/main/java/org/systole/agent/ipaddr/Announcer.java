@@ -41,8 +41,8 @@ final class Announcer implements AutoCloseable {
             String trouble = telling.tell();
             if (!trouble.isEmpty()) {
                 log.warn(
-                        "SY-1411 The neighbours of {} were not told where it is, so clients may take half a "
-                                + "minute to find it: {}",
+                        "SY-1411 Cannot announce address {} to its neighbours, so clients may take half a minute to"
+                                + " reach it: {}",
                         address,
                         trouble);
             }

@@ -36,7 +36,7 @@ final class Beside<T> implements AutoCloseable {
         } catch (TimeoutException e) {
             return Optional.empty();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("work beside an operation failed: " + e.getCause(), e.getCause());
+            throw new IllegalStateException("a background task of an operation failed: " + e.getCause(), e.getCause());
         }
     }
 

@@ -21,7 +21,7 @@ final class CloneCheck {
         boolean several = !meta.getOrDefault("clone_max", "1").matches("[01]");
         return several && !settings.isOnLoopback()
                 ? refuse(resource + " is in a clone, so several nodes would have " + settings.address()
-                        + "; take it out of the clone, or set unique_clone_address=true and globally-unique=true")
+                        + "; remove it from the clone, or set unique_clone_address=true and globally-unique=true")
                 : Optional.empty();
     }
 

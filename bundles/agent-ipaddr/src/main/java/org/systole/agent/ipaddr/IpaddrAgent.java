@@ -30,7 +30,7 @@ import org.systole.api.process.Ticker;
         property = {ResourceAgent.TYPE + "=ocf:heartbeat:IPaddr", ResourceAgent.TYPE + "=ocf:heartbeat:IPaddr2"})
 public final class IpaddrAgent implements ResourceAgent, ShowsLife {
     private static final Metadata METADATA = new Metadata(
-            "An IP address that moves between nodes, announced to its neighbours",
+            "A floating IP address that moves between nodes and is announced to its neighbours",
             Settings.PARAMETERS,
             Map.of(
                     Operation.START, Duration.ofSeconds(20),
@@ -99,7 +99,7 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
                 records.recall(request).flatMap(had -> NetworkNamespace.processWith(settings.address()));
         if (process.isPresent()) {
             return Result.failed(missing + ", but the namespace of process " + process.get() + " still has "
-                    + settings.address() + "; end that process");
+                    + settings.address() + "; stop that process");
         }
         records.forget(request);
         return request.operation() == Operation.STOP ? Result.ok() : Result.notRunning(missing);
@@ -127,7 +127,7 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
         if (recorded.isPresent() || !records.isReliable()) {
             return refusal;
         }
-        return stop ? Result.ok() : Result.notRunning("it had no address here; " + refusal.reason());
+        return stop ? Result.ok() : Result.notRunning("the resource has no address on this node; " + refusal.reason());
     }
 
     private Result carryOut(Request request, Settings settings) throws InterruptedException {
@@ -140,7 +140,8 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
             case VALIDATE -> validate(settings, deadline, steps);
             case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
                     Status.UNIMPLEMENTED,
-                    "an address knows no " + request.operation().key());
+                    "the IP address agent does not support "
+                            + request.operation().key());
         };
     }
 
@@ -183,7 +184,7 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
     }
 
     private Result monitor(Settings settings, Deadline deadline, Steps steps) throws InterruptedException {
-        Checked<Look> look = steps.take("look at devices and routes", () -> new Iproute(commands(settings), deadline)
+        Checked<Look> look = steps.take("list devices and routes", () -> new Iproute(commands(settings), deadline)
                 .look(settings.address(), List.of()));
         if (look.isRefused()) {
             return steps.refused(look);
@@ -207,12 +208,12 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
                     "address " + settings.address() + " is on " + holding.device() + ", not on nic=" + settings.nic());
         }
         if (holding.address().marks().contains("dadfailed")) {
-            return Optional.of(
-                    "address " + settings.address() + " is unusable: the kernel found another host that has it");
+            return Optional.of("address " + settings.address()
+                    + " is unusable: the kernel detected another host with the same address");
         }
         return Place.usable(holding.device(), look.links())
                 .or(() -> SourceRoutes.missing(settings, look.ours()))
-                .map(why -> "address " + settings.address() + " is here, but " + why);
+                .map(why -> "address " + settings.address() + " is on this node, but " + why);
     }
 
     /** The device is not looked at: it may be missing on this node and there on the others. */

@@ -60,7 +60,7 @@ final class Iproute {
         try {
             List<Object> answers = Json.parseAll(completed.out());
             if (answers.size() != questions) {
-                throw new IllegalArgumentException(answers.size() + " answers to " + questions + " questions");
+                throw new IllegalArgumentException(answers.size() + " responses to " + questions + " queries");
             }
             List<List<Route>> routes = answers.subList(2, questions).stream()
                     .map(answer -> Route.of(answer, bits))
@@ -73,8 +73,8 @@ final class Iproute {
         } catch (IllegalArgumentException e) {
             return Checked.refused(
                     Status.NOT_INSTALLED,
-                    "the answer of " + String.join(" ", completed.command())
-                            + " is not understood; iproute2 4.19 or later is needed: " + e.getMessage());
+                    "the output of " + String.join(" ", completed.command())
+                            + " cannot be parsed; iproute2 4.19 or later is required: " + e.getMessage());
         }
     }
 

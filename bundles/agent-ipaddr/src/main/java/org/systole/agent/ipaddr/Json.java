@@ -23,7 +23,7 @@ final class Json {
         Object value = json.value();
         json.space();
         if (json.at < text.length()) {
-            throw json.wrong("the end");
+            throw json.wrong("the end of the input");
         }
         return value;
     }
@@ -169,7 +169,7 @@ final class Json {
     }
 
     private IllegalArgumentException wrong(String expected) {
-        return new IllegalArgumentException("expected " + expected + " at character " + at + " of JSON that is "
-                + text.length() + " long: " + text.substring(0, Math.min(80, text.length())));
+        return new IllegalArgumentException("expected " + expected + " at character " + at + " of JSON text of length "
+                + text.length() + ": " + text.substring(0, Math.min(80, text.length())));
     }
 }

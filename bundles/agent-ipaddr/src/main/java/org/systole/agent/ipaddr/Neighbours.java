@@ -55,7 +55,7 @@ final class Neighbours {
         if (answer instanceof Answer.Trouble trouble) {
             return new Heard("", trouble.why());
         }
-        return new Heard("", answer instanceof Answer.Silence ? "" : "this machine is too busy to send a question");
+        return new Heard("", answer instanceof Answer.Silence ? "" : "this machine is too busy to send a probe");
     }
 
     private Heard askRaw(String device, Address address) throws InterruptedException {
@@ -108,7 +108,7 @@ final class Neighbours {
         try (InputStream stream = Neighbours.class.getResourceAsStream("neighbours.py")) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException("neighbours.py is missing in this bundle", e);
+            throw new UncheckedIOException("neighbours.py is missing from this bundle", e);
         }
     }
 }

@@ -20,15 +20,16 @@ record Place(String device, int prefix) {
         if (settings.nic().isEmpty() && subnet.isEmpty()) {
             return Checked.refused(
                     Status.NOT_INSTALLED,
-                    "address " + settings.address() + " is in no subnet of this node, which has " + shown(links)
-                            + "; give nic and cidr_netmask, or correct ip");
+                    "address " + settings.address() + " is not in any subnet of this node, which has " + shown(links)
+                            + "; set nic and cidr_netmask, or correct ip");
         }
         String device = subnet.map(Route::device).orElse(settings.nic());
         if (device.equals(Holding.LOOPBACK) && !settings.isOnLoopback()) {
             return Checked.refused(
                     Status.NOT_INSTALLED,
-                    "address " + settings.address() + " is routed to the loopback device, where no neighbour finds"
-                            + " it; set nic=lo if that is meant, or name another device");
+                    "address " + settings.address()
+                            + " is routed to the loopback device, where other hosts cannot reach it; set nic=lo if"
+                            + " that is intended, or specify another device");
         }
         int prefix = settings.prefix()
                 .orElse(subnet.map(Route::prefix).orElse(settings.address().bits()));
@@ -60,7 +61,7 @@ record Place(String device, int prefix) {
         if (link.isEmpty()) {
             return Optional.of("there is no device " + device + " on this node, which has "
                     + links.stream().map(Link::name).collect(Collectors.joining(", "))
-                    + "; correct nic, or make the device");
+                    + "; correct nic, or create the device");
         }
         if (!link.get().isUp()) {
             return Optional.of("device " + device + " is down; bring it up: ip link set " + device + " up");

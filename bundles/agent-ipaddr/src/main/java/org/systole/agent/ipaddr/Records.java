@@ -41,7 +41,11 @@ final class Records {
             Files.createDirectories(directory);
             Files.writeString(file(request), address, StandardCharsets.US_ASCII);
         } catch (IOException e) {
-            log.warn("SY-1412 It is not written down that {} has {}: {}", request.resource(), address, e.toString());
+            log.warn(
+                    "SY-1412 Cannot record that resource {} has address {}: {}",
+                    request.resource(),
+                    address,
+                    e.toString());
         }
     }
 
@@ -49,7 +53,7 @@ final class Records {
         try {
             Files.deleteIfExists(file(request));
         } catch (IOException e) {
-            log.warn("SY-1413 The record of {} stays: {}", request.resource(), e.toString());
+            log.warn("SY-1413 Cannot remove the address record of {}: {}", request.resource(), e.toString());
         }
     }
 
@@ -60,7 +64,7 @@ final class Records {
                             .strip())
                     : Optional.empty();
         } catch (IOException e) {
-            log.warn("SY-1414 The record of {} cannot be read: {}", request.resource(), e.toString());
+            log.warn("SY-1414 Cannot read the address record of {}: {}", request.resource(), e.toString());
             return Optional.empty();
         }
     }

@@ -29,44 +29,48 @@ record Settings(Request request) {
     private static final int LABEL_LIMIT = 15;
 
     static final List<Parameter> PARAMETERS = List.of(
-            Parameter.required("ip", "the address, of version 4 or 6, as a number"),
+            Parameter.required("ip", "the IPv4 or IPv6 address, in numeric form"),
             Parameter.optional(
                     "cidr_netmask",
                     "",
-                    "its prefix length, or a dotted netmask; by default that of the subnet it is in"),
-            Parameter.optional("netmask", "", "the same, as older configurations call it"),
-            Parameter.optional("nic", "", "the network device; by default the one whose subnet the address is in"),
+                    "prefix length or dotted netmask; by default that of the subnet that contains the address"),
+            Parameter.optional("netmask", "", "older name of cidr_netmask"),
+            Parameter.optional("nic", "", "the network device; by default the one whose subnet contains the address"),
             Parameter.optional(
-                    "broadcast", "", "broadcast address; + (the default) is the last one of the subnet, - the first"),
-            Parameter.optional("iflabel", "", "label of the address, shown as DEVICE:LABEL; version 4 only"),
+                    "broadcast",
+                    "",
+                    "broadcast address; + (the default) is the last address of the subnet, - the first"),
+            Parameter.optional("iflabel", "", "label of the address, shown as DEVICE:LABEL; IPv4 only"),
             Parameter.optional(
                     "arp_count",
                     "5",
-                    "how often the neighbours are told that the address is here now: by arping "
-                            + "(iputils), or, for version 6"
-                            + " and where arping is missing, by a few lines of python3"),
-            Parameter.optional("arp_interval", "200", "milliseconds between two of these announcements, at least 50"),
-            Parameter.optional("arp_bg", "true", "whether the announcements go on after the start has returned"),
+                    "number of announcements to the neighbours at start; sent with arping (iputils), or with"
+                            + " python3 for IPv6 and if arping is missing"),
+            Parameter.optional("arp_interval", "200", "milliseconds between announcements, at least 50"),
             Parameter.optional(
-                    "nodad",
-                    "false",
-                    "true: take the address without asking the network, for a fifth of a second, whether "
-                            + "somebody has it"),
-            Parameter.optional("noprefixroute", "false", "true: make no route to the subnet together with the address"),
+                    "arp_bg",
+                    "true",
+                    "whether the announcements continue in the background after the start has returned"),
+            Parameter.optional("nodad", "false", "true: skip duplicate address detection, which takes 0.2 seconds"),
+            Parameter.optional(
+                    "noprefixroute", "false", "true: do not create a route to the subnet when the address is added"),
             Parameter.optional(
                     "preferred_source",
                     "",
-                    "where this node sends to from the address: default, or networks such as 10.2.0.0/16, separated by"
-                            + " commas; by default the kernel chooses"),
+                    "destinations for which this node uses the address as its source: default, or networks such as"
+                            + " 10.2.0.0/16, separated by commas; by default the kernel chooses"),
             Parameter.optional("preferred_lft", "forever", "seconds for which the address is preferred as a source"),
             Parameter.optional("run_arping", "", "accepted for older configurations; announcements are always sent"),
-            Parameter.optional("arp_sender", "", "accepted for older configurations; the way to send is chosen here"),
+            Parameter.optional(
+                    "arp_sender", "", "accepted for older configurations; the sender is chosen automatically"),
             Parameter.optional("send_arp_opts", "", "has no effect; requests and replies are both sent"),
             Parameter.optional("mac", "", "has no effect; belongs to CLUSTERIP, which is not supported"),
             Parameter.optional("clusterip_hash", "", "has no effect; belongs to CLUSTERIP, which is not supported"),
-            Parameter.optional("arp_count_refresh", "0", "announcements at each recurring monitor"),
+            Parameter.optional("arp_count_refresh", "0", "number of announcements at each recurring monitor"),
             Parameter.optional(
-                    "lvs_support", "false", "true: take the address off the loopback device while the resource runs"),
+                    "lvs_support",
+                    "false",
+                    "true: remove the address from the loopback device while the resource runs"),
             Parameter.optional(
                     "lvs_ipv6_addrlabel", "false", "true: label an IPv6 address so that it is not used as a source"),
             Parameter.optional("lvs_ipv6_addrlabel_value", "99", "the number of that label"),
@@ -75,7 +79,7 @@ record Settings(Request request) {
                     "false",
                     "true: each instance of a globally unique clone adds its number to the address"),
             Parameter.optional("flush_routes", "false", "true: flush the route cache after the stop"),
-            Parameter.optional("network_namespace", "", "the network namespace to work in, as ip netns names it"));
+            Parameter.optional("network_namespace", "", "the network namespace to use, as listed by ip netns"));
 
     /** One value that cannot be right, whatever the state of the machine. */
     private record Wrong(String parameter, Result refusal) {}
@@ -102,7 +106,7 @@ record Settings(Request request) {
     /** What is wrong with the parameters as such, whatever the state of the machine. */
     Optional<Result> problem() {
         if (!hasAddress()) {
-            return wrong("ip", "is no address in numbers, such as 192.0.2.1 or 2001:db8::1")
+            return wrong("ip", "is not a numeric IP address, such as 192.0.2.1 or 2001:db8::1")
                     .map(Wrong::refusal);
         }
         boolean begins = request.operation() == Operation.START || request.operation() == Operation.VALIDATE;
@@ -118,10 +122,10 @@ record Settings(Request request) {
         if (everyone
                 || address().number().isAnyLocalAddress()
                 || address().number().isMulticastAddress()) {
-            return wrong("ip", "is no address that one host can have; correct it");
+            return wrong("ip", "is not a valid host address; correct it");
         }
         return address().isVersion6() && address().number().isLinkLocalAddress() && nic().isEmpty()
-                ? wrong("ip", "is link-local, the same on every link; say with nic which one is meant")
+                ? wrong("ip", "is link-local, so its device is ambiguous; specify the device with nic")
                 : Optional.empty();
     }
 
@@ -129,12 +133,13 @@ record Settings(Request request) {
         if (!value("cidr_netmask").isEmpty()
                 && !value("netmask").isEmpty()
                 && !value("cidr_netmask").equals(value("netmask"))) {
-            return wrong("netmask", "is not the same as cidr_netmask=" + value("cidr_netmask") + "; give one of them");
+            return wrong(
+                    "netmask", "is not the same as cidr_netmask=" + value("cidr_netmask") + "; set only one of them");
         }
         if (!mask().isEmpty() && prefix().isEmpty()) {
             return wrong(
                     value("cidr_netmask").isEmpty() ? "netmask" : "cidr_netmask",
-                    "is no prefix length or netmask for " + value("ip") + "; give 1 to "
+                    "is not a valid prefix length or netmask for " + value("ip") + "; use 1 to "
                             + address().bits());
         }
         return Optional.empty();
@@ -148,13 +153,13 @@ record Settings(Request request) {
         }
         return value("network_namespace").matches("|[^/.-][^/]*")
                 ? Optional.empty()
-                : wrong("network_namespace", "is not the name of a namespace; give one that ip netns lists");
+                : wrong("network_namespace", "is not a valid namespace name; use one that ip netns lists");
     }
 
     private Optional<Wrong> numberProblem() {
         for (String name : NUMBERS) {
             if (!value(name).isEmpty() && !value(name).matches("[0-9]{1,6}")) {
-                return wrong(name, "is no number; give 0 to 999999");
+                return wrong(name, "is not a valid number; use 0 to 999999");
             }
         }
         Optional<String> nowhere = SourceRoutes.destinations(this).stream()
@@ -163,8 +168,9 @@ record Settings(Request request) {
         if (nowhere.isPresent()) {
             return wrong(
                     "preferred_source",
-                    "names " + nowhere.get() + ", which is neither default nor a network of the version of ip, such as"
-                            + " " + (address().isVersion6() ? "2001:db8::/32" : "10.2.0.0/16"));
+                    "contains " + nowhere.get()
+                            + ", which is neither default nor a network of the same address family as ip, such as "
+                            + (address().isVersion6() ? "2001:db8::/32" : "10.2.0.0/16"));
         }
         return value("preferred_lft").isEmpty() || value("preferred_lft").matches("forever|[0-9]{1,9}")
                 ? Optional.empty()
@@ -177,15 +183,15 @@ record Settings(Request request) {
                         .filter(broadcast ->
                                 !broadcast.isVersion6() && !address().isVersion6())
                         .isEmpty()) {
-            return wrong("broadcast", "is no broadcast address for " + value("ip"));
+            return wrong("broadcast", "is not a valid broadcast address for " + value("ip"));
         }
         boolean tooLong = (nic() + ":" + label()).length() > LABEL_LIMIT;
         if (!label().isEmpty() && (tooLong || !label().matches("[A-Za-z0-9_.:-]*"))) {
             return wrong(
                     label().equals(value("iflabel")) ? "iflabel" : "nic",
-                    "is no label: letters and digits, with the device at most 15 characters");
+                    "is not a valid label: use letters and digits, at most 15 characters including the device name");
         }
-        return nic().matches("[^/\\s]{0,15}") ? Optional.empty() : wrong("nic", "is no name of a device");
+        return nic().matches("[^/\\s]{0,15}") ? Optional.empty() : wrong("nic", "is not a valid device name");
     }
 
     boolean hasAddress() {

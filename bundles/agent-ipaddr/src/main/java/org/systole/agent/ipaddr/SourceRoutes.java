@@ -41,8 +41,9 @@ final class SourceRoutes {
                 return Checked.refused(
                         Status.NOT_INSTALLED,
                         "preferred_source=" + destinations.get(i) + " of "
-                                + settings.request().resource() + ": this node has no route to exactly that through"
-                                + " one device; add the route, or correct the destination");
+                                + settings.request().resource()
+                                + ": this node has no route to exactly that destination through a single device;"
+                                + " add the route, or correct the destination");
             }
             commands.add(addition(settings.address(), model.get()));
         }
@@ -83,8 +84,8 @@ final class SourceRoutes {
                 .collect(Collectors.joining(", "));
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("it is no longer what this node sends from to " + missing
-                        + ", as its route there is gone; restart the resource");
+                : Optional.of("it is no longer the source address for " + missing
+                        + ", because that route is missing; restart the resource");
     }
 
     /** A route to one host is shown without its prefix length, one to everywhere by its name. */

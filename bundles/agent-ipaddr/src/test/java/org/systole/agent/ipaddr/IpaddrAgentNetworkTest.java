@@ -99,7 +99,7 @@ class IpaddrAgentNetworkTest implements ResourceAgentContract {
         Result result = calls("10.50.0.9").start();
 
         assertThat(result.status()).isEqualTo(Status.NOT_INSTALLED);
-        assertThat(result.reason()).contains("10.50.0.9", "no subnet", "10.99.0.1/24 on eth0", "give nic");
+        assertThat(result.reason()).contains("10.50.0.9", "not in any subnet", "10.99.0.1/24 on eth0", "set nic");
     }
 
     @ParameterizedTest
@@ -169,7 +169,7 @@ class IpaddrAgentNetworkTest implements ResourceAgentContract {
         Result result = calls.start();
 
         assertThat(result.status()).as(result.reason()).isEqualTo(Status.OK);
-        assertThat(result.steps()).extracting(Step::what).noneMatch(what -> what.contains("not told"));
+        assertThat(result.steps()).extracting(Step::what).noneMatch(what -> what.contains("not announced"));
         assertThat(hosts.on(hosts.peer, "neighbour", "show", IP)).contains(macOfNode());
     }
 
@@ -232,7 +232,7 @@ class IpaddrAgentNetworkTest implements ResourceAgentContract {
         }
         hosts.must("ip", "-n", hosts.node, family, "route", "del", "default", "proto", "83");
         assertThat(calls.monitor().status()).isEqualTo(Status.GENERIC_ERROR);
-        assertThat(calls.monitor().reason()).contains("no longer what this node sends from to default");
+        assertThat(calls.monitor().reason()).contains("no longer the source address for default");
         assertThat(calls.stop().reason()).isEmpty();
         assertThat(hosts.on(hosts.node, family, "route", "show")).isEqualTo(before);
     }

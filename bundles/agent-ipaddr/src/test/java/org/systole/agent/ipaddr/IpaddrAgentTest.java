@@ -57,38 +57,38 @@ class IpaddrAgentTest {
     void saysWhenIpSpeaksNoJson() throws Exception {
         AgentCalls calls = calls(0, "1: lo: <LOOPBACK,UP>", "");
 
-        assertThat(calls.monitor().reason()).contains("is not understood", "4.19");
+        assertThat(calls.monitor().reason()).contains("cannot be parsed", "4.19");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "ip, virtual1, is no address",
-        "ip, 10.1.1, is no address",
-        "ip, 10.1.1.256, is no address",
-        "ip, fd00::zz, is no address",
-        "ip, 10.96.0.7/24, is no address",
-        "ip, fe80::1%eth0, is no address",
-        "ip, 0.0.0.0, no address that one host can have",
-        "ip, 255.255.255.255, no address that one host can have",
-        "ip, 224.0.0.1, no address that one host can have",
-        "ip, ::, no address that one host can have",
-        "ip, ff02::1, no address that one host can have",
-        "ip, fe80::1, say with nic",
-        "cidr_netmask, 33, is no prefix length",
-        "cidr_netmask, 0, is no prefix length",
-        "cidr_netmask, 0.0.0.0, is no prefix length",
-        "cidr_netmask, 255.0.255.0, is no prefix length",
-        "nic, eth0/1, is no name",
-        "iflabel, much-too-long-label, is no label",
-        "broadcast, all, is no broadcast",
-        "broadcast, fd00::ff, is no broadcast",
-        "arp_count, many, is no number",
+        "ip, virtual1, is not a numeric IP address",
+        "ip, 10.1.1, is not a numeric IP address",
+        "ip, 10.1.1.256, is not a numeric IP address",
+        "ip, fd00::zz, is not a numeric IP address",
+        "ip, 10.96.0.7/24, is not a numeric IP address",
+        "ip, fe80::1%eth0, is not a numeric IP address",
+        "ip, 0.0.0.0, is not a valid host address",
+        "ip, 255.255.255.255, is not a valid host address",
+        "ip, 224.0.0.1, is not a valid host address",
+        "ip, ::, is not a valid host address",
+        "ip, ff02::1, is not a valid host address",
+        "ip, fe80::1, specify the device with nic",
+        "cidr_netmask, 33, is not a valid prefix length",
+        "cidr_netmask, 0, is not a valid prefix length",
+        "cidr_netmask, 0.0.0.0, is not a valid prefix length",
+        "cidr_netmask, 255.0.255.0, is not a valid prefix length",
+        "nic, eth0/1, is not a valid device name",
+        "iflabel, much-too-long-label, is not a valid label",
+        "broadcast, all, is not a valid broadcast",
+        "broadcast, fd00::ff, is not a valid broadcast",
+        "arp_count, many, is not a valid number",
         "arp_bg, perhaps, neither true nor false",
         "preferred_lft, long, neither forever",
         "preferred_source, 10.2.0.0, neither default nor a network",
         "preferred_source, 2001:db8::/32, neither default nor a network",
         "lvs_support, often, neither true nor false",
-        "network_namespace, ../x, not the name of a namespace"
+        "network_namespace, ../x, not a valid namespace name"
     })
     void refusesAValueThatMakesNoSenseAndNamesIt(String name, String value, String why) throws Exception {
         AgentCalls calls = calls(0, "[]", "").with(name, value);

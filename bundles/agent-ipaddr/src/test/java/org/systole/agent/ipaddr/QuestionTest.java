@@ -114,7 +114,7 @@ class QuestionTest {
         assertThat(result.reason()).isEmpty();
         assertThat(result.steps())
                 .extracting(step -> step.what())
-                .contains("the network could not be asked: this machine is too busy to send a question");
+                .contains("duplicate address detection failed: this machine is too busy to send a probe");
     }
 
     @Test

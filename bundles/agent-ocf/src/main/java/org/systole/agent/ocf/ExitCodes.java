@@ -23,7 +23,7 @@ final class ExitCodes {
             return steps.end(
                     Status.NOT_INSTALLED,
                     completed.command().get(0) + " cannot be run: " + completed.err()
-                            + "; look at its first line, and whether that program is installed");
+                            + "; check its first line (#!) and whether that interpreter is installed");
         }
         if (completed.timedOut() || completed.notStarted()) {
             return steps.failed(completed.summary());
@@ -40,10 +40,10 @@ final class ExitCodes {
     private static String unknown(Completed completed) {
         int code = completed.exit();
         String what = code > SIGNAL && code < SIGNAL + 65
-                ? " was ended by signal " + (code - SIGNAL)
-                : " ended with exit code " + code + ", which means nothing in OCF";
+                ? " was killed by signal " + (code - SIGNAL)
+                : " ended with exit code " + code + ", which is not an OCF exit code";
         String said = reason(completed);
-        return completed.command().get(0) + what + (said.isEmpty() ? "" : "; it said: " + said);
+        return completed.command().get(0) + what + (said.isEmpty() ? "" : "; output: " + said);
     }
 
     /** What the script calls its reason, else the last thing it said; at most 400 characters. */

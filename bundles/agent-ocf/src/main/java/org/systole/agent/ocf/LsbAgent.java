@@ -20,7 +20,7 @@ final class LsbAgent implements ResourceAgent {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Metadata METADATA = new Metadata(
-            "An init script of the Linux Standard Base",
+            "An LSB (Linux Standard Base) init script",
             List.of(),
             Map.of(
                     Operation.START,
@@ -65,7 +65,7 @@ final class LsbAgent implements ResourceAgent {
             case VALIDATE -> Result.ok();
             case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
                     Status.UNIMPLEMENTED,
-                    "an init script knows no " + request.operation().key());
+                    "an init script does not support " + request.operation().key());
         };
     }
 
@@ -163,11 +163,11 @@ final class LsbAgent implements ResourceAgent {
         String also = said.isEmpty() ? "" : ": " + said;
         return switch (completed.exit()) {
             case 0 -> steps.ok();
-            case 1 -> dead("it is dead, and its pid file is left" + also, request, steps);
-            case 2 -> dead("it is dead, and its lock file is left" + also, request, steps);
+            case 1 -> dead("it is dead, but its pid file exists" + also, request, steps);
+            case 2 -> dead("it is dead, but its lock file exists" + also, request, steps);
             case 3 -> steps.end(Status.NOT_RUNNING, "it is not running" + also);
             default -> steps.failed(script.file() + " status ended with exit code " + completed.exit()
-                    + ", which tells nothing" + also);
+                    + ", so the state is unknown" + also);
         };
     }
 

@@ -55,7 +55,7 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
             return described().metadata().metadata();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return OcfMetadata.unknown("interrupted while it was asked what it is");
+            return OcfMetadata.unknown("interrupted while reading the agent's metadata");
         }
     }
 
@@ -80,7 +80,7 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
 
     private Described describe(String stamp) throws InterruptedException {
         Optional<Result> refusal =
-                stamp.isEmpty() ? Optional.of(Result.failed(script.file() + " is gone")) : script.refusal();
+                stamp.isEmpty() ? Optional.of(Result.failed(script.file() + " is missing")) : script.refusal();
         if (refusal.isPresent()) {
             return undescribed(stamp, refusal.get().reason());
         }
@@ -91,12 +91,11 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
             return new Described(stamp, metadata, "", Deadline.in(RETRY, surroundings.ticker()));
         } catch (XMLStreamException e) {
             String how = completed.ok()
-                    ? "what it prints is no description in XML: "
-                            + e.getMessage().replaceAll("\\s+", " ")
+                    ? "its output is not valid XML metadata: " + e.getMessage().replaceAll("\\s+", " ")
                     : completed.summary();
             return undescribed(
                     stamp,
-                    "agent " + script.type() + " does not describe itself: " + how + "; try: " + script.file()
+                    "agent " + script.type() + " provides no metadata: " + how + "; try: " + script.file()
                             + " meta-data");
         }
     }
@@ -127,8 +126,8 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
                 .map(parameter -> new Result(
                         Status.INVALID_PARAMETER,
                         "parameter " + parameter.getKey() + " of " + request.resource()
-                                + " cannot be told to a script: its name may hold letters, digits, _ and -, its value"
-                                + " no zero byte"));
+                                + " cannot be passed to a script: its name may contain only letters, digits, _ and"
+                                + " -, and its value must not contain a NUL byte"));
     }
 
     /** Compares with the description, then asks the script if it can be asked. */
@@ -152,7 +151,8 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
                 Set.of(Operation.START, Operation.STOP, Operation.MONITOR).contains(operation);
         if (!always && !metadata().timeouts().containsKey(operation)) {
             return new Result(
-                    Status.UNIMPLEMENTED, "agent " + script.type() + " does not say that it knows " + operation.key());
+                    Status.UNIMPLEMENTED,
+                    "agent " + script.type() + " does not advertise the action " + operation.key());
         }
         Steps steps = new Steps(surroundings.ticker());
         boolean older = operation == Operation.RELOAD && described().metadata().oldReload();

@@ -35,7 +35,7 @@ record OcfMetadata(String xml, Metadata metadata, boolean oldReload) {
         int start = printed.indexOf("<?xml");
         start = start < 0 ? printed.indexOf("<resource-agent") : start;
         if (start < 0) {
-            throw new XMLStreamException("there is no <resource-agent> in it");
+            throw new XMLStreamException("the <resource-agent> element is missing");
         }
         String xml = printed.substring(start);
         Reader reader = new Reader();

@@ -64,7 +64,7 @@ record Script(String type, Path file, String stamp) {
      */
     Optional<Result> refusal() {
         if (!Files.exists(file)) {
-            throw new AgentGone(file + ", the script of agent " + type + ", is gone; install it again");
+            throw new AgentGone(file + ", the script of agent " + type + ", is missing; reinstall it");
         }
         try {
             PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
@@ -76,11 +76,11 @@ record Script(String type, Path file, String stamp) {
             open = changeable(directory, Files.readAttributes(directory, PosixFileAttributes.class));
             return open.isPresent() || Files.isExecutable(file)
                     ? open
-                    : Optional.of(new Result(
-                            Status.NOT_INSTALLED, file + " is not executable; make it so: chmod 0755 " + file));
+                    : Optional.of(
+                            new Result(Status.NOT_INSTALLED, file + " is not executable; run: chmod 0755 " + file));
         } catch (IOException e) {
             return Optional.of(new Result(
-                    Status.NOT_INSTALLED, file + ", the script of agent " + type + ", cannot be looked at: " + e));
+                    Status.NOT_INSTALLED, file + ", the script of agent " + type + ", cannot be accessed: " + e));
         }
     }
 
@@ -101,7 +101,7 @@ record Script(String type, Path file, String stamp) {
                         : attributes.owner().getName();
         return Optional.of(new Result(
                 Status.INSUFFICIENT_PRIVILEGES,
-                path + " is not run, because " + who + " can change it; as root: chown root " + path + " && chmod go-w "
-                        + path));
+                path + " is not run, because " + who + " can modify it; run as root: chown root " + path
+                        + " && chmod go-w " + path));
     }
 }

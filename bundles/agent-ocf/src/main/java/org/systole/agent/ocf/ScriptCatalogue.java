@@ -162,10 +162,10 @@ public final class ScriptCatalogue {
 
     private void tell(List<String> came, List<String> gone) {
         if (!came.isEmpty()) {
-            log.info("Agents of {} scripts and units are there: {}", came.size(), shown(came));
+            log.info("Added agents for {} scripts and units: {}", came.size(), shown(came));
         }
         if (!gone.isEmpty()) {
-            log.info("Agents of {} scripts and units are gone: {}", gone.size(), shown(gone));
+            log.info("Removed agents for {} scripts and units: {}", gone.size(), shown(gone));
         }
     }
 

@@ -85,13 +85,13 @@ record Settings(
         String name = equals < 0 ? line : line.substring(0, equals).strip();
         String value = equals < 0 ? "" : line.substring(equals + 1).strip();
         if (equals < 0 || !DEFAULTS.containsKey(name)) {
-            problems.add(where + "'" + line + "' is not used; a line is NAME = VALUE, with a name of "
+            problems.add(where + "'" + line + "' is ignored; expected NAME = VALUE, where NAME is one of "
                     + String.join(", ", new TreeSet<>(DEFAULTS.keySet())));
         } else if (!fits(name, value)) {
-            problems.add(where + name + " = " + value + " is not used; "
+            problems.add(where + name + " = " + value + " is ignored; "
                     + (name.equals("native")
-                            ? "names are written as class:provider:type, with spaces between"
-                            : "paths have to be absolute"));
+                            ? "names must have the form class:provider:type and be separated by spaces"
+                            : "paths must be absolute"));
         } else {
             values.put(name, value);
         }

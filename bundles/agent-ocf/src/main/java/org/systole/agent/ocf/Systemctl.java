@@ -80,7 +80,7 @@ final class Systemctl {
     Result failed(String unit, UnitState state, String action, Completed completed) {
         String reason = ExitCodes.reason(completed);
         return steps.failed(unit + " is " + state + " after its " + action + ": "
-                + (reason.isEmpty() ? "systemctl ended with " + completed.exit() : reason)
+                + (reason.isEmpty() ? "systemctl ended with exit code " + completed.exit() : reason)
                 + "; see: journalctl -u " + unit);
     }
 }

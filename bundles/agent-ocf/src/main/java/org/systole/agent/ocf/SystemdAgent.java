@@ -76,7 +76,7 @@ final class SystemdAgent implements AgentTemplate {
             case VALIDATE -> validate(systemd, steps);
             case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
                     Status.UNIMPLEMENTED,
-                    "a unit of systemd knows no " + request.operation().key());
+                    "a systemd unit does not support " + request.operation().key());
         };
     }
 
@@ -127,7 +127,8 @@ final class SystemdAgent implements AgentTemplate {
 
     private Result missing(Steps steps) {
         return steps.end(
-                Status.NOT_INSTALLED, "systemd knows no unit " + unit + "; install it, or: systemctl daemon-reload");
+                Status.NOT_INSTALLED,
+                "systemd cannot find unit " + unit + "; install it, or run: systemctl daemon-reload");
     }
 
     private Result stop(Systemctl systemd, Steps steps) throws InterruptedException {
@@ -196,8 +197,9 @@ final class SystemdAgent implements AgentTemplate {
         starters.addAll(state.value().triggeredBy());
         for (String starter : starters) {
             if (systemd.run("is-enabled", starter).out().strip().equals("enabled")) {
-                return steps.failed(starter + " is started by systemd when the node boots, wherever the cluster runs "
-                        + unit + "; leave it to the cluster: systemctl disable " + starter);
+                return steps.failed(
+                        starter + " is enabled, so systemd starts it at boot regardless of where the cluster runs "
+                                + unit + "; let only the cluster start it: systemctl disable " + starter);
             }
         }
         return steps.ok();

@@ -52,7 +52,7 @@ final class Tracing {
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             removeOld(directory);
         } catch (IOException e) {
-            log.warn("SY-1416 Nothing is traced, as {} cannot be used: {}", directory, e.toString());
+            log.warn("SY-1416 Tracing is disabled because {} cannot be used: {}", directory, e.toString());
             return Optional.empty();
         }
         String time = TIME.format(LocalDateTime.now(surroundings.clock()));
@@ -79,7 +79,7 @@ final class Tracing {
     static void keep(Path place, Request request, Completed completed) {
         String text = String.join(" ", completed.command()) + " for " + request.resource() + "\nexit code "
                 + completed.exit() + " after " + completed.took().toMillis() + " ms"
-                + (completed.timedOut() ? ", killed at its time limit: " + completed.evidence() : "")
+                + (completed.timedOut() ? ", killed after its timeout: " + completed.evidence() : "")
                 + "\n--- standard output\n" + completed.out() + "\n--- standard error\n" + completed.err() + "\n";
         try {
             Files.writeString(place, text, StandardCharsets.UTF_8);

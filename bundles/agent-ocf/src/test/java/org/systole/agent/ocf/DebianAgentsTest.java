@@ -138,12 +138,12 @@ class DebianAgentsTest {
         for (Script script : SCRIPTS.values()) {
             if (script.type().startsWith("ocf:")) {
                 OcfAgent agent = new OcfAgent(script, Path.of("/usr/lib/ocf"), inside());
-                if (agent.metadata().shortDescription().contains("does not describe itself")) {
+                if (agent.metadata().shortDescription().contains("provides no metadata")) {
                     mute.add(agent.metadata().shortDescription());
                 }
                 Result checked = new Call(agent, Map.of()).run(Operation.VALIDATE);
-                if (checked.reason().contains("means nothing in OCF")
-                        || checked.reason().contains("did not end")) {
+                if (checked.reason().contains("is not an OCF exit code")
+                        || checked.reason().contains("timed out")) {
                     odd.add(script.type() + " " + checked);
                 }
             }

@@ -60,7 +60,7 @@ class LsbAgentTest implements ResourceAgentContract {
             assertThat(calls("exit " + code).probe().status()).isEqualTo(Status.NOT_RUNNING);
         }
         assertThat(calls("exit 4").probe().status()).isEqualTo(Status.GENERIC_ERROR);
-        assertThat(calls("echo why; exit 150").monitor().reason()).contains("150, which tells nothing: why");
+        assertThat(calls("echo why; exit 150").monitor().reason()).contains("150, so the state is unknown: why");
     }
 
     @Test

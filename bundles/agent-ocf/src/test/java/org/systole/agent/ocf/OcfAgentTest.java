@@ -178,12 +178,12 @@ class OcfAgentTest implements ResourceAgentContract {
         Result result = calls("Odd", "echo half the story; exit 77").start();
 
         assertThat(result.status()).isEqualTo(Status.GENERIC_ERROR);
-        assertThat(result.reason()).contains("exit code 77, which means nothing in OCF; it said: half the story");
+        assertThat(result.reason()).contains("exit code 77, which is not an OCF exit code; output: half the story");
     }
 
     @Test
     void namesTheSignalThatEndedAScript() throws Exception {
-        assertThat(calls("Shot", "kill -9 $$").start().reason()).contains("was ended by signal 9");
+        assertThat(calls("Shot", "kill -9 $$").start().reason()).contains("was killed by signal 9");
     }
 
     @Test
@@ -193,9 +193,9 @@ class OcfAgentTest implements ResourceAgentContract {
             Files.setPosixFilePermissions(scripts.file("Open"), PosixFilePermissions.fromString(mode));
             Result result = calls("Open").start();
             assertThat(result.status()).isEqualTo(Status.INSUFFICIENT_PRIVILEGES);
-            assertThat(result.reason()).contains("everybody can change it").contains("chmod go-w");
+            assertThat(result.reason()).contains("everybody can modify it").contains("chmod go-w");
         }
-        assertThat(calls("Open").validate().reason()).contains("everybody can change it");
+        assertThat(calls("Open").validate().reason()).contains("everybody can modify it");
         assertThat(marker).doesNotExist();
     }
 
@@ -214,7 +214,7 @@ class OcfAgentTest implements ResourceAgentContract {
         AgentCalls plain = calls("Plain");
         Files.setPosixFilePermissions(scripts.file("Plain"), PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(plain.start().status()).isEqualTo(Status.NOT_INSTALLED);
-        assertThat(plain.start().reason()).contains("is not executable; make it so: chmod 0755");
+        assertThat(plain.start().reason()).contains("is not executable; run: chmod 0755");
 
         Files.writeString(scripts.write("Lost", ""), "#!/no/such/interpreter\n");
         assertThat(calls("Lost").start().status()).isEqualTo(Status.NOT_INSTALLED);
@@ -222,7 +222,7 @@ class OcfAgentTest implements ResourceAgentContract {
 
         AgentCalls gone = calls("Gone", "exit 0");
         Files.delete(scripts.file("Gone"));
-        assertThatThrownBy(gone::stop).isInstanceOf(AgentGone.class).hasMessageContaining("install it again");
+        assertThatThrownBy(gone::stop).isInstanceOf(AgentGone.class).hasMessageContaining("reinstall it");
     }
 
     @Test
@@ -237,7 +237,7 @@ class OcfAgentTest implements ResourceAgentContract {
         assertThat(wide.reason()).hasSizeLessThan(500);
         Result silent = calls("Silent", "exit 1").start();
         assertThat(silent.status()).isEqualTo(Status.GENERIC_ERROR);
-        assertThat(calls("Silent").agent().metadata().shortDescription()).contains("does not describe itself");
+        assertThat(calls("Silent").agent().metadata().shortDescription()).contains("provides no metadata");
     }
 
     @Test
@@ -263,7 +263,7 @@ class OcfAgentTest implements ResourceAgentContract {
 
             assertThat(calls.validate().status()).isEqualTo(Status.GENERIC_ERROR);
             assertThat(calls.validate().reason())
-                    .contains("ocf:test:Mute does not describe itself")
+                    .contains("ocf:test:Mute provides no metadata")
                     .contains("Mute meta-data");
             assertThat(calls.start().status()).isEqualTo(Status.OK);
             assertThat(calls.run(Operation.PROMOTE, 0, false).status()).isEqualTo(Status.UNIMPLEMENTED);
@@ -289,7 +289,7 @@ class OcfAgentTest implements ResourceAgentContract {
 
         assertThat(result.status()).isEqualTo(Status.GENERIC_ERROR);
         assertThat(result.reason())
-                .contains("did not end within")
+                .contains("timed out after")
                 .contains("load ")
                 .contains("Hangs S")
                 .contains("stderr so far: waiting for water");

@@ -155,7 +155,7 @@ class ScriptCatalogueTest {
         assertThat(settings.nativeTypes()).isEmpty();
         assertThat(settings.problems()).hasSize(4).allSatisfy(problem -> assertThat(problem)
                 .contains(Settings.FILE + ":")
-                .contains("is not used"));
+                .contains("is ignored"));
         assertThat(settings.problems().get(1)).contains(Settings.FILE + ":7: 'colour = red'");
     }
 

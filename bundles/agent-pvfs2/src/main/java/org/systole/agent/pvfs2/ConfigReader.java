@@ -41,7 +41,7 @@ final class ConfigReader {
                         "serverconfig=" + settings.serverconfig() + " has no StorageSpace, or its HostID is none of the"
                                 + " addresses in " + settings.fsconfig() + ": "
                                 + config.aliases().values()
-                                + "; make them agree"));
+                                + "; make them match"));
     }
 
     private static Checked<ServerConfig> byAlias(Settings settings, FsConfig config) {
@@ -68,14 +68,14 @@ final class ConfigReader {
                     Status.INVALID_PARAMETER,
                     "port=" + settings.port() + " of " + settings.resource() + ", but " + settings.fsconfig()
                             + " has tcp://" + server.host() + ":" + server.port() + " for " + server.alias()
-                            + "; make them agree");
+                            + "; make them match");
         }
         for (String directory : java.util.List.of(server.data(), server.metadata())) {
             if (!directory.startsWith("/")) {
                 return Checked.refused(
                         Status.NOT_CONFIGURED,
                         "storage space " + directory + " of " + server.alias() + " in " + settings.fsconfig()
-                                + " is a relative path; write an absolute one");
+                                + " is a relative path; specify an absolute path");
             }
         }
         return Checked.of(server);
@@ -86,7 +86,7 @@ final class ConfigReader {
                 .orElseGet(() -> Checked.refused(
                         Status.GENERIC_ERROR,
                         parameter + "=" + path + " cannot be read within " + READ_LIMIT.toMillis()
-                                + " ms; is it on a file system that does not answer?"));
+                                + " ms; is it on a file system that does not respond?"));
     }
 
     private static Checked<String> content(String parameter, String path) {

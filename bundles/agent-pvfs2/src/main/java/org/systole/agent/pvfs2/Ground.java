@@ -40,19 +40,21 @@ final class Ground {
         Set<InetAddress> bound = addresses.of(server.host());
         String where = server.host() + " (" + server.alias() + " in " + settings.fsconfig() + ")";
         if (bound.isEmpty()) {
-            return Optional.of("host " + where + " has no address: the name is not known here; add it to /etc/hosts");
+            return Optional.of("host " + where
+                    + " has no address: the name cannot be resolved on this node; add it to /etc/hosts");
         }
         if (!settings.ip().isEmpty()) {
             Set<InetAddress> asked = addresses.of(settings.ip());
             if (asked.stream().noneMatch(bound::contains)) {
                 return Optional.of("ip=" + settings.ip() + " of " + settings.resource() + " is not the address of "
-                        + where + ", which is " + Addresses.shown(bound) + "; make them agree");
+                        + where + ", which is " + Addresses.shown(bound) + "; make them match");
             }
         }
         return bound.stream().anyMatch(addresses::isLocal)
                 ? Optional.empty()
-                : Optional.of("address " + Addresses.shown(bound) + " of " + where + " is not on this node; start its"
-                        + " address resource here first, by a group or an order and a colocation");
+                : Optional.of("address " + Addresses.shown(bound) + " of " + where
+                        + " is not on this node; start its address resource here first, with a group or with"
+                        + " ordering and colocation constraints");
     }
 
     private Optional<String> storageTrouble(Command create, Deadline deadline) throws InterruptedException {
@@ -67,14 +69,14 @@ final class Ground {
         }
         if (!storage.isAbsent()) {
             return Optional.of(
-                    "half of the storage space is gone: " + (storage.data() ? server.metadata() : server.data())
+                    "half of the storage space is missing: " + (storage.data() ? server.metadata() : server.data())
                             + " is absent or empty while " + (storage.data() ? server.data() : server.metadata())
-                            + " is not; the server would serve without its data, so restore it first");
+                            + " is not; the server would run without its data, so restore it first");
         }
         return settings.mayCreateStorage()
                 ? create(create, deadline)
                 : Optional.of("there is no storage space in " + server.data()
-                        + "; if this server never had one, make it with: " + create
+                        + "; if this server never had one, create it with: " + create
                         + " (or set create_storage=yes); if it had one, the wrong disk is mounted there");
     }
 
@@ -90,6 +92,6 @@ final class Ground {
         if (completed.ok() && !after.isRefused() && after.value().isWhole()) {
             return Optional.empty();
         }
-        return Optional.of("the storage space could not be made: " + completed.summary());
+        return Optional.of("the storage space could not be created: " + completed.summary());
     }
 }

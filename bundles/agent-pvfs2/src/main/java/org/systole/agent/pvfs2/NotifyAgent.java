@@ -25,7 +25,7 @@ public final class NotifyAgent implements ResourceAgent {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private static final Metadata METADATA = new Metadata(
-            "Nothing: stands for a notification that is an alert today",
+            "Does nothing; a placeholder for the notification that the pvfs2-notify alert now sends",
             ServiceNotifier.PARAMETERS,
             Map.of(
                     Operation.START, LIMIT,
@@ -60,11 +60,12 @@ public final class NotifyAgent implements ResourceAgent {
             case STOP -> stop(name);
             case MONITOR -> started.contains(name) || Files.exists(marks.resolve(name))
                     ? Result.ok()
-                    : Result.notRunning("it was not started here since the machine booted");
+                    : Result.notRunning("it has not been started on this node since the machine booted");
             case VALIDATE -> Result.ok();
             case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
                     Status.UNIMPLEMENTED,
-                    "a notification knows no " + request.operation().key());
+                    "the notification agent does not support "
+                            + request.operation().key());
         };
     }
 
@@ -75,7 +76,10 @@ public final class NotifyAgent implements ResourceAgent {
             Files.createDirectories(marks);
             Files.write(marks.resolve(name), List.of());
         } catch (IOException e) {
-            log.info("It is remembered by this process only that {} is started: {}", name, e.toString());
+            log.info(
+                    "Cannot write the state file of {}; only this process records that it is started: {}",
+                    name,
+                    e.toString());
         }
         return Result.ok();
     }
@@ -85,7 +89,7 @@ public final class NotifyAgent implements ResourceAgent {
         try {
             Files.deleteIfExists(marks.resolve(name));
         } catch (IOException e) {
-            log.info("The mark of {} stays: {}", name, e.toString());
+            log.info("Cannot remove the state file of {}: {}", name, e.toString());
         }
         return Result.ok();
     }

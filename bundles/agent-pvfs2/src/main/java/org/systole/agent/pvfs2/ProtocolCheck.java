@@ -74,7 +74,7 @@ final class ProtocolCheck {
     private Verdict connect(Duration limit) {
         InetAddress address = addresses.stream().findFirst().orElse(null);
         if (address == null) {
-            return new Verdict(Outcome.REFUSED, "host " + host + " is not known");
+            return new Verdict(Outcome.REFUSED, "host " + host + " cannot be resolved");
         }
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address, port), (int) Math.max(1, limit.toMillis()));

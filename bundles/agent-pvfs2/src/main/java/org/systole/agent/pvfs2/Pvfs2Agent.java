@@ -26,8 +26,8 @@ import org.systole.api.process.Deadline;
 @Component(service = ResourceAgent.class, property = ResourceAgent.TYPE + "=ocf:external:PVFS2")
 public final class Pvfs2Agent implements ResourceAgent {
     private static final String NO_SERVERCONFIG =
-            "serverconfig is for PVFS2 up to 2.6, and the server on this node takes no second file; give alias, the"
-                    + " server's Alias in fsconfig, instead";
+            "serverconfig is for PVFS2 up to 2.6, and the server on this node does not accept a second file; set"
+                    + " alias to the server's Alias in fsconfig instead";
 
     private static final Metadata METADATA = new Metadata(
             "A PVFS2 (OrangeFS) server with its storage space and address on this node",
@@ -80,7 +80,7 @@ public final class Pvfs2Agent implements ResourceAgent {
             case VALIDATE -> validate(call);
             case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
                     Status.UNIMPLEMENTED,
-                    "a PVFS2 server knows no " + request.operation().key());
+                    "the PVFS2 agent does not support " + request.operation().key());
         };
     }
 
@@ -118,8 +118,8 @@ public final class Pvfs2Agent implements ResourceAgent {
         Optional<String> trouble = new Ground(machine, settings, server, call.addresses(), call.steps())
                 .trouble(create(program.get(), settings), call.deadline());
         trouble = trouble.or(() -> finder.portHolder()
-                .map(holder -> "port " + server.port() + " of " + server.host() + " is taken by " + holder
-                        + "; end it first"));
+                .map(holder -> "port " + server.port() + " of " + server.host() + " is in use by " + holder
+                        + "; stop it first"));
         return trouble.isPresent()
                 ? call.steps().failed(trouble.get())
                 : new ServerStart(machine, finder, check(call, server), server, pidFile(settings), call.steps())
@@ -128,13 +128,13 @@ public final class Pvfs2Agent implements ResourceAgent {
 
     /** A second start would make the running server lose its pid file; so none is tried. */
     private Result alreadyThere(Call call, ServerFinder finder) throws InterruptedException {
-        call.steps().note("it runs already");
+        call.steps().note("already running");
         Result state = monitor(call);
         return state.status() == Status.OK || state.status() == Status.DEGRADED
                 ? new Result(Status.OK, state.reason(), state.steps())
                 : call.steps()
-                        .failed(state.reason() + "; a server that does not answer has to be stopped before it is"
-                                + " started (process "
+                        .failed(state.reason()
+                                + "; a server that does not respond must be stopped before it is started (process "
                                 + finder.find().stream()
                                         .map(s -> s.id().toString())
                                         .toList() + ")");
@@ -152,8 +152,9 @@ public final class Pvfs2Agent implements ResourceAgent {
             }
             if (!finder.find().isEmpty()) {
                 return call.steps()
-                        .failed(settings.name() + " is there again after it was stopped; something else"
-                                + " starts it (init, systemd?): leave it to the cluster alone");
+                        .failed(settings.name()
+                                + " is running again after it was stopped; something else starts it (init,"
+                                + " systemd?): let only the cluster manage it");
             }
         }
         if (pidFile(settings).removeStale()) {
@@ -176,17 +177,17 @@ public final class Pvfs2Agent implements ResourceAgent {
         }
         if (servers.size() > 1) {
             return call.steps()
-                    .failed("more than one process is " + settings.name() + ": "
+                    .failed("more than one process is running as " + settings.name() + ": "
                             + servers.stream()
                                     .map(server -> server.id().toString())
-                                    .toList() + "; stop the resource to end them all");
+                                    .toList() + "; stop the resource to terminate them all");
         }
         if (config.isRefused() || lacksCheckProgram(settings)) {
             Result why = config.isRefused() ? config.refusal() : noCheckProgram(settings);
             // "not installed" would be taken for "not running"
             return call.steps()
-                    .failed(settings.name() + " (process " + servers.get(0).id() + ") runs, but cannot be asked: "
-                            + why.reason());
+                    .failed(settings.name() + " (process " + servers.get(0).id()
+                            + ") is running, but cannot be checked: " + why.reason());
         }
         Result answer = ask(call, check(call, config.value()), servers.get(0));
         if (answer.status() != Status.OK) {
@@ -205,26 +206,28 @@ public final class Pvfs2Agent implements ResourceAgent {
         Deadline askBy = call.deadline().earlierBy(call.deadline().left().dividedBy(10));
         Optional<ServerActivity> before = ServerActivity.of(machine.processes(), server.id());
         Duration first = askBy.left().compareTo(HANGS_AFTER) < 0 ? askBy.left() : HANGS_AFTER;
-        Verdict verdict = call.steps().take("ask the server", () -> check.ask(first));
+        Verdict verdict = call.steps().take("query the server", () -> check.ask(first));
         if (verdict.outcome() == Outcome.SILENT
                 && !askBy.passed()
                 && (verdict.checkWasHeldUp() || !hangs(server, before))) {
-            verdict = call.steps().take("ask longer, as it is at work", () -> check.ask(askBy.left()));
+            verdict = call.steps()
+                    .take("query with a longer timeout, because the server is busy", () -> check.ask(askBy.left()));
         }
         if (verdict.outcome() == Outcome.REFUSED && machine.processes().lives(server.id()) && !askBy.passed()) {
-            verdict = call.steps().take("ask again", () -> check.ask(askBy.left()));
+            verdict = call.steps().take("retry the query", () -> check.ask(askBy.left()));
         }
         if (verdict.outcome() == Outcome.ANSWERED) {
             return call.steps().ok();
         }
         if (!machine.processes().lives(server.id())) {
-            return call.steps().end(Status.NOT_RUNNING, call.settings().name() + " ended while it was asked");
+            return call.steps().end(Status.NOT_RUNNING, call.settings().name() + " exited during the check");
         }
         char state =
                 machine.processes().stat(server.id().pid()).map(Stat::state).orElse('?');
         return call.steps()
-                .failed(call.settings().name() + " (process " + server.id() + ", state " + state + ") lives but "
-                        + (verdict.outcome() == Outcome.SILENT ? "hangs: " : "refuses: ") + verdict.detail());
+                .failed(call.settings().name() + " (process " + server.id() + ", state " + state + ") is running but "
+                        + (verdict.outcome() == Outcome.SILENT ? "does not respond: " : "refuses requests: ")
+                        + verdict.detail());
     }
 
     /** Whether a server that gives no answer does nothing either. */
@@ -328,8 +331,8 @@ public final class Pvfs2Agent implements ResourceAgent {
                 ? "there is no program " + program + " in " + places + " or the PATH; install PVFS2 or set " + parameter
                 : parameter + "=" + path + " is "
                         + (Files.isRegularFile(Path.of(path))
-                                ? "not executable; make it so: chmod +x " + path
-                                : "no program on this node; install PVFS2 there or correct " + parameter);
+                                ? "not executable; run: chmod +x " + path
+                                : "not a program on this node; install PVFS2 there or correct " + parameter);
         return new Result(Status.NOT_INSTALLED, reason);
     }
 }

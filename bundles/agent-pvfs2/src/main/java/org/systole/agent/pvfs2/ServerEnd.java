@@ -35,12 +35,13 @@ final class ServerEnd {
             ids.forEach(processes::terminate);
             Duration half = deadline.left().dividedBy(2);
             Deadline patience = deadline.within(half.compareTo(MOST_PATIENCE) < 0 ? half : MOST_PATIENCE);
-            if (steps.take("end " + shown(ids) + " with SIGTERM", () -> patience.await(POLL, () -> gone(ids)))) {
+            if (steps.take("terminate " + shown(ids) + " with SIGTERM", () -> patience.await(POLL, () -> gone(ids)))) {
                 return Optional.empty();
             }
         }
         ids.forEach(processes::kill);
-        boolean gone = steps.take("end " + shown(ids) + " with SIGKILL", () -> deadline.await(POLL, () -> gone(ids)));
+        boolean gone =
+                steps.take("terminate " + shown(ids) + " with SIGKILL", () -> deadline.await(POLL, () -> gone(ids)));
         return gone ? Optional.empty() : Optional.of(remaining(ids));
     }
 
@@ -56,7 +57,7 @@ final class ServerEnd {
     private String remaining(List<ProcessId> ids) {
         return ids.stream()
                 .filter(processes::lives)
-                .map(id -> "process " + id + " is still there after SIGKILL, in state "
+                .map(id -> "process " + id + " still exists after SIGKILL, in state "
                         + processes.stat(id.pid()).map(ProcessTable.Stat::state).orElse('?') + ", waiting in "
                         + processes
                                 .text(id.pid(), "wchan")

@@ -164,7 +164,7 @@ final class ServerFinder {
                 .filter(pid -> ListeningSockets.held(processes, pid, near))
                 .findFirst()
                 .map(pid -> "process " + pid + " (" + String.join(" ", processes.commandLine(pid)) + ")")
-                .orElse("a process that cannot be seen from here"));
+                .orElse("a process that is not visible from here"));
     }
 
     /** What the pid file says, for a message; empty if it says nothing that misleads. */
@@ -172,7 +172,9 @@ final class ServerFinder {
         return named.map(pid -> {
                     List<String> words = processes.commandLine(pid);
                     return " (the pid file " + settings.pidFile() + " names process " + pid
-                            + (words.isEmpty() ? ", which is gone)" : ", which is " + fileName(words.get(0)) + ")");
+                            + (words.isEmpty()
+                                    ? ", which no longer exists)"
+                                    : ", which is " + fileName(words.get(0)) + ")");
                 })
                 .orElse("");
     }

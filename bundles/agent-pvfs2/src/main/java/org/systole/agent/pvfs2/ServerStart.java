@@ -78,16 +78,14 @@ final class ServerStart {
 
     private Optional<String> confirm(Deadline deadline) throws InterruptedException {
         Confirmation confirmation = new Confirmation();
-        boolean decided = steps.take("wait for an answer", () -> deadline.await(POLL, confirmation::decided));
+        boolean decided = steps.take("wait for a response", () -> deadline.await(POLL, confirmation::decided));
         if (!decided) {
             return Optional.of(
                     confirmation.id == null
                             ? "the server did not come up"
-                            : "process " + confirmation.id + " lives but gives no answer: " + confirmation.last);
+                            : "process " + confirmation.id + " is running but does not respond: " + confirmation.last);
         }
-        return confirmation.answered
-                ? Optional.empty()
-                : Optional.of("the server ended while it was starting" + lastWords());
+        return confirmation.answered ? Optional.empty() : Optional.of("the server exited during startup" + lastWords());
     }
 
     /** What is known so far of the server that was launched. */
@@ -95,7 +93,7 @@ final class ServerStart {
         private ProcessId id;
         private int absences;
         private boolean answered;
-        private String last = "it does not listen yet";
+        private String last = "it is not listening yet";
 
         /** The pid file says where to look first; what is there is examined as any other process. */
         private List<Server> first() {
@@ -130,13 +128,13 @@ final class ServerStart {
     /** The log is on the storage's disk as likely as not, so another process reads it. */
     private String lastWords() throws InterruptedException {
         if (config.logFile().isEmpty()) {
-            return "; its configuration names no LogFile that could say why";
+            return "; its configuration has no LogFile that could show the cause";
         }
         String log = machine.commands()
                 .run(Command.of("tail", "-n", "6", config.logFile()), LOG_LIMIT)
                 .out();
         String reason = ServerWords.reason(log);
-        return "; " + config.logFile() + " says: " + (reason.isEmpty() ? "nothing" : reason);
+        return "; " + config.logFile() + " reports: " + (reason.isEmpty() ? "nothing" : reason);
     }
 
     private Result giveUp(String trouble, Deadline deadline) throws InterruptedException {

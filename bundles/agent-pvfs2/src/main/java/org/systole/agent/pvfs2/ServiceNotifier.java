@@ -30,15 +30,15 @@ public final class ServiceNotifier implements Notifier {
             Parameter.optional(
                     "conf_dir",
                     "",
-                    "directory in which the file pvfs2-notify-quiet.flag mutes one message, and is removed by it"),
+                    "directory of the file pvfs2-notify-quiet.flag, which suppresses one message and is then removed"),
             Parameter.optional("fsname", "", "name of the file system, for the alarm program"),
-            Parameter.optional("title", "Resource Group", "what the message calls the group"),
+            Parameter.optional("title", "Resource Group", "name of the group in the message"),
             Parameter.optional("firsthost", "", "node the group normally runs on"),
-            Parameter.optional("resource", "", "group it is about; by default whatever starts or stops"),
+            Parameter.optional("resource", "", "group to report on; by default any that starts or stops"),
             Parameter.optional(
                     "alarm_program",
                     "/usr/bin/fs-instance-alarm.pl",
-                    "run with --fs-name --ce --type --msg on a failover, if it is there"));
+                    "program to run with --fs-name --ce --type --msg on a failover, if it exists"));
 
     private static final Logger log = LoggerFactory.getLogger(ServiceNotifier.class);
     private static final String FLAG = "pvfs2-notify-quiet.flag";
@@ -78,7 +78,7 @@ public final class ServiceNotifier implements Notifier {
         Completed logged =
                 commands.run(Command.of("logger", "-t", "PVFS2", "-p", "user.notice", "--", text), request.timeout());
         if (!logged.ok()) {
-            return new Delivery.TryAgain("the system's log was not told: " + logged.summary());
+            return new Delivery.TryAgain("cannot write to syslog: " + logged.summary());
         }
         return failover ? alarm(request, text) : new Delivery.Delivered();
     }
@@ -105,7 +105,7 @@ public final class ServiceNotifier implements Notifier {
         try {
             return Files.deleteIfExists(flag);
         } catch (IOException e) {
-            log.warn("SY-1606 {} mutes every message, because it cannot be removed: {}", flag, e.toString());
+            log.warn("SY-1606 {} suppresses every message, because it cannot be removed: {}", flag, e.toString());
             return Files.exists(flag);
         }
     }
@@ -138,6 +138,6 @@ public final class ServiceNotifier implements Notifier {
         return told.ok()
                 ? new Delivery.Delivered()
                 : new Delivery.Refused(
-                        "the alarm program failed, so only the system's log was told: " + told.summary());
+                        "the alarm program failed, so the message went only to syslog: " + told.summary());
     }
 }

@@ -29,25 +29,23 @@ record Settings(
 
     static final List<Parameter> PARAMETERS = List.of(
             Parameter.required("fsconfig", "absolute path of the file system's configuration file"),
-            Parameter.optional(
-                    "alias", "", "which server of the configuration this is, by its Alias (PVFS2 2.7 and later)"),
+            Parameter.optional("alias", "", "the Alias of this server in the configuration file (PVFS2 2.7 and later)"),
             Parameter.optional(
                     "serverconfig",
                     "",
                     "absolute path of the server's own configuration file (up to PVFS2 2.6); instead of alias"),
-            Parameter.optional(
-                    "port", "", "TCP port; by default the one of the configuration, which it has to agree with"),
+            Parameter.optional("port", "", "TCP port; must match the configuration file, which provides the default"),
             Parameter.optional(
                     "ip",
                     "",
-                    "address or host name of the server, which has to be on the node before the server is started; by"
-                            + " default the host of the configuration"),
+                    "address or host name of the server, which must be on the node before the server starts; by"
+                            + " default the host in the configuration file"),
             Parameter.optional(
                     "pidfile",
                     "",
-                    "absolute path the server writes its process id to; by default below /run. Never relied on"),
+                    "absolute path of the server's pid file; by default below /run. The agent never relies on it"),
             Parameter.optional(
-                    "fsname", "", "name of the file system the check asks for; by default the configured one"),
+                    "fsname", "", "name of the file system that the check queries; by default the configured one"),
             Parameter.optional(
                     "server_path",
                     "",
@@ -59,18 +57,18 @@ record Settings(
             Parameter.optional(
                     "create_storage",
                     "no",
-                    "yes: make the storage space at the first start, if it is absent and its file system is mounted"),
+                    "yes: create the storage space at the first start, if it is absent and its file system is"
+                            + " mounted"),
             Parameter.optional(
                     "storage_mount",
                     "",
-                    "mount point of the file system the storage space has to be on; by default any that "
-                            + "is not one of the"
-                            + " system's own, such as / or /var"),
+                    "mount point of the file system that must contain the storage space; by default any except"
+                            + " system file systems such as / or /var"),
             Parameter.optional(
                     "storage_free",
                     "5",
-                    "the monitor warns when less than this percentage of the storage's file system is free; 0 for"
-                            + " never"));
+                    "the monitor warns when less than this percentage of the storage's file system is free; 0"
+                            + " disables the warning"));
 
     static Settings of(Request request) {
         return new Settings(
@@ -132,9 +130,10 @@ record Settings(
     private Optional<Result> unclear() {
         return Optional.of(new Result(
                 alias.isEmpty() ? Status.NOT_CONFIGURED : Status.INVALID_PARAMETER,
-                "give either alias (PVFS2 2.7 and later) or serverconfig (up to 2.6) for " + resource + ", not "
-                        + (alias.isEmpty() ? "none" : "both (alias=" + alias + ", serverconfig=" + serverconfig + ")")
-                        + " of them"));
+                "set either alias (PVFS2 2.7 and later) or serverconfig (up to 2.6) for " + resource
+                        + (alias.isEmpty()
+                                ? "; neither is set"
+                                : ", not both (alias=" + alias + ", serverconfig=" + serverconfig + ")")));
     }
 
     private Optional<Wrong> wrong() {
@@ -161,26 +160,25 @@ record Settings(
                 parameter,
                 path,
                 NAMING.contains(parameter) ? absolute : "",
-                "is a relative path, and there is no directory it is relative to; write " + absolute
-                        + " if that is meant");
+                "is a relative path, which is not supported; specify " + absolute + " if that is intended");
     }
 
     private Optional<Wrong> wrongPort() {
         boolean right = port.isEmpty()
                 || port.matches("[0-9]{1,5}") && Integer.parseInt(port) >= 1 && Integer.parseInt(port) <= 65535;
-        return right ? Optional.empty() : Optional.of(wrong("port", port, "", "is no port; give 1 to 65535"));
+        return right ? Optional.empty() : Optional.of(wrong("port", port, "", "is not a valid port; use 1 to 65535"));
     }
 
     private Optional<Wrong> wrongSwitch() {
         return createStorage.isEmpty() || mayCreateStorage() || isNo(createStorage)
                 ? Optional.empty()
-                : Optional.of(wrong("create_storage", createStorage, "", "is neither yes nor no; give one of them"));
+                : Optional.of(wrong("create_storage", createStorage, "", "is invalid; use yes or no"));
     }
 
     private Optional<Wrong> wrongPercentage() {
         return storageFree.isEmpty() || storageFree.matches("[0-9]{1,2}")
                 ? Optional.empty()
-                : Optional.of(wrong("storage_free", storageFree, "", "is no percentage; give 0 to 99"));
+                : Optional.of(wrong("storage_free", storageFree, "", "is not a valid percentage; use 0 to 99"));
     }
 
     /** How much of the storage's file system should be free, in percent. */

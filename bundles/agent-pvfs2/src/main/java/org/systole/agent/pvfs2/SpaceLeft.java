@@ -38,8 +38,8 @@ final class SpaceLeft {
             return free * 100 < store.getTotalSpace() * percent
                     ? Optional.of("storage space " + place + " has " + free / MIB + " MiB of "
                             + store.getTotalSpace() / MIB + " MiB left, less than " + percent
-                            + " percent (storage_free); a full server acknowledges files that it cannot read back: make"
-                            + " space or enlarge it")
+                            + " percent (storage_free); a full server acknowledges files that it cannot read back:"
+                            + " free some space or enlarge the file system")
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.empty(); // whoever needs it will say what is wrong with it

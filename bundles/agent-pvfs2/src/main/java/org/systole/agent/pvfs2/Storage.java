@@ -50,8 +50,8 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
         return Bounded.run(limit, () -> look(server))
                 .orElseGet(() -> Checked.refused(
                         Status.GENERIC_ERROR,
-                        "the disk under " + server.data() + " and " + server.metadata() + " does not answer within "
-                                + limit.toMillis() + " ms; check it and the way to it"));
+                        "the disk under " + server.data() + " and " + server.metadata() + " does not respond within "
+                                + limit.toMillis() + " ms; check the disk and its paths"));
     }
 
     private static Checked<Storage> look(ServerConfig server) {
@@ -61,7 +61,7 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
                     isFilled(Path.of(server.metadata())),
                     List.of(real(Path.of(server.data())), real(Path.of(server.metadata())))));
         } catch (IOException e) {
-            return Checked.refused(Status.GENERIC_ERROR, "the storage space cannot be looked at: " + e);
+            return Checked.refused(Status.GENERIC_ERROR, "the storage space cannot be accessed: " + e);
         }
     }
 
@@ -111,7 +111,7 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
     private static Optional<String> wrongMount(String place, MountTable table, String wantedPoint) {
         Mount holding = table.holding(place).orElse(null);
         if (holding == null) {
-            return Optional.of("storage space " + place + " is on no mounted file system");
+            return Optional.of("storage space " + place + " is not on a mounted file system");
         }
         String on = "storage space " + place + " is on " + holding.point() + " (" + holding.source() + ")";
         if (!wantedPoint.isEmpty() && !holding.point().equals(wantedPoint)) {
@@ -119,11 +119,12 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
                     + " is mounted below it; mount the storage there first");
         }
         if (wantedPoint.isEmpty() && SYSTEM.contains(holding.point())) {
-            return Optional.of(on + ", the system's own file system, so its own is not mounted; mount it first, or say"
-                    + " storage_mount=" + holding.point() + " if the storage really belongs there");
+            return Optional.of(
+                    on + ", a system file system, so the storage is not mounted; mount it first, or set storage_mount="
+                            + holding.point() + " if the storage really belongs there");
         }
         return holding.readOnly()
-                ? Optional.of(on + ", which is mounted read-only; mount it writable after checking the disk")
+                ? Optional.of(on + ", which is mounted read-only; check the disk, then mount it read-write")
                 : Optional.empty();
     }
 }

@@ -142,7 +142,7 @@ class LegacyScriptBugsTest {
         Result result = server.calls().within(Duration.ofSeconds(2)).monitor();
 
         assertThat(result.status()).isEqualTo(Status.GENERIC_ERROR);
-        assertThat(result.reason()).contains("hangs", "state T", "was killed");
+        assertThat(result.reason()).contains("but does not respond", "state T", "was killed");
         assertThat(result.steps().get(0).took()).isLessThan(Duration.ofSeconds(20));
     }
 
@@ -187,6 +187,6 @@ class LegacyScriptBugsTest {
     void theSystemsOwnFileSystemsAreNoPlaceForStorage() throws Exception {
         Result result = server.calls().without("storage_mount").start();
 
-        assertThat(result.reason()).contains("the system's own file system", "storage_mount=");
+        assertThat(result.reason()).contains("a system file system", "storage_mount=");
     }
 }

@@ -42,7 +42,7 @@ class Pvfs2AgentMountTest {
 
     @Test
     void makesStorageOnlyAfterItsFileSystemIsMounted() throws Exception {
-        assertThat(calls().start().reason()).contains("so its own is not mounted");
+        assertThat(calls().start().reason()).contains("so the storage is not mounted");
         try (Stream<Path> left = Files.list(san)) {
             assertThat(left).isEmpty();
         }

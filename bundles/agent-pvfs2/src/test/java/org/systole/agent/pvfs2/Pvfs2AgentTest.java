@@ -62,7 +62,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
         assertThat(result.steps())
                 .extracting(Step::what)
                 .filteredOn(what -> !what.startsWith("limit not raised"))
-                .containsExactly("check the address", "check the storage", "launch", "wait for an answer");
+                .containsExactly("check the address", "check the storage", "launch", "wait for a response");
     }
 
     @Test
@@ -124,7 +124,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
 
         assertThat(result.status()).isEqualTo(Status.GENERIC_ERROR);
         assertThat(result.reason())
-                .contains("ended while it was starting", server.log().toString(), "does not match storage collection");
+                .contains("exited during startup", server.log().toString(), "does not match storage collection");
         assertThat(runs()).isFalse();
     }
 
@@ -164,7 +164,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
         assertThat(server.byHand("--alias", "v1", copy.toString()).ok()).isTrue();
         await().atMost(StandIn.LONG).until(() -> calls().monitor().status() == Status.OK);
 
-        assertThat(calls().start().steps()).extracting(Step::what).contains("it runs already");
+        assertThat(calls().start().steps()).extracting(Step::what).contains("already running");
         assertThat(calls().stop().reason()).isEmpty();
         assertThat(runs()).isFalse();
     }
@@ -178,8 +178,8 @@ class Pvfs2AgentTest implements ResourceAgentContract {
         Result result = calls().within(Duration.ofMinutes(10)).monitor();
 
         assertThat(result.status()).isEqualTo(Status.GENERIC_ERROR);
-        assertThat(result.reason()).contains("hangs");
-        assertThat(result.steps()).extracting(Step::what).containsExactly("ask the server");
+        assertThat(result.reason()).contains("but does not respond");
+        assertThat(result.steps()).extracting(Step::what).containsExactly("query the server");
     }
 
     /** As on a machine that is too busy: the server is idle because nobody has asked it yet. */
@@ -204,10 +204,10 @@ class Pvfs2AgentTest implements ResourceAgentContract {
         Result warned = calls().with("storage_free", "99").monitor();
 
         assertThat(warned.status()).isEqualTo(Status.DEGRADED);
-        assertThat(warned.reason()).contains(server.data().toString(), "less than 99 percent", "make space");
+        assertThat(warned.reason()).contains(server.data().toString(), "less than 99 percent", "free some space");
         assertThat(calls().with("storage_free", "0").monitor().status()).isEqualTo(Status.OK);
         assertThat(calls().with("storage_free", "99").start().status())
-                .as("it runs already")
+                .as("already running")
                 .isEqualTo(Status.OK);
         assertThat(calls().with("storage_free", "half").validate().reason()).contains("storage_free=half", "0 to 99");
     }
@@ -228,7 +228,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
                 .validate();
 
         assertThat(result.status()).isEqualTo(Status.NOT_CONFIGURED);
-        assertThat(result.reason()).contains("serverconfig", "give alias");
+        assertThat(result.reason()).contains("serverconfig", "set alias");
     }
 
     @Test
@@ -238,7 +238,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
         Result result = calls().within(Duration.ofSeconds(3)).start();
 
         assertThat(result.status()).isEqualTo(Status.GENERIC_ERROR);
-        assertThat(result.reason()).contains("lives but gives no answer");
+        assertThat(result.reason()).contains("is running but does not respond");
         assertThat(runs()).isFalse();
     }
 
@@ -328,7 +328,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
         Result result = calls().with("create_storage", "yes").start();
 
         assertThat(result.reason())
-                .contains("half of the storage space is gone", server.data().toString());
+                .contains("half of the storage space is missing", server.data().toString());
         assertThat(server.data()).doesNotExist();
     }
 
@@ -341,7 +341,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
         assertThat(calls().with("pidfile", "run/x.pid").validate().status()).isEqualTo(Status.INVALID_PARAMETER);
         assertThat(calls().with("port", "70000").validate().reason()).contains("port=70000", "1 to 65535");
         assertThat(calls().with("port", "3335").validate().reason()).contains("port=3335", ":" + server.port);
-        assertThat(calls().with("create_storage", "maybe").validate().reason()).contains("maybe", "yes nor no");
+        assertThat(calls().with("create_storage", "maybe").validate().reason()).contains("maybe", "use yes or no");
         assertThat(calls().with("fsconfig", "/no/fs.conf").validate().status()).isEqualTo(Status.NOT_INSTALLED);
         assertThat(calls().with("server_path", "/no/server").start().status()).isEqualTo(Status.NOT_INSTALLED);
         assertThat(calls().with("check_path", "/no/check").validate().reason()).contains("/no/check", "check_path");
@@ -449,7 +449,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
             AgentCalls mistyped = calls().with("fsconfig", path).without("ip").without("port");
 
             assertThat(mistyped.probe().status()).isEqualTo(Status.GENERIC_ERROR);
-            assertThat(mistyped.probe().reason()).contains("runs, but cannot be asked", "no/fs.conf");
+            assertThat(mistyped.probe().reason()).contains("is running, but cannot be checked", "no/fs.conf");
         }
 
         assertThat(calls().with("fsconfig", "/no/fs.conf").without("ip").stop().reason())

@@ -43,7 +43,7 @@ record WrongParameters(List<Parameter> parameters, Request request) {
                 .map(parameter -> new Result(
                         Status.INVALID_PARAMETER,
                         parameter.getKey() + shown(parameter) + " of " + request.resource()
-                                + " has a line break or another control character in it; write it on one line"))
+                                + " contains a line break or another control character; write it on one line"))
                 .min((one, other) -> one.reason().compareTo(other.reason()));
     }
 

@@ -65,7 +65,7 @@ public interface Notifier {
             public TryAgain {
                 Objects.requireNonNull(reason);
                 if (after.isNegative()) {
-                    throw new IllegalArgumentException("the time to wait is negative: " + after);
+                    throw new IllegalArgumentException("the retry delay is negative: " + after);
                 }
             }
 

@@ -37,7 +37,7 @@ public final class Bounded {
             task.cancel(true);
             throw e;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a look at the file system failed", e.getCause());
+            throw new IllegalStateException("a file system access failed", e.getCause());
         }
     }
 }

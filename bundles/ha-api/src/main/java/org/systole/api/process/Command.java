@@ -261,11 +261,11 @@ public final class Command {
 
         private String end() {
             if (abandoned > 0) {
-                return "did not end within " + took.toMillis() + " ms and cannot even be killed: process " + abandoned
-                        + " waits in the kernel, as for a disk that does not answer";
+                return "timed out after " + took.toMillis() + " ms and cannot be killed: process " + abandoned
+                        + " is blocked in the kernel, for example on a disk that does not respond";
             }
             if (timedOut) {
-                return "did not end within " + took.toMillis() + " ms and was killed";
+                return "timed out after " + took.toMillis() + " ms and was killed";
             }
             return notStarted() ? "could not be started" : "ended with exit code " + exit;
         }

@@ -69,7 +69,7 @@ final class Drain {
         all.writeBytes(head.toByteArray());
         int kept = (int) Math.min(behindHead, HALF_BYTES);
         if (behindHead > HALF_BYTES) {
-            all.writeBytes(("\n[" + (behindHead - HALF_BYTES) + " bytes are left out here]\n")
+            all.writeBytes(("\n[" + (behindHead - HALF_BYTES) + " bytes are omitted here]\n")
                     .getBytes(StandardCharsets.US_ASCII));
         }
         for (long i = behindHead - kept; i < behindHead; i++) {

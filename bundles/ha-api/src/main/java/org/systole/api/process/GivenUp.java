@@ -11,7 +11,7 @@ public final class GivenUp extends InterruptedException {
     private final String evidence;
 
     GivenUp(String evidence) {
-        super("interrupted while a program ran");
+        super("interrupted while a program was running");
         this.evidence = Objects.requireNonNull(evidence);
     }
 

@@ -53,23 +53,23 @@ public final class SecretFile {
             Set<PosixFilePermission> open = EnumSet.copyOf(FOR_OTHERS);
             open.retainAll(Files.getPosixFilePermissions(file));
             if (!open.isEmpty()) {
-                throw new IOException("secret file " + path + " can be read or changed by others; chmod 600 it");
+                throw new IOException("secret file " + path + " is readable or writable by other users; chmod 600 it");
             }
             if (Files.size(file) > LIMIT_BYTES) {
                 throw new IOException("secret file " + path + " is longer than " + LIMIT_BYTES
-                        + " bytes; put nothing but the secret into its first line");
+                        + " bytes; put only the secret on its first line");
             }
             String secret = FileText.lines(Files.readAllBytes(file)).stream()
                     .findFirst()
                     .orElse("");
             if (secret.isEmpty()) {
-                throw new IOException("secret file " + path + " holds nothing in its first line");
+                throw new IOException("secret file " + path + " has an empty first line");
             }
             return secret;
         } catch (NoSuchFileException e) {
             throw new IOException("secret file " + path + " does not exist on this node; every node needs it", e);
         } catch (AccessDeniedException e) {
-            throw new IOException("secret file " + path + " may not be read by this user", e);
+            throw new IOException("secret file " + path + " cannot be read by this user: permission denied", e);
         }
     }
 }

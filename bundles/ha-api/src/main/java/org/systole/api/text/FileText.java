@@ -111,7 +111,7 @@ public final class FileText {
             return Charset.forName(encoding.group(1));
         } catch (IllegalArgumentException e) {
             throw new NoText("its XML declaration names the encoding " + encoding.group(1)
-                    + ", which is unknown here; save it as UTF-8");
+                    + ", which is not supported; save it as UTF-8");
         }
     }
 
@@ -124,7 +124,8 @@ public final class FileText {
         }
 
         NoText(Charset charset, long line) {
-            this("line " + line + " is not " + charset.name() + " text; save it as UTF-8, as iconv -t utf-8 does");
+            this("line " + line + " is not " + charset.name()
+                    + " text; save it as UTF-8, for example with iconv -t utf-8");
         }
 
         @Override

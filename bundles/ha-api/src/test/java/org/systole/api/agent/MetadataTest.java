@@ -58,7 +58,7 @@ class MetadataTest {
                 .orElseThrow();
 
         assertThat(refusal.reason())
-                .startsWith("password of web has a line break")
+                .startsWith("password of web contains a line break")
                 .doesNotContain("open", "sesame");
     }
 

@@ -67,7 +67,7 @@ class CommandTest {
         assertThat(completed.timedOut()).isTrue();
         assertThat(completed.exit()).isEqualTo(Completed.KILLED);
         assertThat(completed.out()).isEqualTo("before\n");
-        assertThat(completed.summary()).contains("did not end within").contains("was killed");
+        assertThat(completed.summary()).contains("timed out after").contains("was killed");
         assertThat(Files.readAllLines(pids)).hasSize(2).allSatisfy(CommandTest::awaitEnd);
     }
 
@@ -148,7 +148,7 @@ class CommandTest {
         assertThat(completed.out())
                 .hasSizeBetween(256 * 1024, 256 * 1024 + 60)
                 .startsWith("first\nxxx")
-                .contains("[2737868 bytes are left out here]")
+                .contains("[2737868 bytes are omitted here]")
                 .endsWith("xxx\nlast\n");
     }
 

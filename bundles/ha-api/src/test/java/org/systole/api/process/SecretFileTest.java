@@ -35,7 +35,7 @@ class SecretFileTest {
         assertThatThrownBy(() -> SecretFile.read(folder.resolve("none").toString()))
                 .hasMessageContaining("does not exist");
         String empty = file("rw-------", "\nx\n");
-        assertThatThrownBy(() -> SecretFile.read(empty)).hasMessageContaining("holds nothing");
+        assertThatThrownBy(() -> SecretFile.read(empty)).hasMessageContaining("has an empty first line");
     }
 
     @Test

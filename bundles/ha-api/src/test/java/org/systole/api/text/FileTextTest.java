@@ -68,7 +68,7 @@ class FileTextTest {
 
         assertThatThrownBy(() -> FileText.of(file))
                 .isInstanceOf(CharacterCodingException.class)
-                .hasMessage("line 2 is not UTF-8 text; save it as UTF-8, as iconv -t utf-8 does");
+                .hasMessage("line 2 is not UTF-8 text; save it as UTF-8, for example with iconv -t utf-8");
         assertThatThrownBy(() -> FileText.of("<?xml version='1.0' encoding='klingon'?>".getBytes()))
                 .hasMessageContaining("klingon");
     }

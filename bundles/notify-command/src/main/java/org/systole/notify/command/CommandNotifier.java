@@ -19,7 +19,9 @@ import org.systole.api.process.Command;
 @Component(service = Notifier.class, property = Notifier.TYPE + "=command")
 public final class CommandNotifier implements Notifier {
     private static final List<Parameter> PARAMETERS = List.of(Parameter.required(
-            "program", "absolute path of the program, executable and changeable by its owner alone; on every node"));
+            "program",
+            "absolute path of the program; it must exist on every node, be executable, and be writable"
+                    + " only by its owner"));
 
     private static final int USAGE = 64;
     private static final int TRY_LATER = 75;
@@ -56,18 +58,18 @@ public final class CommandNotifier implements Notifier {
     private static String fault(String program) {
         Path path = Path.of(program);
         if (program.isEmpty() || !path.isAbsolute()) {
-            return "'" + program + "' is no absolute path; write where the program is";
+            return "'" + program + "' is not an absolute path; specify the full path of the program";
         }
         if (!Files.isRegularFile(path) || !Files.isExecutable(path)) {
-            return program + " is no executable file on this node; every node needs it";
+            return program + " is not an executable file on this node; every node needs it";
         }
         try {
             Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
             boolean others = permissions.contains(PosixFilePermission.GROUP_WRITE)
                     || permissions.contains(PosixFilePermission.OTHERS_WRITE);
-            return others ? program + " can be changed by others than its owner; chmod go-w it" : "";
+            return others ? program + " is writable by users other than its owner; chmod go-w it" : "";
         } catch (IOException e) {
-            return program + " cannot be looked at: " + e.getMessage();
+            return program + " cannot be accessed: " + e.getMessage();
         }
     }
 }

@@ -67,9 +67,9 @@ class CommandNotifierTest implements NotifierContract {
 
     @Test
     void aProgramThatIsNotThereOrNotExecutableIsNamed() throws Exception {
-        assertThat(deliver(folder.resolve("none")).toString()).contains("Refused", "none", "no executable file");
-        assertThat(deliver(program(KEEP, "rw-------")).toString()).contains("no executable file");
-        assertThat(deliver(Path.of("relative")).toString()).contains("no absolute path");
+        assertThat(deliver(folder.resolve("none")).toString()).contains("Refused", "none", "not an executable file");
+        assertThat(deliver(program(KEEP, "rw-------")).toString()).contains("not an executable file");
+        assertThat(deliver(Path.of("relative")).toString()).contains("not an absolute path");
     }
 
     private static Delivery deliver(Path program) throws InterruptedException {

@@ -53,9 +53,9 @@ public final class EmailNotifier implements Notifier {
         try {
             return ended.get(limit, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            return new Delivery.TryAgain("the SMTP server did not take the message within " + limit + " ms");
+            return new Delivery.TryAgain("the SMTP server did not accept the message within " + limit + " ms");
         } catch (ExecutionException e) {
-            throw new IllegalStateException("sending a message failed in a way nobody expected", e.getCause());
+            throw new IllegalStateException("sending a message failed unexpectedly", e.getCause());
         } finally {
             close(sockets);
         }
@@ -95,7 +95,7 @@ public final class EmailNotifier implements Notifier {
             try {
                 transport.close();
             } catch (MessagingException e) {
-                log.debug("saying goodbye to {} failed; the message is where it is", settings.where(), e);
+                log.debug("closing the SMTP session with {} failed; delivery is not affected", settings.where(), e);
             }
         }
     }
@@ -109,14 +109,13 @@ public final class EmailNotifier implements Notifier {
         } catch (SendFailedException e) {
             Addressees.Outcome outcome = addressees.failed(id, e);
             if (!outcome.later().isEmpty()) {
-                return new Delivery.TryAgain(
-                        where + " takes the message later for " + String.join(", ", outcome.later()));
+                return new Delivery.TryAgain(where + " deferred the message for " + String.join(", ", outcome.later()));
             }
             if (!outcome.anybody()) {
                 throw e;
             }
             log.warn(
-                    "SY-1605 The others have the message, but it never comes to {}.",
+                    "SY-1605 The message was permanently rejected for {}; the other recipients were accepted.",
                     String.join(", ", outcome.never()));
             return new Delivery.Delivered();
         }
@@ -171,7 +170,7 @@ public final class EmailNotifier implements Notifier {
         try {
             InternetAddress[] addresses = InternetAddress.parse(text, true);
             if (addresses.length == 0 || !text.equals(Letter.oneLine(text))) {
-                throw new AddressException("control characters, or nothing at all");
+                throw new AddressException("it is empty or contains control characters");
             }
             for (InternetAddress address : addresses) {
                 address.validate();
@@ -179,7 +178,7 @@ public final class EmailNotifier implements Notifier {
             return addresses;
         } catch (AddressException e) {
             throw new IllegalArgumentException(
-                    what + " '" + Letter.oneLine(text) + "' is no e-mail address: " + e.getMessage(), e);
+                    what + " '" + Letter.oneLine(text) + "' is not a valid e-mail address: " + e.getMessage(), e);
         }
     }
 
@@ -187,7 +186,7 @@ public final class EmailNotifier implements Notifier {
         try {
             sockets.closeAll();
         } catch (IOException e) {
-            log.debug("closing a connection failed; it is gone anyway", e);
+            log.debug("closing a connection failed; ignored", e);
         }
     }
 }

@@ -13,19 +13,22 @@ import org.systole.api.process.SecretFile;
 record MailSettings(
         String host, int port, Tls tls, String caFile, String user, String password, String from, String prefix) {
     static final List<Parameter> PARAMETERS = List.of(
-            text("smtp_host", "localhost", "SMTP server that takes the message"),
-            text("smtp_port", "", "its port; 25, or 587 with starttls, or 465 with ssl where nothing is said"),
-            text("smtp_tls", "no", "no, starttls (upgraded, or nothing is sent) or ssl (from the first byte)"),
+            text("smtp_host", "localhost", "SMTP server to send the message to"),
+            text("smtp_port", "", "SMTP port; by default 25, or 587 with starttls, or 465 with ssl"),
+            text(
+                    "smtp_tls",
+                    "no",
+                    "no, starttls (nothing is sent unless the upgrade to TLS succeeds) or ssl (TLS from the start)"),
             text(
                     "smtp_ca_file",
                     "",
-                    "certificates in PEM that vouch for the server, instead of those of the Java" + " platform"),
-            text("user", "", "user to log in with; nobody logs in where nothing is said"),
+                    "PEM file of CA certificates to verify the server with, instead of the Java trust store"),
+            text("user", "", "user to log in as; by default no authentication is used"),
             new Parameter(
                     "password", false, true, "", "password of the user; needs smtp_tls unless the server is local"),
             text("password_file", "", "a file of mode 0600 that holds the password"),
-            text("from", "", "sender; systole@ and the name of the delivering node where nothing is said"),
-            text("subject_prefix", "[systole]", "what every subject begins with"));
+            text("from", "", "sender address; by default systole@ followed by the name of the delivering node"),
+            text("subject_prefix", "[systole]", "prefix of every subject"));
 
     /** How the connection is sealed. */
     enum Tls {
@@ -50,8 +53,8 @@ record MailSettings(
         Tls tls = tls(value(parameters, "smtp_tls", "no"));
         String user = value(parameters, "user", "");
         if (!user.isEmpty() && tls == Tls.NO && !isLocal(host)) {
-            throw new IllegalArgumentException("the password of user " + user + " would cross the network to " + host
-                    + " readable; set smtp_tls to starttls or ssl, or use a server on this node");
+            throw new IllegalArgumentException("the password of user " + user + " would be sent to " + host
+                    + " unencrypted; set smtp_tls to starttls or ssl, or use a server on this node");
         }
         return new MailSettings(
                 host,
@@ -84,13 +87,13 @@ record MailSettings(
             case "starttls" -> Tls.STARTTLS;
             case "ssl" -> Tls.SSL;
             default -> throw new IllegalArgumentException(
-                    "parameter smtp_tls=" + word + " is none of no, starttls and ssl");
+                    "parameter smtp_tls=" + word + " is invalid; use no, starttls or ssl");
         };
     }
 
     private static int port(String port) {
         if (!port.matches("\\d{1,5}") || Integer.parseInt(port) < 1 || Integer.parseInt(port) > 65535) {
-            throw new IllegalArgumentException("parameter smtp_port=" + port + " is no port; give 1 to 65535");
+            throw new IllegalArgumentException("parameter smtp_port=" + port + " is not a valid port; use 1 to 65535");
         }
         return Integer.parseInt(port);
     }
@@ -124,6 +127,6 @@ record MailSettings(
 
     @Override
     public String toString() {
-        return "mail from " + from + " by " + where();
+        return "mail from " + from + " via " + where();
     }
 }

@@ -42,7 +42,7 @@ final class Trust {
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(
                     "parameter smtp_ca_file=" + caFile + " cannot be used: " + e.getMessage()
-                            + "; give a readable file of certificates in PEM",
+                            + "; specify a readable file of PEM certificates",
                     e);
         }
     }

@@ -24,18 +24,20 @@ final class Verdict {
 
     static Delivery of(MessagingException failure, MailSettings settings) {
         List<Throwable> chain = chain(failure);
-        String reason = settings.where() + " did not take the message: " + told(chain, settings);
+        String reason = settings.where() + " did not accept the message: " + told(chain, settings);
         Optional<Integer> code =
                 chain.stream().flatMap(each -> code(each).stream()).findFirst();
         boolean certificate = chain.stream().anyMatch(SSLHandshakeException.class::isInstance);
         if (certificate) {
-            return new Delivery.Refused(reason + "; give the certificate of whoever vouches for the server in"
-                    + " smtp_ca_file, and call the server by the name in its certificate");
+            return new Delivery.Refused(
+                    reason + "; put the server's CA certificate in smtp_ca_file, and use the host name in the server's"
+                            + " certificate");
         }
         boolean login = chain.stream().anyMatch(AuthenticationFailedException.class::isInstance);
         boolean noSeal = told(chain, settings).contains("STARTTLS is required");
         boolean forGood = code.map(c -> c >= 500).orElse(login || noSeal);
-        String advice = login ? "; check user and password" : noSeal ? "; set smtp_tls to what it offers" : "";
+        String advice =
+                login ? "; check user and password" : noSeal ? "; set smtp_tls to a mode that the server supports" : "";
         return forGood ? new Delivery.Refused(reason + advice) : new Delivery.TryAgain(reason + advice);
     }
 

@@ -29,10 +29,11 @@ import org.systole.api.notify.Notifier;
 @Component(service = Notifier.class, property = Notifier.TYPE + "=snmp")
 public final class SnmpNotifier implements Notifier {
     private static final Map<OID, String> REPORTS = Map.of(
-            SnmpConstants.usmStatsUnknownUserNames, "it does not know the user; check user",
-            SnmpConstants.usmStatsWrongDigests, "the authentication is wrong; check auth_password and auth_protocol",
-            SnmpConstants.usmStatsDecryptionErrors, "it cannot decrypt; check priv_password and priv_protocol",
-            SnmpConstants.usmStatsUnsupportedSecLevels, "it does not take the user so; check priv_password");
+            SnmpConstants.usmStatsUnknownUserNames, "unknown user; check user",
+            SnmpConstants.usmStatsWrongDigests, "authentication failed; check auth_password and auth_protocol",
+            SnmpConstants.usmStatsDecryptionErrors, "decryption failed; check priv_password and priv_protocol",
+            SnmpConstants.usmStatsUnsupportedSecLevels,
+                    "unsupported security level for this user; check priv_password");
 
     private final long begun = System.nanoTime();
 
@@ -63,7 +64,7 @@ public final class SnmpNotifier implements Notifier {
         } catch (TimeoutException | SocketTimeoutException e) {
             return silent(request.recipient());
         } catch (IOException e) {
-            return new Delivery.TryAgain("nothing can be sent to " + request.recipient() + ": " + e.getMessage());
+            return new Delivery.TryAgain("cannot send to " + request.recipient() + ": " + e.getMessage());
         }
     }
 
@@ -71,7 +72,7 @@ public final class SnmpNotifier implements Notifier {
         try {
             return InetAddress.getByName(host);
         } catch (UnknownHostException e) {
-            throw new CompletionException(new IOException("nobody knows its address", e));
+            throw new CompletionException(new IOException("its host name cannot be resolved", e));
         }
     }
 
@@ -83,7 +84,7 @@ public final class SnmpNotifier implements Notifier {
             if (e.getCause() instanceof IOException known) {
                 throw known;
             }
-            throw new IllegalStateException("sending a message failed in a way nobody expected", e.getCause());
+            throw new IllegalStateException("sending a message failed unexpectedly", e.getCause());
         }
     }
 
@@ -108,15 +109,16 @@ public final class SnmpNotifier implements Notifier {
         if (answer.getType() == PDU.REPORT) {
             OID about = answer.size() > 0 ? answer.get(0).getOid() : new OID();
             return new Delivery.Refused(
-                    station + " refuses the message: " + REPORTS.getOrDefault(about, "it reports " + about));
+                    station + " rejected the message: " + REPORTS.getOrDefault(about, "it reports " + about));
         }
         return answer.getErrorStatus() == PDU.noError
                 ? new Delivery.Delivered()
-                : new Delivery.Refused(station + " refuses the message: " + answer.getErrorStatusText());
+                : new Delivery.Refused(station + " rejected the message: " + answer.getErrorStatusText());
     }
 
     private static Delivery silent(String recipient) {
-        return new Delivery.TryAgain(recipient + " did not acknowledge the message; check that it listens, and takes"
-                + " informs: a wrong community, user or pass phrase is met with silence too");
+        return new Delivery.TryAgain(
+                recipient + " did not acknowledge the message; check that it is listening and accepts informs: a wrong"
+                        + " community, user or passphrase also causes a timeout");
     }
 }

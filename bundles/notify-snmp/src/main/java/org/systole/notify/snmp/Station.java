@@ -38,17 +38,18 @@ record Station(String host, int port, boolean confirmed, String community, Optio
 
     static final List<Parameter> PARAMETERS = List.of(
             Parameter.optional("snmp_version", "2c", "2c or 3"),
-            new Parameter("community", false, true, "", "community of version 2c; public where nothing is said"),
-            Parameter.optional("community_file", "", "a file of mode 0600 that holds it"),
-            Parameter.optional("confirmed", "yes", "no for traps that nobody acknowledges, with version 2c"),
-            Parameter.optional("user", "", "user of version 3"),
+            new Parameter("community", false, true, "", "community for SNMP 2c; public by default"),
+            Parameter.optional("community_file", "", "a file of mode 0600 that holds the community"),
+            Parameter.optional("confirmed", "yes", "no: send unacknowledged traps instead of informs; SNMP 2c only"),
+            Parameter.optional("user", "", "user for SNMP 3"),
             Parameter.optional("auth_protocol", "sha", "md5, sha, sha256 or sha512"),
-            new Parameter("auth_password", false, true, "", "pass phrase that proves the user"),
-            Parameter.optional("auth_password_file", "", "a file of mode 0600 that holds it"),
+            new Parameter("auth_password", false, true, "", "authentication passphrase"),
+            Parameter.optional(
+                    "auth_password_file", "", "a file of mode 0600 that holds the authentication passphrase"),
             Parameter.optional("priv_protocol", "aes", "des, aes or aes256"),
             new Parameter(
-                    "priv_password", false, true, "", "pass phrase that seals the message; without, it is readable"),
-            Parameter.optional("priv_password_file", "", "a file of mode 0600 that holds it"));
+                    "priv_password", false, true, "", "encryption passphrase; without it, messages are not encrypted"),
+            Parameter.optional("priv_password_file", "", "a file of mode 0600 that holds the encryption passphrase"));
 
     /**
      * Of version 3.
@@ -73,14 +74,15 @@ record Station(String host, int port, boolean confirmed, String community, Optio
         if (!address.matches() || port < 1 || port > LAST_PORT) {
             throw new IllegalArgumentException(
                     "recipient '" + request.recipient().replaceAll("\\p{Cntrl}", " ")
-                            + "' is no address, such as nms.example.org or 192.0.2.7:162");
+                            + "' is not a valid address, such as nms.example.org or 192.0.2.7:162");
         }
         String community = secret(request, "community");
         boolean confirmed = word(request, "confirmed", "yes", Map.of("yes", true, "no", false));
         boolean three = word(request, "snmp_version", "2c", Map.of("2c", false, "3", true));
         if (three && !confirmed) {
-            throw new IllegalArgumentException("parameter confirmed=no goes with snmp_version=2c only: a receiver would"
-                    + " have to know the engine of every node");
+            throw new IllegalArgumentException(
+                    "parameter confirmed=no requires snmp_version=2c: with SNMP 3, the receiver would have to"
+                            + " know the engine ID of every node");
         }
         return new Station(
                 address.group(1),
@@ -109,7 +111,7 @@ record Station(String host, int port, boolean confirmed, String community, Optio
         T value = known.get(
                 given.isEmpty() ? otherwise : given.toLowerCase(Locale.ROOT).replace("-", ""));
         if (value == null) {
-            throw new IllegalArgumentException("parameter " + name + "=" + given + " is none of "
+            throw new IllegalArgumentException("parameter " + name + "=" + given + " is invalid; use one of "
                     + known.keySet().stream().sorted().toList());
         }
         return value;
@@ -132,7 +134,7 @@ record Station(String host, int port, boolean confirmed, String community, Optio
         if (secret.length() < SHORTEST_SECRET) {
             throw new IllegalArgumentException("parameter " + name + " is "
                     + (secret.isEmpty() ? "not set" : "shorter than " + SHORTEST_SECRET + " characters")
-                    + "; SNMP 3 demands " + SHORTEST_SECRET);
+                    + "; SNMP 3 requires a length of at least " + SHORTEST_SECRET);
         }
         return secret;
     }

@@ -124,16 +124,16 @@ class SnmpNotifierTest {
             assertThat(send(trapd.address(), "x", user))
                     .isInstanceOf(Delivery.TryAgain.class)
                     .asString()
-                    .contains("a wrong community, user or pass phrase")
+                    .contains("a wrong community, user or passphrase")
                     .doesNotContain("s3cr3t");
         }
     }
 
     @Test
     void badParametersAreNamed() throws InterruptedException {
-        assertThat(refusal(send("ops@example.org", "x"))).contains("is no address");
-        assertThat(refusal(send("127.0.0.1:99999", "x"))).contains("is no address");
-        assertThat(refusal(send("127.0.0.1", "x", "snmp_version", "4"))).contains("none of [2c, 3]");
+        assertThat(refusal(send("ops@example.org", "x"))).contains("is not a valid address");
+        assertThat(refusal(send("127.0.0.1:99999", "x"))).contains("is not a valid address");
+        assertThat(refusal(send("127.0.0.1", "x", "snmp_version", "4"))).contains("use one of [2c, 3]");
         assertThat(refusal(send("127.0.0.1", "x", "snmp_version", "3"))).contains("user is not set");
         assertThat(refusal(send("127.0.0.1", "x", "snmp_version", "3", "user", "a", "auth_password", "short")))
                 .contains("auth_password is shorter than 8")

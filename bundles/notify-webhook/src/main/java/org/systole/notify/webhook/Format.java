@@ -89,7 +89,8 @@ enum Format {
         return Arrays.stream(values())
                 .filter(f -> f.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("parameter format=" + word + " is none of " + words()));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "parameter format=" + word + " is invalid; use one of " + words()));
     }
 
     static String words() {

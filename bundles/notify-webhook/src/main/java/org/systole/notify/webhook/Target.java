@@ -19,17 +19,24 @@ import org.systole.api.process.SecretFile;
  */
 record Target(URI url, String authorization, Format format, String chat, String caFile) {
     static final List<Parameter> PARAMETERS = List.of(
-            Parameter.optional("format", "json", "what the receiver reads: " + Format.words()),
+            Parameter.optional("format", "json", "payload format: " + Format.words()),
             new Parameter(
-                    "secret_url", false, true, "", "the URL where it holds a secret; the recipient is a name then"),
+                    "secret_url",
+                    false,
+                    true,
+                    "",
+                    "the URL, if it contains a secret; the recipient is then only a name"),
             Parameter.optional("secret_url_file", "", "a file of mode 0600 that holds that URL"),
-            Parameter.optional("user", "", "user to log in with"),
+            Parameter.optional("user", "", "user to log in as"),
             new Parameter("password", false, true, "", "password of the user"),
             Parameter.optional("password_file", "", "a file of mode 0600 that holds the password"),
             new Parameter("token", false, true, "", "bearer token to log in with, instead of a user"),
             Parameter.optional("token_file", "", "a file of mode 0600 that holds the token"),
-            Parameter.optional("chat", "", "the room, for telegram: its chat_id"),
-            Parameter.optional("ca_file", "", "certificates in PEM that vouch for the server, instead of Java's"));
+            Parameter.optional("chat", "", "for telegram: the chat_id of the chat"),
+            Parameter.optional(
+                    "ca_file",
+                    "",
+                    "PEM file of CA certificates to verify the server with, instead of the Java trust store"));
 
     /** @throws IllegalArgumentException naming what is wrong */
     static Target of(Request request) {
@@ -42,13 +49,13 @@ record Target(URI url, String authorization, Format format, String chat, String 
         Target target = new Target(url, authorization, format, request.parameter("chat"), request.parameter("ca_file"));
         if (!authorization.isEmpty() && url.getScheme().equalsIgnoreCase("http") && !target.isLocal()) {
             throw new IllegalArgumentException(
-                    "the login would cross the network to " + target + " readable; use https");
+                    "the credentials would be sent to " + target + " unencrypted; use https");
         }
         if (authorization.chars().anyMatch(c -> c < ' ' || c > '~')) {
-            throw new IllegalArgumentException("the token has characters that no HTTP header can hold");
+            throw new IllegalArgumentException("the token contains characters that are invalid in an HTTP header");
         }
         if (format == Format.TELEGRAM && target.chat.isEmpty()) {
-            throw new IllegalArgumentException("parameter chat is not set; telegram needs the chat_id of the room");
+            throw new IllegalArgumentException("parameter chat is not set; telegram needs the chat_id of the chat");
         }
         return target;
     }
@@ -64,16 +71,16 @@ record Target(URI url, String authorization, Format format, String chat, String 
         try {
             url = new URI(text);
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException(what + " is no URL, such as https://chat.example.org/hooks/ha");
+            throw new IllegalArgumentException(what + " is not a valid URL, such as https://chat.example.org/hooks/ha");
         }
         String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
         if (url.getHost() == null || !List.of("http", "https").contains(scheme)) {
-            throw new IllegalArgumentException(what + " is no URL, such as https://chat.example.org/hooks/ha");
+            throw new IllegalArgumentException(what + " is not a valid URL, such as https://chat.example.org/hooks/ha");
         }
         if (url.getUserInfo() != null) {
             throw new IllegalArgumentException("the URL of " + url.getHost()
-                    + " holds a login, which everybody could read; use the parameters user"
-                    + " and password, or password_file");
+                    + " contains credentials, which every user could read; use the parameters user and password, or"
+                    + " password_file");
         }
         return url;
     }

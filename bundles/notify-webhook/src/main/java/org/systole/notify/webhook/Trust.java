@@ -31,7 +31,7 @@ record Trust(String file, long modified) {
     }
 
     private static IllegalArgumentException unusable(String file, Exception why) {
-        return new IllegalArgumentException("parameter ca_file=" + file + " holds no certificates in PEM: " + why, why);
+        return new IllegalArgumentException("parameter ca_file=" + file + " contains no PEM certificates: " + why, why);
     }
 
     SSLContext context() {

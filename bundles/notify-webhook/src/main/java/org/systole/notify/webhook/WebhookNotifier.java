@@ -84,7 +84,7 @@ public final class WebhookNotifier implements Notifier {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(all.getBytes(StandardCharsets.UTF_8));
             return "systole-" + HexFormat.of().formatHex(digest, 0, 12);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
@@ -94,7 +94,7 @@ public final class WebhookNotifier implements Notifier {
         try {
             return verdict(answer.get(Math.max(1, limit), TimeUnit.MILLISECONDS), target);
         } catch (TimeoutException e) {
-            return new Delivery.TryAgain(target + " gave no answer within " + limit + " ms");
+            return new Delivery.TryAgain(target + " did not respond within " + limit + " ms");
         } catch (ExecutionException e) {
             return verdict(e.getCause(), target);
         } finally {
@@ -107,29 +107,29 @@ public final class WebhookNotifier implements Notifier {
         if (status / 100 == 2) {
             return new Delivery.Delivered();
         }
-        String reason = target + " answered " + status;
+        String reason = target + " responded with HTTP status " + status;
         if (status >= 500 || LATER.contains(status)) {
             return new Delivery.TryAgain(reason, RetryAfter.of(response.headers(), Instant.now()));
         }
         return new Delivery.Refused(reason
                 + switch (status) {
                     case 401, 403 -> "; check user, password or token";
-                    case 404, 410 -> "; check the URL, which may have been withdrawn";
+                    case 404, 410 -> "; check the URL, which may have been revoked";
                     case 400, 422 -> "; check the parameter format";
-                    default -> status / 100 == 3 ? "; it has moved, so give its new URL" : "";
+                    default -> status / 100 == 3 ? "; it has moved, so configure its new URL" : "";
                 });
     }
 
     private static Delivery verdict(Throwable failure, Target target) {
         if (failure instanceof SSLHandshakeException) {
             return new Delivery.Refused(
-                    target + " has a certificate that nobody here trusts; give that of whoever vouches"
-                            + " for it in ca_file, and call it by the name in its certificate");
+                    target + " has an untrusted certificate; put its CA certificate in ca_file, and use the host"
+                            + " name in the server's certificate");
         }
         if (failure instanceof IOException) {
             return new Delivery.TryAgain(
                     target + " cannot be reached: " + failure.getClass().getSimpleName());
         }
-        throw new IllegalStateException("posting a message failed in a way nobody expected", failure);
+        throw new IllegalStateException("posting a message failed unexpectedly", failure);
     }
 }

@@ -134,19 +134,19 @@ class WebhookNotifierTest {
         assertThat(send(hook.url("/x"), event("a")))
                 .isInstanceOf(again ? Delivery.TryAgain.class : Delivery.Refused.class)
                 .asString()
-                .contains("answered " + status);
+                .contains("responded with HTTP status " + status);
     }
 
     @Test
     void badParametersAreNamed() throws InterruptedException {
-        assertThat(refusal(send("ops@example.org", event("a")))).contains("is no URL");
-        assertThat(refusal(send("file:///etc/passwd", event("a")))).contains("is no URL");
-        assertThat(refusal(send(hook.url("/"), event("a"), "format", "irc"))).contains("none of json, slack, teams");
+        assertThat(refusal(send("ops@example.org", event("a")))).contains("is not a valid URL");
+        assertThat(refusal(send("file:///etc/passwd", event("a")))).contains("is not a valid URL");
+        assertThat(refusal(send(hook.url("/"), event("a"), "format", "irc"))).contains("use one of json, slack, teams");
         assertThat(refusal(send(hook.url("/"), event("a"), "format", "telegram")))
                 .contains("chat_id");
         assertThat(refusal(send(hook.url("/"), event("a"), "ca_file", "/missing")))
                 .contains("ca_file=/missing");
-        assertThat(refusal(send(hook.url("/"), event("a"), "token", "a\r\nb"))).contains("no HTTP header");
+        assertThat(refusal(send(hook.url("/"), event("a"), "token", "a\r\nb"))).contains("invalid in an HTTP header");
         assertThat(hook.posts()).isEmpty();
     }
 

@@ -21,10 +21,10 @@ public record Login(
         String identityFile) {
     /** The parameters {@link #of} reads, for metadata. */
     public static final List<Parameter> PARAMETERS = List.of(
-            Parameter.optional("ssh_port", "22", "TCP port of SSH"),
-            Parameter.optional("username", "", "user to log in as (login is taken too)"),
+            Parameter.optional("ssh_port", "22", "TCP port for SSH"),
+            Parameter.optional("username", "", "user to log in as (alias: login)"),
             Parameter.optional("login", "", "older name of username"),
-            new Parameter("password", false, true, "", "password of the user (passwd is taken too)"),
+            new Parameter("password", false, true, "", "password of the user (alias: passwd)"),
             new Parameter("passwd", false, true, "", "older name of password"),
             Parameter.optional("password_file", "", "a file of mode 0600 that holds the password"),
             Parameter.optional("password_script", "", "a program that prints the password"),
@@ -33,12 +33,12 @@ public record Login(
             Parameter.optional(
                     "ssh_host_key",
                     "",
-                    "fingerprint the device's key must have, SHA256:..., or that key itself as ssh-keyscan prints it;"
-                            + " every key is taken, and noted, where nothing is said"),
+                    "expected fingerprint of the device's host key (SHA256:...), or the key as ssh-keyscan prints"
+                            + " it; by default any key is accepted and reported"),
             Parameter.optional(
                     "ssh_old_algorithms",
                     "false",
-                    "true allows SHA-1, CBC and ssh-rsa, without which cards of the first generations cannot talk"));
+                    "true allows SHA-1, CBC and ssh-rsa, which early management cards require"));
 
     /** By password alone. */
     public Login(String host, int port, String user, String password, String hostKey, boolean oldAlgorithms) {

@@ -121,7 +121,7 @@ public final class Terminal implements AutoCloseable {
         try {
             done.get(millis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new Trouble(Trouble.Kind.SILENT, "no login at " + login + " by SSH within " + millis + " ms");
+            throw new Trouble(Trouble.Kind.SILENT, "cannot log in as " + login + " over SSH within " + millis + " ms");
         } catch (ExecutionException e) {
             throw reason(e.getCause());
         }
@@ -139,9 +139,9 @@ public final class Terminal implements AutoCloseable {
                 for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
                     screen.add(buffer, n);
                 }
-                screen.end("the device ended the session");
+                screen.end("the device closed the session");
             } catch (IOException e) {
-                screen.end("the connection broke: " + e.getMessage());
+                screen.end("the connection was lost: " + e.getMessage());
             }
         });
     }
@@ -150,21 +150,22 @@ public final class Terminal implements AutoCloseable {
         if (key.isWrong()) {
             return new Trouble(
                     Trouble.Kind.REFUSED,
-                    "the host key of " + login.host() + " is " + key.seen() + " and not " + login.hostKey()
+                    "the host key of " + login.host() + " is " + key.seen() + ", expected " + login.hostKey()
                             + "; nothing was sent to it. If the device was replaced, change ssh_host_key");
         }
         if (cause instanceof UserAuthException) {
             return new Trouble(
                     Trouble.Kind.REFUSED,
-                    login + " may not log in by SSH: " + cause.getMessage()
-                            + "; check username and password, and whether somebody else is logged in");
+                    login + " cannot log in over SSH: " + cause.getMessage()
+                            + "; check username and password, and whether another user is logged in");
         }
-        return new Trouble(Trouble.Kind.SILENT, "no session with " + login + " by SSH: " + cause.getMessage());
+        return new Trouble(
+                Trouble.Kind.SILENT, "cannot open a session with " + login + " over SSH: " + cause.getMessage());
     }
 
     /** Who it is, and the fingerprint of its key. */
     public String description() {
-        return login + " (" + key.seen() + (login.hostKey().isEmpty() ? ", not compared" : "") + ")";
+        return login + " (" + key.seen() + (login.hostKey().isEmpty() ? ", not verified" : "") + ")";
     }
 
     /** Types the text as it is. */
@@ -173,7 +174,7 @@ public final class Terminal implements AutoCloseable {
             keyboard.write(text.getBytes(StandardCharsets.ISO_8859_1));
             keyboard.flush();
         } catch (IOException e) {
-            throw new Trouble(Trouble.Kind.SILENT, "nothing can be typed at " + login + ": " + e.getMessage());
+            throw new Trouble(Trouble.Kind.SILENT, "cannot send input to " + login + ": " + e.getMessage());
         }
     }
 
@@ -199,8 +200,8 @@ public final class Terminal implements AutoCloseable {
             if (!ended.isEmpty() || deadline.passed()) {
                 throw new Trouble(
                         Trouble.Kind.SILENT,
-                        "waited at " + login.host() + " for " + what + "; "
-                                + (ended.isEmpty() ? "it did not come in time" : ended) + "; last seen: " + tail());
+                        "waited at " + login.host() + " for " + what + "; " + (ended.isEmpty() ? "timed out" : ended)
+                                + "; last output: " + tail());
             }
             screen.await(news, deadline.left().toMillis());
         }
@@ -248,7 +249,7 @@ public final class Terminal implements AutoCloseable {
             try {
                 client.disconnect();
             } catch (IOException | RuntimeException e) {
-                log.debug("the farewell to {} failed; the connection is cut", login, e);
+                log.debug("logging out of {} failed; closing the connection", login, e);
             }
             gone.complete(null);
         });
@@ -258,7 +259,7 @@ public final class Terminal implements AutoCloseable {
         } catch (InterruptedException e) {
             interrupted = true;
         } catch (ExecutionException | TimeoutException e) {
-            log.debug("no farewell from {}", login, e);
+            log.debug("{} did not confirm the logout", login, e);
         }
         cut();
         if (interrupted) {
@@ -272,7 +273,7 @@ public final class Terminal implements AutoCloseable {
                 client.getSocket().close();
             }
         } catch (IOException e) {
-            log.debug("cutting the connection to {} failed; it is gone anyway", login, e);
+            log.debug("closing the connection to {} failed; ignored", login, e);
         }
     }
 

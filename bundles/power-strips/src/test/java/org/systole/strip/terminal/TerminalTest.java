@@ -63,7 +63,7 @@ class TerminalTest {
             terminal.enter("exit");
             assertThatThrownBy(() -> terminal.await("a prompt", in(60), PROMPT))
                     .isInstanceOf(Trouble.class)
-                    .hasMessageContaining("ended the session");
+                    .hasMessageContaining("closed the session");
         }
     }
 
@@ -81,7 +81,7 @@ class TerminalTest {
             first.await("the prompt", in(20), PROMPT);
             assertThatThrownBy(() -> Terminal.open(login("s3cr3t", ""), in(20)))
                     .isInstanceOf(Trouble.class)
-                    .hasMessageContaining("somebody else");
+                    .hasMessageContaining("another user");
         }
     }
 

@@ -105,7 +105,7 @@ public final class ApcDriver implements FencingDriver {
         } catch (ExecutionException | TimeoutException e) {
             throw new Trouble(
                     Trouble.Kind.SILENT,
-                    "the name " + name + " of the strip cannot be looked up; better write its address into ip");
+                    "the host name " + name + " of the device cannot be resolved; set ip to its IP address instead");
         }
     }
 }

@@ -51,7 +51,7 @@ final class CommandLine implements Console {
         if (outlet.contains(":") && !outlet.startsWith("1:")) {
             throw new Trouble(
                     Trouble.Kind.REFUSED,
-                    "there is no unit " + outlet.substring(0, outlet.indexOf(':')) + "; write the number of an outlet");
+                    "there is no unit " + outlet.substring(0, outlet.indexOf(':')) + "; specify an outlet number");
         }
         return outlet.substring(outlet.indexOf(':') + 1);
     }
@@ -69,7 +69,7 @@ final class CommandLine implements Console {
 
     private String ask(String command, Deadline deadline) throws Trouble, InterruptedException {
         terminal.enter(command);
-        return terminal.await("an answer to " + command, deadline, List.of(PROMPT))
+        return terminal.await("a response to " + command, deadline, List.of(PROMPT))
                 .text();
     }
 
@@ -82,7 +82,7 @@ final class CommandLine implements Console {
         if (Integer.parseInt(code.group(1)) >= 100) {
             throw new Trouble(
                     code.group(1).equals("101") ? Trouble.Kind.NO_SUCH_COMMAND : Trouble.Kind.REFUSED,
-                    "the strip answered " + command + " with E" + code.group(1) + " "
+                    "the device responded to " + command + " with E" + code.group(1) + " "
                             + code.group(2).strip());
         }
         return true;

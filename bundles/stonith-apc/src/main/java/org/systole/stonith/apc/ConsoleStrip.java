@@ -25,7 +25,7 @@ final class ConsoleStrip implements Strip {
         this.description = "APC strip at " + login.host();
         this.sessions = new Sessions<>(deadline -> {
             Terminal terminal = Terminal.open(login, deadline.within(loginTimeout));
-            description = "APC strip at " + terminal.description() + " by SSH";
+            description = "APC strip at " + terminal.description() + " over SSH";
             return new ConsoleSession(terminal, ticker);
         });
     }
@@ -59,7 +59,7 @@ final class ConsoleStrip implements Strip {
 
     @Override
     public String outletsAreWritten() {
-        return "the number of an outlet, or unit:outlet";
+        return "an outlet number, or unit:outlet";
     }
 
     @Override

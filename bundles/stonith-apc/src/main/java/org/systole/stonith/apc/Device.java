@@ -56,66 +56,73 @@ record Device(
             "snmpwalk_path");
 
     private static final List<Parameter> OURS = List.of(
-            text("ip", "", "address or host name of the strip (ipaddr is taken too); required"),
+            text("ip", "", "address or host name of the device (alias: ipaddr); required"),
             text("ipaddr", "", "older name of ip"),
-            text("ipport", "161", "UDP port of SNMP (udpport and snmp_port are taken too)"),
-            text("udpport", "", "other name of ipport"),
-            text("snmp_port", "", "other name of ipport"),
+            text("ipport", "161", "UDP port for SNMP (aliases: udpport, snmp_port)"),
+            text("udpport", "", "alias of ipport"),
+            text("snmp_port", "", "alias of ipport"),
             text("snmp_version", "1", "1, 2c or 3"),
-            secret("community", "the community that may write, for SNMP 1 and 2c; private where nothing is said"),
+            secret("community", "community with write access, for SNMP 1 and 2c; private by default"),
             text("community_file", "", "a file of mode 0600 that holds the community"),
             text(
                     "transport",
                     "",
-                    "snmp, ssh, or auto: SNMP, and SSH where that does not answer or refuses and a user is known; auto"
-                            + " where nothing is said, but then a user of SNMP 3 is not tried by SSH"),
-            text("username", "", "user of SNMP 3; with SNMP 1 and 2c, of SSH (login is taken too)"),
+                    "snmp, ssh, or auto (the default): SNMP first, then SSH if SNMP times out or is refused and a"
+                            + " user is set; an SNMP 3 user is not tried over SSH by default"),
+            text("username", "", "user for SNMP 3; with SNMP 1 and 2c, the user for SSH (alias: login)"),
             text("login", "", "older name of username"),
-            secret("password", "password of that user; with SNMP 3, 8 characters or more (passwd is taken too)"),
+            secret("password", "password of that user; with SNMP 3, 8 characters or more (alias: passwd)"),
             secret("passwd", "older name of password"),
             text("password_file", "", "a file of mode 0600 that holds that password"),
-            text("password_script", "", "a program that prints that password (passwd_script is taken too)"),
+            text("password_script", "", "a program that prints that password (alias: passwd_script)"),
             text("passwd_script", "", "older name of password_script"),
             text("identity_file", "", "a private key without a passphrase, for SSH"),
-            text("ssh_username", "", "user of SSH, where it is another"),
-            secret("ssh_password", "password of the user of SSH"),
-            text("ssh_password_file", "", "a file of mode 0600 that holds the password of the user of SSH"),
-            text("ssh_port", "", "TCP port of SSH; 22 where nothing is said"),
+            text("ssh_username", "", "user for SSH, if it differs from username"),
+            secret("ssh_password", "password of the SSH user"),
+            text("ssh_password_file", "", "a file of mode 0600 that holds the password of the SSH user"),
+            text("ssh_port", "", "TCP port for SSH; 22 by default"),
             text(
                     "ssh_host_key",
                     "",
-                    "fingerprint the strip's key must have, SHA256:...; every key is taken where" + " nothing is said"),
+                    "expected fingerprint of the device's host key (SHA256:...); by default any key is accepted"),
             text("ssh_old_algorithms", "false", "true allows SHA-1, CBC and ssh-rsa, which old cards need"),
             text(
                     "ssh_login_timeout",
                     "",
-                    "seconds a login by SSH may take; 15 where nothing is said, with transport=ssh login_timeout"),
-            text("snmp_auth_prot", "", "MD5, SHA, SHA224, SHA256, SHA384 or SHA512; MD5 where nothing is said"),
-            text("snmp_priv_prot", "", "DES, AES, AES192 or AES256; DES where nothing is said"),
-            secret("snmp_priv_passwd", "privacy password of SNMP 3, 8 characters or more"),
+                    "SSH login timeout in seconds; 15 by default; with transport=ssh, login_timeout applies if this"
+                            + " is not set"),
+            text("snmp_auth_prot", "", "MD5, SHA, SHA224, SHA256, SHA384 or SHA512; MD5 by default"),
+            text("snmp_priv_prot", "", "DES, AES, AES192 or AES256; DES by default"),
+            secret("snmp_priv_passwd", "privacy password for SNMP 3, 8 characters or more"),
             text("snmp_priv_passwd_file", "", "a file of mode 0600 that holds the privacy password"),
             text("snmp_priv_passwd_script", "", "a program that prints the privacy password"),
-            text("snmp_sec_level", "", "noAuthNoPriv, authNoPriv or authPriv; what the passwords given allow"),
+            text(
+                    "snmp_sec_level",
+                    "",
+                    "noAuthNoPriv, authNoPriv or authPriv; by default derived from the passwords that are set"),
             text(
                     "plug",
                     "",
-                    "outlets, where the configuration maps no node to them: 3, or 1:3, or a name; separated by"
-                            + " commas (port is taken too)"),
+                    "outlets to use if the configuration maps none to the node: 3, or 1:3, or a name; separated by"
+                            + " commas (alias: port)"),
             text("port", "", "older name of plug"),
             text(
                     "switch",
                     "",
-                    "the one of several chained units that the outlets are on; plugs may be written unit:outlet instead"),
-            text("login_timeout", "", "seconds until the strip must have answered; 5 where nothing is said"),
-            text("delay", "", "seconds to wait before each off"),
-            text("power_timeout", "20", "seconds an outlet may take to change"),
-            text("power_wait", "0", "seconds to leave the strip alone after an order, before it is read"));
+                    "number of the chained unit that has the outlets; alternatively, write plugs as unit:outlet"),
+            text("login_timeout", "", "seconds to wait for the device to respond; 5 by default"),
+            text("delay", "", "seconds to wait before each power-off"),
+            text("power_timeout", "20", "seconds to wait for an outlet to change state"),
+            text("power_wait", "0", "seconds to wait after a command before reading the outlet state"));
 
     static final List<Parameter> PARAMETERS = Stream.concat(
                     OURS.stream(),
                     OF_PROGRAMS.stream()
                             .map(name -> text(
-                                    name, "", "for the programs fence_apc and fence_apc_snmp; means nothing here")))
+                                    name,
+                                    "",
+                                    "accepted for compatibility with fence_apc and fence_apc_snmp; has no"
+                                            + " effect")))
             .toList();
 
     /**
@@ -127,7 +134,7 @@ record Device(
         Given given = new Given(parameters);
         String address = given.first("ip", "ipaddr");
         if (address.isEmpty()) {
-            throw new IllegalArgumentException("parameter ip is not set; give the address of the strip");
+            throw new IllegalArgumentException("parameter ip is not set; specify the address of the device");
         }
         Transport transport = transport(given.first("transport"));
         return new Device(
@@ -143,7 +150,7 @@ record Device(
     private static Optional<String> unit(String word) {
         if (!word.matches("([1-9]\\d?)?")) {
             throw new IllegalArgumentException("parameter switch=" + word
-                    + " is no number of a chained unit; give 1 to 99, or write plugs as unit:outlet");
+                    + " is not a valid unit number; use 1 to 99, or write plugs as unit:outlet");
         }
         return Optional.of(word).filter(number -> !number.isEmpty());
     }
@@ -154,7 +161,7 @@ record Device(
             case "snmp" -> Transport.SNMP;
             case "ssh" -> Transport.SSH;
             default -> throw new IllegalArgumentException(
-                    "parameter transport=" + word + " is none of snmp, ssh and auto");
+                    "parameter transport=" + word + " is invalid; use snmp, ssh or auto");
         };
     }
 

@@ -32,11 +32,11 @@ final class FallbackStrip implements Strip {
         try {
             return new FallbackStrip(first.open(deadline), second, steps);
         } catch (Trouble trouble) {
-            steps.note("going on by SSH: " + trouble.getMessage());
+            steps.note("falling back to SSH: " + trouble.getMessage());
             try {
                 return second.open(deadline);
             } catch (Trouble also) {
-                throw new Trouble(also.kind(), trouble.getMessage() + "; and by SSH: " + also.getMessage());
+                throw new Trouble(also.kind(), trouble.getMessage() + "; SSH also failed: " + also.getMessage());
             }
         }
     }
@@ -61,9 +61,9 @@ final class FallbackStrip implements Strip {
             try {
                 other = second.open(deadline);
             } catch (Trouble also) {
-                throw new Trouble(trouble.kind(), trouble.getMessage() + "; and by SSH: " + also.getMessage());
+                throw new Trouble(trouble.kind(), trouble.getMessage() + "; SSH also failed: " + also.getMessage());
             }
-            steps.note("going on by SSH: " + trouble.getMessage());
+            steps.note("falling back to SSH: " + trouble.getMessage());
             now.close();
             now = other;
             fallenBack = true;

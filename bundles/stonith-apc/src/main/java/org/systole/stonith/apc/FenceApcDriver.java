@@ -26,12 +26,12 @@ public final class FenceApcDriver implements FencingDriver {
         List<Parameter> parameters = driver.metadata().parameters().stream()
                 .map(parameter -> switch (parameter.name()) {
                     case "transport" -> Parameter.optional("transport", "ssh", parameter.description());
-                    case "ipport" -> Parameter.optional("ipport", "", "TCP port of SSH");
-                    case "ssh_port" -> Parameter.optional("ssh_port", "", "TCP port of SSH; 22");
+                    case "ipport" -> Parameter.optional("ipport", "", "TCP port for SSH");
+                    case "ssh_port" -> Parameter.optional("ssh_port", "", "TCP port for SSH; 22 by default");
                     default -> parameter;
                 })
                 .toList();
-        return new Metadata("APC switched rack PDUs, by SSH", parameters);
+        return new Metadata("APC switched rack PDUs, over SSH", parameters);
     }
 
     @Override

@@ -111,8 +111,7 @@ final class Menus implements Console {
             }
         }
         throw new Trouble(
-                Trouble.Kind.STRANGE,
-                "the menu of the strip has no '" + labels[0] + "'; it shows '" + brief(menu) + "'");
+                Trouble.Kind.STRANGE, "the device's menu has no '" + labels[0] + "'; it shows '" + brief(menu) + "'");
     }
 
     private static String brief(String text) {
@@ -137,7 +136,7 @@ final class Menus implements Console {
             menu(deadline);
         }
         if (!atMain()) {
-            throw new Trouble(Trouble.Kind.STRANGE, "the strip shows no main menu, but '" + brief(shown) + "'");
+            throw new Trouble(Trouble.Kind.STRANGE, "the device shows no main menu, but '" + brief(shown) + "'");
         }
         return shown;
     }
@@ -168,7 +167,7 @@ final class Menus implements Console {
         if (!units.isEmpty() || !unit.equals("1")) {
             if (!units.containsKey(unit)) {
                 throw new Trouble(
-                        Trouble.Kind.REFUSED, "there is no unit " + unit + "; the strip shows " + units.values());
+                        Trouble.Kind.REFUSED, "there is no unit " + unit + "; the device shows " + units.values());
             }
             return follow(devices, unit, deadline);
         }
@@ -230,7 +229,7 @@ final class Menus implements Console {
         if (number.find() && !number.group(1).equals(number(outlet))) {
             throw new Trouble(
                     Trouble.Kind.STRANGE,
-                    "the menu that came is not that of outlet " + outlet + ": '" + brief(shown) + "'");
+                    "the device did not show the menu of outlet " + outlet + ": '" + brief(shown) + "'");
         }
         return carryOut(outlet, order, deadline);
     }
@@ -247,9 +246,9 @@ final class Menus implements Console {
         String number = command(shown, order)
                 .orElseThrow(() -> new Trouble(
                         order == Strip.Order.CANCEL ? Trouble.Kind.NO_SUCH_COMMAND : Trouble.Kind.REFUSED,
-                        "the strip offers no '" + order + "' to this user; it shows '" + brief(shown) + "'"));
+                        "the device offers no '" + order + "' to this user; it shows '" + brief(shown) + "'"));
         terminal.enter(number);
-        Terminal.Seen asked = terminal.await("the question whether we are sure", deadline, List.of(SURE, MORE, PROMPT));
+        Terminal.Seen asked = terminal.await("the confirmation prompt", deadline, List.of(SURE, MORE, PROMPT));
         if (asked.which() == 2) { // it was done without a question, or not heard: the menu came again
             refuse(asked.text());
             show(asked.text(), outlet, order);
@@ -258,7 +257,7 @@ final class Menus implements Console {
         String after = asked.text();
         if (asked.which() == 0) {
             terminal.enter("YES");
-            Terminal.Seen end = terminal.await("the end of the order", deadline, List.of(MORE, PROMPT));
+            Terminal.Seen end = terminal.await("the command to complete", deadline, List.of(MORE, PROMPT));
             after = end.text();
             if (end.which() == 1) {
                 refuse(after);
@@ -281,7 +280,7 @@ final class Menus implements Console {
     private static void refuse(String answer) throws Trouble {
         if (!answer.toLowerCase(Locale.ROOT).contains("success")
                 && REFUSAL.matcher(answer).find()) {
-            throw new Trouble(Trouble.Kind.REFUSED, "the strip answered '" + brief(answer) + "'");
+            throw new Trouble(Trouble.Kind.REFUSED, "the device responded with '" + brief(answer) + "'");
         }
     }
 

@@ -30,7 +30,7 @@ record OneUnit(String unit, Strip strip) implements Strip {
 
     @Override
     public String outletsAreWritten() {
-        return "the number of an outlet of unit " + unit + " (parameter switch)";
+        return "an outlet number of unit " + unit + " (parameter switch)";
     }
 
     @Override

@@ -57,7 +57,7 @@ record SnmpCredentials(
             case "2c", "2" -> community(SnmpConstants.version2c, given);
             case "3" -> user(given);
             default -> throw new IllegalArgumentException(
-                    "parameter snmp_version=" + version + " is none of 1, 2c and 3");
+                    "parameter snmp_version=" + version + " is invalid; use 1, 2c or 3");
         };
     }
 
@@ -97,7 +97,7 @@ record SnmpCredentials(
                     ? SecurityLevel.noAuthNoPriv
                     : priv.isEmpty() ? SecurityLevel.authNoPriv : SecurityLevel.authPriv;
             default -> throw new IllegalArgumentException("parameter snmp_sec_level=" + word
-                    + " is none of noAuthNoPriv, authNoPriv and authPriv (mind the capitals)");
+                    + " is invalid; use noAuthNoPriv, authNoPriv or authPriv (case-sensitive)");
         };
     }
 
@@ -106,7 +106,7 @@ record SnmpCredentials(
         String key = word.isEmpty() ? otherwise : word.toUpperCase(Locale.ROOT).replace("-", "");
         OID protocol = known.get(key);
         if (protocol == null) {
-            throw new IllegalArgumentException("parameter " + name + "=" + word + " is none of "
+            throw new IllegalArgumentException("parameter " + name + "=" + word + " is invalid; use one of "
                     + known.keySet().stream().sorted().toList());
         }
         return protocol;
@@ -116,7 +116,7 @@ record SnmpCredentials(
         if (secret.length() < SHORTEST_SECRET) {
             throw new IllegalArgumentException("parameter " + name + " is "
                     + (secret.isEmpty() ? "not set" : "shorter than " + SHORTEST_SECRET + " characters")
-                    + "; SNMP 3 demands " + SHORTEST_SECRET + " at this security level");
+                    + "; SNMP 3 requires a length of at least " + SHORTEST_SECRET + " at this security level");
         }
         return secret;
     }

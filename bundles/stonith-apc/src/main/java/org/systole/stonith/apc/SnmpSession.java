@@ -73,12 +73,12 @@ final class SnmpSession implements AutoCloseable {
     private static final int MOST_REPEATS = 8;
 
     private static final Map<OID, String> REPORTS = Map.of(
-            SnmpConstants.usmStatsUnknownUserNames, "the user is unknown to it; check username",
-            SnmpConstants.usmStatsWrongDigests, "the authentication is wrong; check password and snmp_auth_prot",
-            SnmpConstants.usmStatsDecryptionErrors, "it cannot decrypt; check snmp_priv_passwd and snmp_priv_prot",
+            SnmpConstants.usmStatsUnknownUserNames, "unknown user; check username",
+            SnmpConstants.usmStatsWrongDigests, "authentication failed; check password and snmp_auth_prot",
+            SnmpConstants.usmStatsDecryptionErrors, "decryption failed; check snmp_priv_passwd and snmp_priv_prot",
             SnmpConstants.usmStatsUnsupportedSecLevels,
-                    "it does not let this user in at this level; check snmp_sec_level",
-            SnmpConstants.usmStatsNotInTimeWindows, "its clock of SNMP 3 cannot be followed");
+                    "unsupported security level for this user; check snmp_sec_level",
+            SnmpConstants.usmStatsNotInTimeWindows, "cannot synchronize with its SNMP 3 engine time");
 
     private final Snmp snmp;
     private final Target<UdpAddress> target;
@@ -124,7 +124,7 @@ final class SnmpSession implements AutoCloseable {
             snmp.listen();
             return new SnmpSession(snmp, target, who.user(), where, way.loginTimeout());
         } catch (IOException e) {
-            throw new Trouble(Trouble.Kind.SILENT, "no UDP socket towards " + where + " could be opened: " + e);
+            throw new Trouble(Trouble.Kind.SILENT, "cannot open a UDP socket to " + where + ": " + e);
         }
     }
 
@@ -240,7 +240,7 @@ final class SnmpSession implements AutoCloseable {
         try {
             snmp.close();
         } catch (IOException e) {
-            log.debug("closing the socket towards {} failed; it is gone anyway", where, e);
+            log.debug("closing the socket to {} failed; ignored", where, e);
         }
     }
 
@@ -251,8 +251,9 @@ final class SnmpSession implements AutoCloseable {
         if (answer == null) {
             throw new Trouble(
                     Trouble.Kind.SILENT,
-                    "no answer from " + where + " over UDP; check its power and network, and that it lets this node ask"
-                            + (v3 ? "" : ": a wrong community is met with silence too"));
+                    "no response from " + where
+                            + " over UDP; check its power and network, and that it allows requests from this node"
+                            + (v3 ? "" : ": a wrong community also causes a timeout"));
         }
         checked(answer);
         if (answer.getErrorStatus() != PDU.noError && answer.getErrorStatus() != PDU.noSuchName) {
@@ -261,7 +262,7 @@ final class SnmpSession implements AutoCloseable {
         if (answer.getErrorStatus() == PDU.noError && answer.size() != objects.size()) {
             throw new Trouble(
                     Trouble.Kind.STRANGE,
-                    where + " answered " + answer.size() + " objects to a question for " + objects.size());
+                    where + " returned " + answer.size() + " objects to a request for " + objects.size());
         }
         return answer;
     }
@@ -293,9 +294,9 @@ final class SnmpSession implements AutoCloseable {
             snmp.cancel(request, listener);
             return null;
         } catch (IOException e) {
-            throw new Trouble(Trouble.Kind.SILENT, "nothing can be sent to " + where + ": " + e.getMessage());
+            throw new Trouble(Trouble.Kind.SILENT, "cannot send to " + where + ": " + e.getMessage());
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a listener failed that never does", e);
+            throw new IllegalStateException("a response listener failed unexpectedly", e);
         }
     }
 
@@ -305,10 +306,11 @@ final class SnmpSession implements AutoCloseable {
             OID about = answer.size() > 0 ? answer.get(0).getOid() : new OID();
             throw new Trouble(
                     Trouble.Kind.REFUSED,
-                    where + " refuses user " + user + ": " + REPORTS.getOrDefault(about, "it reports " + about));
+                    where + " rejected user " + user + ": " + REPORTS.getOrDefault(about, "it reports " + about));
         }
         if (answer.getType() != PDU.RESPONSE) {
-            throw new Trouble(Trouble.Kind.STRANGE, where + " sent no response but a PDU of type " + answer.getType());
+            throw new Trouble(
+                    Trouble.Kind.STRANGE, where + " sent an unexpected SNMP message of type " + answer.getType());
         }
     }
 
@@ -316,8 +318,8 @@ final class SnmpSession implements AutoCloseable {
         String advice =
                 switch (answer.getErrorStatus()) {
                     case PDU.noAccess, PDU.notWritable, PDU.readOnly, PDU.noSuchName, PDU.authorizationError -> v3
-                            ? "; check that user " + user + " may write, and snmp_sec_level"
-                            : "; check that the community may write";
+                            ? "; check that user " + user + " has write access, and check snmp_sec_level"
+                            : "; check that the community has write access";
                     default -> "";
                 };
         boolean unheardOf =
@@ -327,7 +329,8 @@ final class SnmpSession implements AutoCloseable {
                 };
         return new Trouble(
                 unheardOf ? Trouble.Kind.NO_SUCH_COMMAND : Trouble.Kind.REFUSED,
-                where + " refused with " + answer.getErrorStatusText() + " (" + answer.getErrorStatus() + ")" + advice);
+                where + " rejected the request with " + answer.getErrorStatusText() + " (" + answer.getErrorStatus()
+                        + ")" + advice);
     }
 
     private PDU pdu(int type) {

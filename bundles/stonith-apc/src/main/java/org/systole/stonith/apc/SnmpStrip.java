@@ -66,15 +66,15 @@ final class SnmpStrip implements Strip {
                 return new SnmpStrip(
                         session,
                         table,
-                        table + " strip at " + where + " by "
+                        table + " strip at " + where + " over "
                                 + way.credentials().protocolName());
             }
         }
         throw new Trouble(
                 Trouble.Kind.STRANGE,
-                address.getHostAddress() + " says it is " + id
-                        + " (sysObjectID) and shows no table of outlets that this driver"
-                        + " knows; it drives APC rack PDUs, MasterSwitches and MasterSwitch plus");
+                address.getHostAddress() + " identifies itself as " + id
+                        + " (sysObjectID) and has no outlet table that this driver knows; it supports APC rack"
+                        + " PDUs, MasterSwitches and MasterSwitch plus");
     }
 
     private static boolean hasRows(SnmpSession session, String column, Deadline deadline)
@@ -199,7 +199,7 @@ final class SnmpStrip implements Strip {
 
     @Override
     public String outletsAreWritten() {
-        return table.chained() ? "unit:outlet, or an outlet of the first unit" : "the number of an outlet";
+        return table.chained() ? "unit:outlet, or an outlet of the first unit" : "an outlet number";
     }
 
     @Override

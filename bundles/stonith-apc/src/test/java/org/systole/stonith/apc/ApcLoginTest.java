@@ -91,7 +91,7 @@ class ApcLoginTest {
     void aUserWhoMayOnlyReadSwitchesNothing() throws Exception {
         Access.User reader = new Access.User("apc", "SHA", "auth-s3cr3t", "AES", "priv-s3cr3t", false);
         try (StripBench bench = bench(reader)) {
-            assertFailed(full(bench), "may write");
+            assertFailed(full(bench), "has write access");
             assertThat(bench.isOn("2")).isTrue();
         }
     }
@@ -99,8 +99,9 @@ class ApcLoginTest {
     @Test
     void aCommunityThatMayOnlyReadSwitchesNothing() throws Exception {
         try (StripBench bench = StripBench.rackPdu()) {
-            assertFailed(bench.calls().with("community", "public"), "community may write");
-            assertFailed(bench.calls().with("community", "public").with("snmp_version", "2c"), "community may write");
+            assertFailed(bench.calls().with("community", "public"), "community has write access");
+            assertFailed(
+                    bench.calls().with("community", "public").with("snmp_version", "2c"), "community has write access");
             assertThat(bench.isOn("2")).isTrue();
         }
     }
@@ -109,7 +110,7 @@ class ApcLoginTest {
     void aWrongCommunityIsMetWithSilenceAndTheReasonSaysThatItMayBeThat() throws Exception {
         try (StripBench bench = StripBench.rackPdu()) {
             assertFailed(
-                    bench.calls().with("community", "wr0ng").with("login_timeout", "0.8"), "no answer", "community");
+                    bench.calls().with("community", "wr0ng").with("login_timeout", "0.8"), "no response", "community");
         }
     }
 
@@ -148,7 +149,7 @@ class ApcLoginTest {
     @CsvSource({
         "ip,'',parameter ip is not set",
         "ipport,70000,parameter ipport=70000",
-        "snmp_version,4,'none of 1, 2c and 3'",
+        "snmp_version,4,'use 1, 2c or 3'",
         "power_timeout,soon,power_timeout=soon"
     })
     void aWrongParameterIsNamed(String name, String value, String reason) throws Exception {
@@ -164,7 +165,7 @@ class ApcLoginTest {
             assertFailed(full(bench).with("password", "short"), "password is shorter than 8");
             assertFailed(full(bench).with("password", "").with("snmp_sec_level", "authPriv"), "password is not set");
             assertFailed(full(bench).with("snmp_auth_prot", "ROT13"), "snmp_auth_prot=ROT13", "SHA256");
-            assertFailed(full(bench).with("snmp_sec_level", "authpriv"), "mind the capitals");
+            assertFailed(full(bench).with("snmp_sec_level", "authpriv"), "case-sensitive");
         }
     }
 

@@ -62,7 +62,7 @@ class ApcTrapsTest {
         bench.strip().order("lie 2");
         assertThat(bench.calls().within(SHORT).off("2"))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("OFF was ordered", "outlet 2 ON", "status 1", "pending 2"));
+                        .contains("OFF was sent", "outlet 2 ON", "status 1", "pending 2"));
         assertThat(bench.ordersTo("2")).containsOnly("set 2 OFF").hasSize(1);
     }
 
@@ -109,7 +109,7 @@ class ApcTrapsTest {
         try (StripBench old = StripBench.v1(Settings.of(Family.MASTERSWITCH, 8), "2", "3")) {
             old.strip().order("hide-pending"); // and no command cancels: this firmware has none that wait
             assertThat(old.calls().off("2").steps())
-                    .anySatisfy(step -> assertThat(step.what()).contains("no commands that wait"));
+                    .anySatisfy(step -> assertThat(step.what()).contains("no delayed commands"));
             assertThat(old.isOn("2")).isFalse();
         }
     }
@@ -134,7 +134,7 @@ class ApcTrapsTest {
         bench.strip().order("refuse 2");
         assertThat(bench.calls().off("2"))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("did not take the order OFF", "(5)"));
+                        .contains("rejected the command OFF", "(5)"));
     }
 
     @Test
@@ -164,7 +164,7 @@ class ApcTrapsTest {
                     new FencingCalls(new ApcDriver(), Map.of("ip", "127.0.0.1", "ipport", "" + strip.port()));
             assertThat(calls.within(SHORT).off("1"))
                     .isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                            .contains("can no longer be read", "no answer"));
+                            .contains("can no longer be read", "no response"));
         }
     }
 

@@ -123,7 +123,7 @@ class ConsoleTrapsTest {
             Outcome outcome = auto.off("2");
             assertThat(outcome).isInstanceOf(Outcome.Confirmed.class);
             assertThat(outcome.steps())
-                    .anySatisfy(step -> assertThat(step.what()).contains("going on by SSH", "no answer"));
+                    .anySatisfy(step -> assertThat(step.what()).contains("falling back to SSH", "no response"));
         }
     }
 
@@ -137,7 +137,7 @@ class ConsoleTrapsTest {
             assertThat(outcome).isInstanceOf(Outcome.Confirmed.class);
             assertThat(bench.isOn("2")).isFalse();
             assertThat(outcome.steps())
-                    .anySatisfy(step -> assertThat(step.what()).contains("going on by SSH", "may write"));
+                    .anySatisfy(step -> assertThat(step.what()).contains("falling back to SSH", "has write access"));
         }
     }
 
@@ -162,7 +162,7 @@ class ConsoleTrapsTest {
                     .with("password", "wrong-s3cr3t");
             assertThat(calls.off("2"))
                     .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains("may write", "may not log in")
+                            .contains("has write access", "cannot log in over SSH")
                             .doesNotContain("s3cr3t"));
             assertThat(bench.isOn("2")).isTrue();
         }

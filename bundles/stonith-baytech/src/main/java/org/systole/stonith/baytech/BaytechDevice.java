@@ -17,28 +17,29 @@ import org.systole.strip.terminal.Login;
 record BaytechDevice(Login login, String strip, Duration loginTimeout, Duration powerTimeout, Duration powerWait) {
     static final List<Parameter> PARAMETERS = Stream.of(
                     List.of(
-                            Parameter.optional("ip", "", "address or host name (ipaddr is taken too); required"),
+                            Parameter.optional("ip", "", "address or host name (alias: ipaddr); required"),
                             Parameter.optional("ipaddr", "", "older name of ip")),
                     Login.PARAMETERS,
                     List.of(
                             Parameter.optional(
                                     "strip",
                                     "",
-                                    "the strip behind a module, by the number or the name its menu shows; needed where"
-                                            + " there are several and plugs are not written strip:outlet"),
+                                    "the power strip behind a module, by the number or name in the module's menu;"
+                                            + " required if there are several and plugs are not written as"
+                                            + " strip:outlet"),
                             Parameter.optional(
                                     "plug",
                                     "",
-                                    "outlets, where the configuration maps no node to them: 3, or 2:3, or a name;"
-                                            + " separated by commas (port is taken too)"),
+                                    "outlets to use if the configuration maps none to the node: 3, or 2:3, or a"
+                                            + " name; separated by commas (alias: port)"),
                             Parameter.optional("port", "", "older name of plug"),
-                            Parameter.optional("login_timeout", "15", "seconds until the strip's prompt must be there"),
-                            Parameter.optional("delay", "", "seconds to wait before each off"),
-                            Parameter.optional("power_timeout", "20", "seconds an outlet may take to change"),
+                            Parameter.optional("login_timeout", "15", "seconds to wait for the power strip's prompt"),
+                            Parameter.optional("delay", "", "seconds to wait before each power-off"),
+                            Parameter.optional("power_timeout", "20", "seconds to wait for an outlet to change state"),
                             Parameter.optional(
                                     "power_wait",
                                     "0",
-                                    "seconds to leave the strip alone after an order, before it is read")))
+                                    "seconds to wait after a command before reading the outlet state")))
             .flatMap(List::stream)
             .toList();
 
@@ -51,7 +52,7 @@ record BaytechDevice(Login login, String strip, Duration loginTimeout, Duration 
         Given given = new Given(parameters);
         String address = given.first("ip", "ipaddr");
         if (address.isEmpty()) {
-            throw new IllegalArgumentException("parameter ip is not set; give the address of the device");
+            throw new IllegalArgumentException("parameter ip is not set; specify the address of the device");
         }
         return new BaytechDevice(
                 Login.of(address, given),

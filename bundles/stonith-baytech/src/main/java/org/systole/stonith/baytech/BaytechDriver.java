@@ -26,7 +26,7 @@ public final class BaytechDriver implements FencingDriver {
 
     @Override
     public Metadata metadata() {
-        return new Metadata("Baytech power strips, by SSH", BaytechDevice.PARAMETERS);
+        return new Metadata("Baytech power strips, over SSH", BaytechDevice.PARAMETERS);
     }
 
     @Override

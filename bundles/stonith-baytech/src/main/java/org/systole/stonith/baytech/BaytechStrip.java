@@ -65,7 +65,7 @@ final class BaytechStrip implements Strip {
 
     @Override
     public String outletsAreWritten() {
-        return "the number of an outlet, or strip:outlet";
+        return "an outlet number, or strip:outlet";
     }
 
     /** The strip in front of the colon, or the one the parameters name. */
@@ -142,7 +142,7 @@ final class BaytechStrip implements Strip {
         if (last != null && last.locked()) {
             throw new Trouble(
                     Trouble.Kind.REFUSED,
-                    "outlet " + outlet + " is locked and ignores orders; unlock it with: Unlock " + number(outlet));
+                    "outlet " + outlet + " is locked and ignores commands; unlock it with: Unlock " + number(outlet));
         }
         return sessions.order(deadline, conversation -> {
             conversation.enterStrip(unit(outlet), deadline);

@@ -178,7 +178,7 @@ final class Conversation implements Sessions.Session {
         terminal.enter(command);
         StringBuilder text = new StringBuilder();
         while (true) {
-            Terminal.Seen seen = terminal.await("an answer to " + command, deadline, List.of(QUESTION, PROMPT));
+            Terminal.Seen seen = terminal.await("a response to " + command, deadline, List.of(QUESTION, PROMPT));
             text.append(seen.text());
             repeats |= text.indexOf(command) >= 0;
             boolean answered = seen.which() == 0
@@ -203,7 +203,7 @@ final class Conversation implements Sessions.Session {
         }
         throw new Trouble(
                 Trouble.Kind.STRANGE,
-                "the strip at " + device.login().host() + " shows no status table that can be read; it shows '"
+                "the strip at " + device.login().host() + " shows no readable status table; it shows '"
                         + text.replaceAll("\\s+", " ").strip() + "'");
     }
 
@@ -234,10 +234,11 @@ final class Conversation implements Sessions.Session {
         if (!right) {
             throw new Trouble(
                     Trouble.Kind.STRANGE,
-                    "asked to turn outlet " + outlet + (on ? " on" : " off") + ", the strip wanted to '"
-                            + question.group().strip() + "'; it was told no");
+                    "after the command to turn outlet " + outlet + (on ? " on" : " off")
+                            + ", the strip asked to confirm '"
+                            + question.group().strip() + "'; the driver declined");
         }
-        String after = terminal.await("the end of the order", deadline, List.of(PROMPT))
+        String after = terminal.await("the command to complete", deadline, List.of(PROMPT))
                 .text();
         refuse(after, (on ? "On " : "Off ") + outlet);
         return true;
@@ -248,7 +249,7 @@ final class Conversation implements Sessions.Session {
         if (StatusTable.of(text).rows().isEmpty() && refusal.find()) {
             throw new Trouble(
                     Trouble.Kind.REFUSED,
-                    "the strip at " + device.login().host() + " answered " + command + " with '"
+                    "the strip at " + device.login().host() + " responded to " + command + " with '"
                             + text.replaceAll("\\s+", " ").strip() + "'");
         }
     }

@@ -137,7 +137,7 @@ class BaytechTrapsTest {
     void aWrongPasswordIsNamedAsSuch() throws Exception {
         assertThat(bench.calls().with("password", "wr0ng-s3cr3t").off("2"))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("may not log in", "check username and password")
+                        .contains("cannot log in over SSH", "check username and password")
                         .doesNotContain("s3cr3t"));
         assertThat(bench.isOn("2")).isTrue();
     }

@@ -116,7 +116,7 @@ record AgentMetadata(
 
         /** The program fills in its defaults itself; they are only shown. */
         private static String describe(String text, String value, boolean secret) {
-            return value.isEmpty() || secret ? text : text + " (" + value + " where nothing is said)";
+            return value.isEmpty() || secret ? text : text + " (" + value + " by default)";
         }
 
         private void action(XMLStreamReader reader) {

@@ -19,7 +19,7 @@ record AgentSettings(Request request) {
         String configured = request.parameter(name).strip();
         if (!configured.matches("([A-Za-z][A-Za-z0-9_-]*)?")) {
             throw new IllegalArgumentException(
-                    "parameter " + name + " is not the name of an action; give one word, such as " + action);
+                    "parameter " + name + " is not a valid action name; specify a single word, such as " + action);
         }
         return configured.isEmpty() ? action : configured;
     }

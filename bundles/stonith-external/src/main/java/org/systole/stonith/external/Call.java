@@ -51,7 +51,7 @@ final class Call {
         Command.Completed done = runner.run(command, limit.isZero() ? Duration.ofMillis(1) : limit);
         String words = secrets.lastWords(List.of(done.err(), done.out()));
         String end = done.timedOut()
-                ? "did not end within " + done.took().toMillis() + " ms and was killed"
+                ? "timed out after " + done.took().toMillis() + " ms and was killed"
                 : done.notStarted() ? "could not be started" : "ended with exit code " + done.exit();
         String summary = what + " " + end + (words.isEmpty() ? "" : ": " + words);
         steps.note(summary, done.took());

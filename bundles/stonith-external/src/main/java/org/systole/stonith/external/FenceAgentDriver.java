@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
@@ -113,8 +114,9 @@ final class FenceAgentDriver implements FencingDriver {
             Map<String, String> given = call.parameters();
             String named = given.getOrDefault("plug", given.getOrDefault("port", ""));
             if (named.isBlank() && said.needsPlug()) {
-                throw new IllegalArgumentException("no plug is given, and " + type + " needs one; map the node to an"
-                        + " outlet of the device, as in pcmk_host_map=\"node2:3\", or set parameter plug");
+                throw new IllegalArgumentException(
+                        "no plug is specified, and " + type + " needs one; map the node to an"
+                                + " outlet of the device, as in pcmk_host_map=\"node2:3\", or set parameter plug");
             }
             return List.of(named);
         }
@@ -175,7 +177,7 @@ final class FenceAgentDriver implements FencingDriver {
         private String line(String name, String value) {
             if ((name + value).matches("(?s).*[\\r\\n\\x00].*") || name.contains("=")) {
                 throw new IllegalArgumentException("parameter " + name.replaceAll("\\s+", " ")
-                        + " has a line end in it, which no fence agent takes");
+                        + " contains a line break, which fence agents do not accept");
             }
             // Agents take one pair of quotes off.
             return value.matches("\".*\"") ? "\"" + value + "\"" : value;
@@ -221,7 +223,7 @@ final class FenceAgentDriver implements FencingDriver {
                     Answer before = read(plug);
                     if (state(before) == PowerState.OTHER) {
                         return new Outcome.Failed(
-                                "nothing was ordered, because the state cannot be read: " + before.summary(),
+                                "no command was sent, because the state cannot be read: " + before.summary(),
                                 call.steps().soFar());
                     }
                 }
@@ -267,8 +269,10 @@ final class FenceAgentDriver implements FencingDriver {
                 return new Outcome.Confirmed(observed, call.steps().soFar());
             }
             PowerState contrary = goal == PowerState.OFF ? PowerState.ON : PowerState.OFF;
-            String reason = (refusals.isEmpty() ? type + " says that it switched " + goal : String.join("; ", refusals))
-                    + ", and afterwards the status reads " + observed;
+            String reason = (refusals.isEmpty()
+                            ? type + " reported that it switched " + shown(goal)
+                            : String.join("; ", refusals))
+                    + ", and afterwards " + shown(observed);
             return observed.containsValue(contrary)
                     ? new Outcome.Failed(reason, call.steps().soFar(), observed)
                     : new Outcome.Unknown(reason, call.steps().soFar(), observed);
@@ -280,6 +284,22 @@ final class FenceAgentDriver implements FencingDriver {
                 observed.put(key(plug), state(read(plug)));
             }
             return observed;
+        }
+
+        /** Formats plug states for a message, such as "outlet 3 is off". */
+        private String shown(SortedMap<String, PowerState> observed) {
+            return observed.entrySet().stream()
+                    .map(plug -> (plug.getKey().equals(type) ? "the device" : "outlet " + plug.getKey()) + " is "
+                            + shown(plug.getValue()))
+                    .collect(Collectors.joining(", "));
+        }
+
+        private static String shown(PowerState state) {
+            return switch (state) {
+                case ON -> "on";
+                case OFF -> "off";
+                case OTHER -> "in an unknown state";
+            };
         }
 
         private static boolean all(SortedMap<String, PowerState> observed, PowerState goal) {

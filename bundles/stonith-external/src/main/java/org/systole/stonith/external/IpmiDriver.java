@@ -22,17 +22,18 @@ final class IpmiDriver implements FencingDriver {
 
     /** Those of the plug-in; whatever else is given goes to the agent as it is. */
     private static final List<Parameter> PLUG_IN = List.of(
-            Parameter.required("hostname", "the node whose power it is"),
+            Parameter.required("hostname", "the node whose power this device controls"),
             Parameter.required("ipaddr", "address of the node's management controller"),
             Parameter.optional("ipport", "", "UDP port of the controller"),
             Parameter.optional("userid", "", "user of the controller"),
             new Parameter("passwd", false, true, "", "password of that user"),
-            Parameter.optional("passwd_method", "", "file where passwd names a file that holds the password"),
+            Parameter.optional(
+                    "passwd_method", "", "set to file if passwd is the path of a file that holds the password"),
             Parameter.optional("interface", "lan", "lan or lanplus"),
             Parameter.optional("priv", "", "privilege level"),
             Parameter.optional("ipmitool", "", "path of ipmitool"),
-            Parameter.optional("power_timeout", "", "seconds the power may take to change"),
-            Parameter.optional("login_timeout", "", "seconds a login may take"));
+            Parameter.optional("power_timeout", "", "seconds to wait for the power state to change"),
+            Parameter.optional("login_timeout", "", "login timeout in seconds"));
 
     private final FencingDriver agent;
     private final Program program;
@@ -49,7 +50,7 @@ final class IpmiDriver implements FencingDriver {
                 .filter(p -> PLUG_IN.stream().noneMatch(ours -> ours.name().equals(p.name())))
                 .map(p -> new Parameter(p.name(), false, p.secret(), p.defaultValue(), p.description()))
                 .forEach(parameters::add);
-        return new Metadata("IPMI, by " + program + " in place of the plug-in external/ipmi", parameters);
+        return new Metadata("IPMI, using " + program + " in place of the plug-in external/ipmi", parameters);
     }
 
     @Override
@@ -63,8 +64,8 @@ final class IpmiDriver implements FencingDriver {
         for (String plug : request.plugs()) {
             if (!plug.equalsIgnoreCase(host)) {
                 return new Outcome.Failed(
-                        "nothing was ordered, because this device is the power of '" + host + "' and not of plug '"
-                                + plug + "'",
+                        "no command was sent, because this device controls the power of '" + host
+                                + "' and not of plug '" + plug + "'",
                         List.of());
             }
         }
@@ -104,7 +105,7 @@ final class IpmiDriver implements FencingDriver {
     /** The agent knows one outlet without a name; it is the node's. */
     private Outcome under(String host, Outcome outcome) {
         List<Step> steps = new ArrayList<>();
-        steps.add(new Step("external/ipmi is done by " + program, Duration.ZERO));
+        steps.add(new Step("external/ipmi is handled by " + program, Duration.ZERO));
         steps.addAll(outcome.steps());
         SortedMap<String, PowerState> observed = new TreeMap<>();
         outcome.observed().values().forEach(state -> observed.put(host, state));

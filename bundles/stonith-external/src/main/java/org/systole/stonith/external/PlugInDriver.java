@@ -70,7 +70,7 @@ final class PlugInDriver implements FencingDriver {
                 case OFF -> turn(call, request, PowerState.OFF);
                 case ON -> turn(call, request, PowerState.ON);
                 case STATUS -> new Outcome.Unknown(
-                        type + " cannot be asked for the state of an outlet: its protocol has no way to read one",
+                        type + " cannot report the state of an outlet: its protocol does not support that",
                         call.steps().soFar());
                 case LIST -> list(call, request);
                 case MONITOR -> monitor(call, request);
@@ -92,7 +92,7 @@ final class PlugInDriver implements FencingDriver {
             }
             if (!name.matches("[A-Za-z_][A-Za-z0-9_]*") || name.matches(DANGEROUS) || value.indexOf('\0') >= 0) {
                 throw new IllegalArgumentException("parameter " + name
-                        + " cannot be given to a plug-in, which takes its parameters as environment" + " variables");
+                        + " cannot be passed to a plug-in, which takes its parameters as environment variables");
             }
             environment.put(name, value);
         });
@@ -106,11 +106,11 @@ final class PlugInDriver implements FencingDriver {
             hosts = named.isBlank() ? List.of() : List.of(named.strip().split("\\s*,\\s*"));
         }
         if (hosts.isEmpty()) {
-            throw new IllegalArgumentException("no plug is given; a plug-in is told the name of a host");
+            throw new IllegalArgumentException("no plug is specified; a plug-in needs a host name");
         }
         for (String host : hosts) {
             if (!host.matches(HOST)) {
-                throw new IllegalArgumentException("plug '" + host + "' is no name of a host");
+                throw new IllegalArgumentException("plug '" + host + "' is not a valid host name");
             }
         }
         return hosts;
@@ -127,8 +127,8 @@ final class PlugInDriver implements FencingDriver {
         for (String host : hosts) {
             if (!served.ok() || known.stream().noneMatch(host::equalsIgnoreCase)) {
                 return new Outcome.Failed(
-                        "nothing was ordered, because "
-                                + (served.ok() ? type + " serves " + known + " and not " + host : served.summary()),
+                        "no command was sent, because "
+                                + (served.ok() ? type + " controls " + known + " and not " + host : served.summary()),
                         call.steps().soFar());
             }
         }
@@ -139,7 +139,7 @@ final class PlugInDriver implements FencingDriver {
             Answer done = run(call, request.timeout(), operation, host);
             if (!done.ok()) {
                 return new Outcome.Unknown(
-                        done.summary() + "; nobody can read what became of it" + advice(operation),
+                        done.summary() + "; the result cannot be verified" + advice(operation),
                         call.steps().soFar());
             }
             claimed.put(host, goal);
@@ -161,7 +161,7 @@ final class PlugInDriver implements FencingDriver {
     }
 
     private static String advice(String operation) {
-        return operation.equals("off") ? " (a plug-in that knows reset only needs off-by-reset=true)" : "";
+        return operation.equals("off") ? " (a plug-in that supports only reset needs off-by-reset=true)" : "";
     }
 
     private static boolean byReset(Call call) {
@@ -178,7 +178,7 @@ final class PlugInDriver implements FencingDriver {
         });
         if (!answer.ok() || hosts.isEmpty()) {
             return new Outcome.Failed(
-                    answer.ok() ? type + " serves no host; check its parameters" : answer.summary(),
+                    answer.ok() ? type + " lists no hosts; check its parameters" : answer.summary(),
                     call.steps().soFar());
         }
         return new Outcome.Confirmed(hosts, call.steps().soFar()).named(names);

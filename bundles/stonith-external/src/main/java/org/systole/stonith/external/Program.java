@@ -23,7 +23,7 @@ record Program(Path path) {
             Path real = path.toRealPath();
             PosixFileAttributes file = Files.readAttributes(real, PosixFileAttributes.class);
             if (!file.isRegularFile()) {
-                return path + " is no regular file";
+                return path + " is not a regular file";
             }
             if (!Files.isExecutable(real)) {
                 return path + " is not executable; chmod 755 it";
@@ -34,9 +34,9 @@ record Program(Path path) {
         } catch (NoSuchFileException e) {
             return path + " is not installed";
         } catch (AccessDeniedException e) {
-            return path + " cannot be looked at by this user";
+            return path + " cannot be accessed by this user: permission denied";
         } catch (IOException e) {
-            return path + " cannot be looked at: " + e.getMessage();
+            return path + " cannot be accessed: " + e.getMessage();
         }
     }
 
@@ -44,10 +44,10 @@ record Program(Path path) {
     private static String changeable(Path what, PosixFileAttributes attributes) {
         Set<PosixFilePermission> mode = attributes.permissions();
         if (mode.contains(PosixFilePermission.GROUP_WRITE) || mode.contains(PosixFilePermission.OTHERS_WRITE)) {
-            return what + " can be changed by others than its owner, so it is not run; chmod go-w it";
+            return what + " is writable by users other than its owner, so it is not run; chmod go-w it";
         }
         if (!TRUSTED.contains(attributes.owner().getName())) {
-            return what + " belongs to " + attributes.owner().getName() + ", so it is not run; chown root it";
+            return what + " is owned by " + attributes.owner().getName() + ", so it is not run; chown root it";
         }
         return "";
     }

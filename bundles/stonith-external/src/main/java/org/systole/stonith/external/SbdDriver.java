@@ -68,7 +68,7 @@ final class SbdDriver implements FencingDriver {
                     new Request(Kind.OFF, request.plugs(), parameters, request.timeout()),
                     new TreeSet<>(Arrays.asList(watched.split(" "))));
         } catch (IllegalArgumentException e) {
-            return new Outcome.Failed("nothing was ordered: " + e.getMessage(), List.of());
+            return new Outcome.Failed("no command was sent: " + e.getMessage(), List.of());
         }
     }
 
@@ -78,8 +78,9 @@ final class SbdDriver implements FencingDriver {
         Duration msgwait =
                 disks.stream().map(Disk::msgwait).max(Duration::compareTo).orElseThrow();
         if (request.timeout().compareTo(msgwait.plus(ORDER)) < 0) {
-            throw new IllegalArgumentException("msgwait of the disk is " + msgwait.toSeconds() + " s, and only "
-                    + request.timeout().toSeconds() + " s are given; set pcmk_off_timeout="
+            throw new IllegalArgumentException("msgwait of the disk is " + msgwait.toSeconds()
+                    + " s, but the timeout is only "
+                    + request.timeout().toSeconds() + " s; set pcmk_off_timeout="
                     + msgwait.plus(ORDER.multipliedBy(2)).toSeconds() + "s, and pcmk_reboot_timeout too if it is set");
         }
         Outcome left = agent.fence(request);
@@ -98,16 +99,16 @@ final class SbdDriver implements FencingDriver {
         return unwatched.isEmpty()
                 ? new Outcome.Confirmed(left.observed(), steps)
                 : new Outcome.Unknown(
-                        "the order lies in the mailbox of " + request.plugs() + " on " + unwatched
-                                + ", but in its present boot the node never said that sbd reads it there with an open"
-                                + " watchdog; start sbd on every node before the cluster",
+                        "the fencing message was written to the slot of " + request.plugs() + " on " + unwatched
+                                + ", but since its last boot the node has not reported that sbd reads that disk"
+                                + " with an open watchdog; start sbd on every node before the cluster",
                         steps);
     }
 
     private List<Disk> disks(Call call, Duration limit) throws InterruptedException {
         String given = call.parameters().getOrDefault("devices", "").strip();
         if (given.isEmpty()) {
-            throw new IllegalArgumentException("parameter devices is not set; give the disk that sbd uses");
+            throw new IllegalArgumentException("parameter devices is not set; specify the disk that sbd uses");
         }
         String sbd = call.parameters().getOrDefault("sbd_path", "").strip();
         List<Disk> disks = new ArrayList<>();

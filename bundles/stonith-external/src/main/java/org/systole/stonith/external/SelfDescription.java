@@ -53,8 +53,8 @@ final class SelfDescription {
         all.addAll(traits);
         all.addAll(now.said().traits());
         return new Metadata(
-                description + ", by " + program
-                        + (now.reason().isEmpty() ? "" : ", which tells nothing: " + now.reason()),
+                description + ", using " + program
+                        + (now.reason().isEmpty() ? "" : ", which provides no metadata: " + now.reason()),
                 now.said().parameters(),
                 all);
     }
@@ -77,10 +77,10 @@ final class SelfDescription {
             int begin = done.out().indexOf('<');
             return done.ok() && begin >= 0
                     ? new Known(changed, AgentMetadata.parse(done.out().substring(begin)), "")
-                    : new Known(changed, AgentMetadata.NOTHING, "asked for its metadata, " + done.summary());
+                    : new Known(changed, AgentMetadata.NOTHING, "the request failed: " + done.summary());
         } catch (XMLStreamException e) {
             String why = String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
-            return new Known(changed, AgentMetadata.NOTHING, "what it prints as metadata is no XML: " + why);
+            return new Known(changed, AgentMetadata.NOTHING, "its output is not valid XML: " + why);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Known(changed, AgentMetadata.NOTHING, "interrupted");

@@ -23,8 +23,8 @@ final class Trust {
             return new Outcome.Confirmed(claimed, call.steps().soFar()).unverified();
         }
         return new Outcome.Unknown(
-                type + " ended with exit code 0, but its protocol cannot read back what became of " + claimed.keySet()
-                        + "; set " + ACCEPT + "=true to take its word for it, which is then reported as unverified",
+                type + " ended with exit code 0, but its protocol cannot read back the state of " + claimed.keySet()
+                        + "; set " + ACCEPT + "=true to trust the exit code; the result is then reported as unverified",
                 call.steps().soFar());
     }
 }

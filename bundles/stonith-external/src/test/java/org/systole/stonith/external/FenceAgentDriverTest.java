@@ -61,7 +61,7 @@ class FenceAgentDriverTest {
     void ordersNothingWhereTheStateCannotBeRead() throws Exception {
         assertThat(bench.calls().with("password", "wr0ng").off("2"))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("nothing was ordered", "password '***' is wrong")
+                        .contains("no command was sent", "password '***' is wrong")
                         .doesNotContain("wr0ng"));
         assertThat(bench.isOn("2")).isTrue();
     }
@@ -71,7 +71,7 @@ class FenceAgentDriverTest {
         String failing = Scripts.AGENT.replace("off) [ -e", "off) rm -f \"$device/on-$plug\"; exit 1; [ -e");
         try (AgentBench failed = AgentBench.of(failing)) {
             assertThat(failed.calls().off("2")).isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> {
-                assertThat(unknown.reason()).contains("off of plug 2 ended with exit code 1", "{2=OFF}");
+                assertThat(unknown.reason()).contains("off of plug 2 ended with exit code 1", "outlet 2 is off");
                 assertThat(unknown.observed()).containsEntry("2", PowerState.OFF);
             });
         }
@@ -94,9 +94,9 @@ class FenceAgentDriverTest {
     void aProgramThatOthersCanChangeIsNotRun() throws Exception {
         for (String mode : new String[] {"rwxrwxr-x", "rwxr-xrwx"}) {
             Files.setPosixFilePermissions(bench.script(), PosixFilePermissions.fromString(mode));
-            assertThat(bench.calls().off("2"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains(bench.script().toString(), "can be changed by others", "chmod go-w"));
+            assertThat(bench.calls().off("2")).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(
+                            failed.reason())
+                    .contains(bench.script().toString(), "is writable by users other than its owner", "chmod go-w"));
         }
         Files.setPosixFilePermissions(bench.script(), PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(bench.calls().off("2")).isInstanceOf(Outcome.Failed.class);
@@ -128,7 +128,7 @@ class FenceAgentDriverTest {
     void aValueWithALineEndIsRefused() throws Exception {
         assertThat(bench.calls().with("device", "x\naction=on").off("2"))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("parameter device has a line end"));
+                        .contains("parameter device contains a line break"));
     }
 
     @Test

@@ -102,7 +102,7 @@ class InstalledProgramsTest {
         assertThat(calls.off("node2")).isInstanceOfSatisfying(Outcome.Confirmed.class, done -> {
             assertThat(done.observed()).containsOnly(Map.entry("node2", PowerState.OFF));
             assertThat(done.verified()).isTrue();
-            assertThat(done.steps().get(0).what()).contains("external/ipmi is done by", "fence_ipmilan");
+            assertThat(done.steps().get(0).what()).contains("external/ipmi is handled by", "fence_ipmilan");
         });
         assertThat(Files.exists(agents.resolve("on-1"))).isFalse();
     }

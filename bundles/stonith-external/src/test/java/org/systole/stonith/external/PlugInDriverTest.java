@@ -128,7 +128,7 @@ class PlugInDriverTest {
         assertThat(calls.monitor()).isInstanceOf(Outcome.Failed.class);
         Scripts.write(site, "fs-power-gethosts.pl", "#!/bin/sh\nexit 1\n", "rwxr-xr-x");
         assertThat(calls.list()).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                .contains("serves no host"));
+                .contains("lists no hosts"));
     }
 
     @Test

@@ -107,7 +107,7 @@ class SbdDriverTest {
         for (FencingCalls unknown : List.of(calls, calls.with("disks-watched-by-sbd", "0000"))) {
             assertThat(unknown.off("node2"))
                     .isInstanceOfSatisfying(Outcome.Unknown.class, done -> assertThat(done.reason())
-                            .contains("mailbox of [node2]", disk.toString(), "start sbd"));
+                            .contains("slot of [node2]", disk.toString(), "start sbd"));
         }
         assertThat(disk.resolve("node2")).exists();
     }
