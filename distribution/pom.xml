@@ -193,7 +193,7 @@
               <generateDefaultSourcePackage>false</generateDefaultSourcePackage>
               <skipSigning>true</skipSigning>
               <summary>High-availability cluster platform</summary>
-              <description>Nodes watch each other, keep groups of services running, make sure that a dead node is really off, start its services elsewhere, and never run one service twice.</description>
+              <description>Systole keeps groups of resources running on a cluster. The nodes monitor each other, fence a failed node and restart its resources on other nodes, so that no resource ever runs twice.</description>
               <group>System Environment/Daemons</group>
               <license>Apache-2.0</license>
               <vendor>Systole</vendor>

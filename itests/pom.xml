@@ -9,7 +9,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>itests</artifactId>
-  <name>Systole: tests of the built distribution</name>
+  <name>Systole: integration tests</name>
 
   <dependencies>
     <!-- Built first; its parts are taken from its directory, not from the class path. -->

@@ -9,7 +9,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>packaging</artifactId>
-  <name>Systole: what packages have besides, made from the commands; used while building</name>
+  <name>Systole: build-time generator of manual pages and shell completions</name>
 
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-cli</artifactId></dependency>

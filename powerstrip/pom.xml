@@ -9,7 +9,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>powerstrip</artifactId>
-  <name>Systole: an imitated APC power strip, for tests</name>
+  <name>Systole: simulated APC PDU for tests</name>
 
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId></dependency>

@@ -9,5 +9,5 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>testbed</artifactId>
-  <name>Systole: a cluster of namespaces on one machine</name>
+  <name>Systole: test cluster in network namespaces</name>
 </project>

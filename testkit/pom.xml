@@ -9,7 +9,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>testkit</artifactId>
-  <name>Systole: contracts and fakes for plug-ins</name>
+  <name>Systole: contract tests and fakes for plug-ins</name>
 
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId></dependency>

@@ -9,5 +9,5 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>tidy</artifactId>
-  <name>Systole: the house rules</name>
+  <name>Systole: source code checks</name>
 </project>

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ha-cli</artifactId>
-  <name>Systole: the commands</name>
+  <name>Systole: command-line tools</name>
 
   <dependencies>
     <!-- The programs themselves; of ha-core only the command packages, so the engine's libraries stay at home. -->

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ha-core</artifactId>
-  <name>Systole: the running node</name>
+  <name>Systole: node core</name>
 
   <properties>
     <!-- Many of these tests wait for timeouts of real nodes, and most other modules wait for this one. -->

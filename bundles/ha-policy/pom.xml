@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ha-policy</artifactId>
-  <name>Systole: the policy engine</name>
+  <name>Systole: scheduler</name>
 
   <properties>
     <!-- Most other modules wait for this one's tests. -->

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>metrics</artifactId>
-  <name>Systole: metrics for Prometheus, health for load balancers</name>
+  <name>Systole: Prometheus metrics and health checks</name>
 
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId><scope>provided</scope></dependency>

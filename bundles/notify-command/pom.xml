@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>notify-command</artifactId>
-  <name>Systole: notification by a program of the site</name>
+  <name>Systole: notification by an external command</name>
 
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId><scope>provided</scope></dependency>

@@ -9,8 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>power-strips</artifactId>
-  <name>Systole: what drivers of power strips share</name>
-  <description>A plain library; each driver's bundle carries its own private copy, so nothing of it is shared at run time.</description>
+  <name>Systole: shared library for PDU drivers</name>
+  <description>A plain library; each driver bundle embeds a private copy, so it is not shared at run time.</description>
 
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId><scope>provided</scope></dependency>

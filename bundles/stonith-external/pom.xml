@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>stonith-external</artifactId>
-  <name>Systole: fencing by programs, fence_* and external/*</name>
+  <name>Systole: fencing by fence_* agents and external/* plug-ins</name>
 
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId><scope>provided</scope></dependency>

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>web-console</artifactId>
-  <name>Systole: the page for operators</name>
+  <name>Systole: web console</name>
 
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId><scope>provided</scope></dependency>

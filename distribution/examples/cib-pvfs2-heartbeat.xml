@@ -1,7 +1,7 @@
 <?xml version="1.0"?>
 <!--
   The cluster of cib-pvfs2.xml as it was written for Heartbeat 2: four PVFS2 servers on five nodes, one of them spare.
-  It is imported as it is; what the import changes is listed. New clusters should start from cib-pvfs2.xml.
+  It can be imported unchanged; the import lists its conversions. New clusters should start from cib-pvfs2.xml.
 -->
 <cib admin_epoch="0" epoch="1" num_updates="0">
   <configuration>

@@ -2,7 +2,7 @@
 <!--
   Four PVFS2 servers on five nodes, one of them spare. Each server is a group: its address, its file system, its daemon.
   Replace the addresses (192.168.77.x for clients, 192.168.78.100 for the power strip), the labels and the outlets.
-  /etc/systole/apc.community holds the strip's community that may write, mode 0600, on every node.
+  /etc/systole/apc.community must contain the strip's SNMP write community, with mode 0600, on every node.
 -->
 <cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="1" num_updates="0">
   <configuration>

@@ -11,13 +11,13 @@ case $1 in
 -h | --help)
     echo "usage: systole clients [--remove]
 Lets crmsh, pcs and other programs written for Pacemaker work with this node. They call commands
-such as /usr/sbin/crm_resource, and pcs reads the names of the nodes from $names: there
-Systole's own are put. What stands there already is kept beside it, with $aside behind its name,
-and dpkg is told, so that updates of its package go there too. --remove puts everything back."
+such as /usr/sbin/crm_resource, and pcs reads the node names from $names. This command
+replaces those paths with links to Systole's files. Existing files are renamed with the suffix $aside
+and diverted with dpkg, so that package updates go to the renamed files. --remove restores everything."
     exit 0
     ;;
 *)
-    echo "systole clients: unknown word '$1'; it takes --remove or none" >&2
+    echo "systole clients: unexpected argument '$1'; the only option is --remove" >&2
     exit 64
     ;;
 esac
@@ -38,7 +38,7 @@ links() {
 }
 
 failed() {
-    echo "systole clients: $1; 'systole clients --remove' takes back what was done" >&2
+    echo "systole clients: $1; 'systole clients --remove' undoes the changes" >&2
     exit 73
 }
 
@@ -70,7 +70,7 @@ if [ "$1" = --remove ]; then
         fi
         put_back "$place" || exit 1
     done || exit 73
-    echo "Programs written for Pacemaker find what they found before."
+    echo "Removed the links for Pacemaker clients and restored the original files."
     exit 0
 fi
 
@@ -78,12 +78,12 @@ links | while read -r ours place; do
     if [ "$(readlink "$place")" != "$ours" ]; then
         mkdir -p "${place%/*}" && put_aside "$place" && ln -s "$ours" "$place" || exit 1
     fi
-done || failed "not everything could be put in its place"
+done || failed "failed to create some of the links"
 mkdir -p -m 700 "$base/var/plans" # crm report does not begin without
 echo "Programs written for Pacemaker, such as crmsh and pcs, work with the node at $base."
 for unit in pacemaker corosync; do
     if command -v systemctl >/dev/null && systemctl --quiet is-enabled $unit 2>/dev/null; then
-        echo "$unit starts with this machine, and beside Pacemaker no node starts: systemctl disable --now $unit" >&2
+        echo "$unit is enabled at boot, and a node does not start while Pacemaker is running; run: systemctl disable --now $unit" >&2
     fi
 done
 exit 0

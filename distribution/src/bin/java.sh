@@ -18,7 +18,7 @@ else
     java=java
 fi
 if ! command -v "$java" >/dev/null 2>&1; then
-    echo "systole: $java is not there; install Java 17 or later (Debian: apt-get install openjdk-17-jre-headless)" >&2
+    echo "systole: $java not found; install Java 17 or later (Debian: apt-get install openjdk-17-jre-headless)" >&2
     exit 69
 fi
 
@@ -69,7 +69,7 @@ rehearsed() {
         looks=$((looks + 1))
         if [ $looks -gt 100 ] || ! kill -0 "$node" 2>/dev/null; then
             cat "$base/log" >&2
-            echo "systole archive: the node above did not come so far that it shows '$1'; nothing was written" >&2
+            echo "systole archive: the temporary node never showed '$1' (its messages are above); no archive was written" >&2
             exit 70
         fi
         sleep 0.2
@@ -83,16 +83,16 @@ archive() {
     -h | --help)
         echo "usage: systole archive
 Writes $archive, an archive of the classes a node loads (class data sharing), so that it
-starts with less work. Run it once after unpacking, and again under another Java. Takes about ten seconds."
+starts faster. Run it once after unpacking, and again after changing the Java version. Takes about ten seconds."
         exit 0
         ;;
     *)
-        echo "systole archive: unknown word '$1'; it takes none" >&2
+        echo "systole archive: unexpected argument '$1'; this command takes no arguments" >&2
         exit 64
         ;;
     esac
     if [ ! -w "$home/lib" ]; then
-        echo "systole archive: no permission to write in $home/lib; run it as its owner" >&2
+        echo "systole archive: no permission to write in $home/lib; run the command as the owner of that directory" >&2
         exit 77
     fi
     base=$(mktemp -d) || exit 73
@@ -124,10 +124,10 @@ starts with less work. Run it once after unpacking, and again under another Java
     node=
     if [ ! -s "$archive.new" ]; then
         cat "$base/log" >&2
-        echo "systole archive: this Java wrote no archive; nodes start without" >&2
+        echo "systole archive: this Java runtime wrote no archive; nodes will start without one" >&2
         exit 70
     fi
-    mv -f "$archive.new" "$archive" && echo "$archive is written; nodes use it from their next start on"
+    mv -f "$archive.new" "$archive" && echo "Wrote $archive; nodes use it at their next start"
 }
 
 if [ "$name" = systole ]; then
@@ -169,8 +169,8 @@ if [ "$name" = systole ]; then
         # Precedence over a busy machine's services, for all threads: whenever Java stops them, heartbeats wait for the last.
         nice=${SYSTOLE_NICE:--15}
         if [ "$nice" != 0 ] && ! refused=$(renice --priority "$nice" -p $$ 2>&1 >/dev/null); then
-            echo "systole: this node has no precedence over the services of a busy machine (SYSTOLE_NICE=$nice" \
-                "needs root, and a number from -20 to 19; 0 asks for none): $refused" >&2
+            echo "systole: cannot set the scheduling priority of this node (SYSTOLE_NICE=$nice" \
+                "needs root and a number from -20 to 19; 0 leaves the priority unchanged): $refused" >&2
         fi
         # Of classes on its class path, Java's archive holds the most.
         for bundle in "$home"/bundle/10-framework/*.jar "$core"/*.jar; do

@@ -1,2 +1,2 @@
-# The node's own directory, /var/lib/systole, with its keys and its log, is left.
+# The node's directory, /var/lib/systole, with its keys and its Raft log, is kept.
 systemctl daemon-reload > /dev/null 2>&1 || :

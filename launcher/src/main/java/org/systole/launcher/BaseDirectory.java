@@ -29,7 +29,8 @@ final class BaseDirectory implements AutoCloseable {
         if (!Files.isDirectory(base)) {
             throw new Refusal(
                     Refusal.CANNOT_CREATE,
-                    base + " is no directory; make it with: systole configure " + base + " MCAST-ADDRESS KEY NODE...");
+                    base + " is not a directory; create it with: systole configure " + base
+                            + " MCAST-ADDRESS KEY NODE...");
         }
         try {
             for (String part : new String[] {"deploy", "run", "var/log", "var/cache"}) {
@@ -43,7 +44,7 @@ final class BaseDirectory implements AutoCloseable {
             throw new Refusal(
                     Refusal.CANNOT_CREATE,
                     "cannot prepare " + base + ": " + e.getMessage()
-                            + "; make room there, or mend the file system, and start the node again");
+                            + "; free disk space or repair the file system, and start the node again");
         }
     }
 
@@ -57,7 +58,7 @@ final class BaseDirectory implements AutoCloseable {
             channel.close();
             throw new Refusal(
                     Refusal.BUSY,
-                    "process " + pid + " already runs a node in " + base + "; stop it, or use another --base");
+                    "process " + pid + " is already running a node in " + base + "; stop it, or use another --base");
         }
         channel.truncate(0);
         channel.write(StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"));

@@ -45,7 +45,7 @@ final class ForegroundProcess implements NodeProcess {
     static ForegroundProcess start(Options options, BaseDirectory base) throws Refusal {
         long begin = System.nanoTime();
         log.info(
-                "Systole starts. home={} base={} pid={}",
+                "Starting Systole. home={} base={} pid={}",
                 options.home(),
                 options.base(),
                 ProcessHandle.current().pid());
@@ -82,12 +82,12 @@ final class ForegroundProcess implements NodeProcess {
             deployer.ifPresent(Deployer::close);
             platform.close();
             base.close();
-            log.info("Systole has ended. exit={}", code);
+            log.info("Systole has stopped. exit={}", code);
             Main.end(code);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
-            log.warn("SY-1901 The base directory is not let go in order.", e);
+            log.warn("SY-1901 Failed to release the base directory cleanly.", e);
         } finally {
             Runtime.getRuntime().halt(code);
         }
@@ -97,22 +97,23 @@ final class ForegroundProcess implements NodeProcess {
         ServiceReference<Drainable> reference = platform.context().getServiceReference(Drainable.class);
         Drainable node = reference == null ? null : platform.context().getService(reference);
         if (node == null) {
-            log.info("Told to end; no node is running in this process yet.");
+            log.info("Shutdown requested; no node is running in this process yet.");
             return 0;
         }
         Duration limit = options.drainLimit();
-        log.info("Told to end: the node leaves in peace, within {} s.", limit.toSeconds());
+        log.info("Shutdown requested: leaving the cluster cleanly (timeout {} s).", limit.toSeconds());
         try {
             log.info("{}", node.drain().toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS));
             return 0;
         } catch (TimeoutException e) {
             log.error(
-                    "SY-1902 The node did not get ready to leave within {} s and ends all the same; the others will fence it."
-                            + " What held it up is in the log above; to allow more time, set SYSTOLE_STOP_LIMIT.",
+                    "SY-1902 Shutdown timed out after {} s; exiting anyway. The other nodes will fence this node."
+                            + " See the preceding messages for the cause; to allow more time, set SYSTOLE_STOP_LIMIT.",
                     limit.toSeconds());
             return 1;
         } catch (ExecutionException e) {
-            log.error("SY-1903 Leaving failed; the others will fence this node.", e.getCause());
+            log.error(
+                    "SY-1903 Failed to leave the cluster cleanly; the other nodes will fence this node.", e.getCause());
             return 1;
         }
     }
@@ -121,9 +122,9 @@ final class ForegroundProcess implements NodeProcess {
     public void exit(int code, String why) {
         if (ending.compareAndSet(null, new Ending(code, why))) {
             if (code == 0) {
-                log.info("The node ends: {}", why);
+                log.info("The node is exiting: {}", why);
             } else {
-                log.error("SY-1904 The node ends: {}", why);
+                log.error("SY-1904 The node is exiting: {}", why);
             }
             try {
                 new Thread(() -> System.exit(code), "systole-exit").start();

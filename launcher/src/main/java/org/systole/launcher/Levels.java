@@ -34,8 +34,7 @@ public final class Levels {
             throw new Refusal(Refusal.SOFTWARE, "cannot read the bundles of the distribution: " + e);
         }
         if (levels.isEmpty()) {
-            throw new Refusal(
-                    Refusal.SOFTWARE, "there is no bundle below " + bundle + "; unpack the distribution anew");
+            throw new Refusal(Refusal.SOFTWARE, "no bundle found in " + bundle + "; reinstall the distribution");
         }
         return levels;
     }

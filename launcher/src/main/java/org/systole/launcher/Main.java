@@ -45,7 +45,7 @@ public final class Main {
         try {
             LineLogging.sink().alsoTo(base.resolve("var/log/systole.log"), LOG_LIMIT_BYTES, LOGS_KEPT);
         } catch (IOException e) {
-            throw new Refusal(Refusal.CANNOT_CREATE, "cannot write the log: " + e);
+            throw new Refusal(Refusal.CANNOT_CREATE, "cannot write the log file: " + e);
         }
         System.setOut(LineStream.printStream(LoggerFactory.getLogger("stdout")::info));
         System.setErr(LineStream.printStream(line -> ERRORS.warn("SY-1912 {}", line)));

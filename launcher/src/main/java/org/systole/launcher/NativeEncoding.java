@@ -17,7 +17,7 @@ final class NativeEncoding {
                 .filter(name -> !system.getProperty(name, "UTF-8").matches("(?i)utf-?8"))
                 .findFirst()
                 .map(name -> "Java runs with " + name + "=" + system.getProperty(name)
-                        + ", so agents receive characters outside ASCII changed. Install the locale C.UTF-8, start the"
-                        + " node with bin/systole, and set no encoding in SYSTOLE_JAVA_OPTS.");
+                        + ", so non-ASCII characters reach agents corrupted. Install the locale C.UTF-8, start the node"
+                        + " with bin/systole, and do not set an encoding in SYSTOLE_JAVA_OPTS.");
     }
 }

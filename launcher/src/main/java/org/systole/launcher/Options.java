@@ -21,20 +21,20 @@ record Options(Path home, Path base, Optional<String> nodeName, boolean witness,
     static final String HELP =
             """
             systole node [--base DIR] [--node NAME] [--witness]
-            Runs one cluster node in the foreground until SIGTERM or Ctrl-C, which lets it leave in peace: what it runs is
-            stopped or moved first. SIGKILL is a crash: the others will fence this node.
+            Runs one cluster node in the foreground. SIGTERM or Ctrl-C shuts it down cleanly: its resources are stopped or
+            moved first. SIGKILL counts as a crash: the other nodes will fence this node.
 
-              --base DIR    the node's directory, made by 'systole configure'
+              --base DIR    the node's directory, created by 'systole configure'
                             (default: $SYSTOLE_BASE, else /var/lib/systole)
               --node NAME   the node's name (default: $SYSTOLE_NODE, else the name of this machine, uname -n)
               --witness     vote, but never run a resource
-              --help        this text
+              --help        show this help
 
             Environment: SYSTOLE_LOG        log levels, such as INFO,org.systole.core.transport=DEBUG
-                         SYSTOLE_STOP_LIMIT seconds that leaving in peace may take (default 1200)
-                         SYSTOLE_JAVA_OPTS  further options of the JVM
-            Exit codes:  0 left in peace; 64 wrong words; 70 damaged installation; 73 cannot write below DIR;
-                         74 left because of an I/O error; 75 another node uses DIR; 78 unusable configuration
+                         SYSTOLE_STOP_LIMIT timeout of a clean shutdown, in seconds (default 1200)
+                         SYSTOLE_JAVA_OPTS  additional JVM options
+            Exit codes:  0 clean shutdown; 64 invalid arguments; 70 damaged installation; 73 cannot write in DIR;
+                         74 stopped after an I/O error; 75 another node uses DIR; 78 unusable configuration
             """;
 
     private static final Duration DRAIN_LIMIT = Duration.ofMinutes(20);
@@ -52,7 +52,7 @@ record Options(Path home, Path base, Optional<String> nodeName, boolean witness,
                 case "--node" -> node = Optional.of(value(word, rest));
                 case "--witness" -> witness = true;
                 default -> throw new Refusal(
-                        Refusal.USAGE, "'" + word + "' is no option of systole node; see systole node --help");
+                        Refusal.USAGE, "'" + word + "' is not an option of systole node; see systole node --help");
             }
         }
         return new Options(home, Path.of(base).toAbsolutePath().normalize(), node, witness, drainLimit(environment));
@@ -71,7 +71,7 @@ record Options(Path home, Path base, Optional<String> nodeName, boolean witness,
         try {
             return text.isEmpty() ? DRAIN_LIMIT : Duration.ofSeconds(Integer.parseUnsignedInt(text));
         } catch (NumberFormatException e) {
-            throw new Refusal(Refusal.USAGE, "SYSTOLE_STOP_LIMIT=" + text + " is no whole number of seconds");
+            throw new Refusal(Refusal.USAGE, "SYSTOLE_STOP_LIMIT=" + text + " is not a whole number of seconds");
         }
     }
 }

@@ -85,7 +85,7 @@ public final class Platform implements AutoCloseable {
         try {
             framework.start();
         } catch (BundleException e) {
-            throw new Refusal(Refusal.SOFTWARE, "the OSGi framework does not start: " + e.getMessage());
+            throw new Refusal(Refusal.SOFTWARE, "the OSGi framework failed to start: " + e.getMessage());
         }
         return new Platform(framework, says, classPath);
     }
@@ -117,7 +117,7 @@ public final class Platform implements AutoCloseable {
         } catch (BundleException | IOException e) {
             throw new Refusal(
                     Refusal.SOFTWARE,
-                    file + " cannot be installed: " + e.getMessage() + "; unpack the distribution anew");
+                    file + " cannot be installed: " + e.getMessage() + "; reinstall the distribution");
         }
     }
 
@@ -129,8 +129,8 @@ public final class Platform implements AutoCloseable {
         } catch (BundleException e) {
             throw new Refusal(
                     Refusal.SOFTWARE,
-                    "bundle " + bundle.getSymbolicName() + " does not start: " + e.getMessage()
-                            + "; unpack the distribution anew");
+                    "bundle " + bundle.getSymbolicName() + " failed to start: " + e.getMessage()
+                            + "; reinstall the distribution");
         }
     }
 
@@ -143,11 +143,10 @@ public final class Platform implements AutoCloseable {
             FrameworkEvent end = framework.waitForStop(STOP_LIMIT.toMillis());
             if (end.getType() == FrameworkEvent.WAIT_TIMEDOUT) {
                 log.warn(
-                        "SY-1907 The framework did not stop within {} s; the process ends all the same.",
-                        STOP_LIMIT.toSeconds());
+                        "SY-1907 The OSGi framework did not stop within {} s; exiting anyway.", STOP_LIMIT.toSeconds());
             }
         } catch (BundleException e) {
-            log.warn("SY-1908 The framework does not stop; the process ends all the same.", e);
+            log.warn("SY-1908 The OSGi framework failed to stop; exiting anyway.", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

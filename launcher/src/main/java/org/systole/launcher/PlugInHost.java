@@ -65,7 +65,7 @@ public final class PlugInHost implements AutoCloseable {
         try {
             return Files.createTempDirectory("systole-plug-ins");
         } catch (IOException e) {
-            throw new Refusal(Refusal.CANNOT_CREATE, "cannot make a directory in the one for temporary files: " + e);
+            throw new Refusal(Refusal.CANNOT_CREATE, "cannot create a temporary directory: " + e);
         }
     }
 
@@ -117,7 +117,7 @@ public final class PlugInHost implements AutoCloseable {
             }
             return all;
         } catch (InvalidSyntaxException e) {
-            throw new IllegalStateException("no filter was given, and it is wrong", e);
+            throw new IllegalStateException("invalid filter, although none was specified", e);
         }
     }
 

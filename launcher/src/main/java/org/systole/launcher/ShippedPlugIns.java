@@ -29,7 +29,7 @@ final class ShippedPlugIns {
             throw new Refusal(
                     Refusal.CANNOT_CREATE,
                     "the plug-ins of " + home + " cannot be copied to " + own + ": " + e
-                            + "; make room there, or mend the file system, and start the node again");
+                            + "; free disk space or repair the file system, and start the node again");
         }
     }
 

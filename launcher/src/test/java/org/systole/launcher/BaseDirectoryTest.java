@@ -35,7 +35,7 @@ class BaseDirectoryTest {
         Refusal refusal = catchThrowableOfType(Refusal.class, () -> BaseDirectory.take(base.resolve("absent")));
 
         assertThat(refusal.code()).isEqualTo(73);
-        assertThat(refusal).hasMessageContaining("make it with: systole configure");
+        assertThat(refusal).hasMessageContaining("create it with: systole configure");
         assertThat(base.resolve("absent")).doesNotExist();
     }
 

@@ -28,6 +28,6 @@ class LevelsTest {
 
     @Test
     void refusesADistributionWithoutBundles() {
-        assertThatThrownBy(() -> Levels.of(bundle)).hasMessageContaining("unpack the distribution anew");
+        assertThatThrownBy(() -> Levels.of(bundle)).hasMessageContaining("reinstall the distribution");
     }
 }

@@ -13,10 +13,10 @@ import org.systole.packaging.Words.Source;
 final class BashCompletion {
     private static final String FRAME =
             """
-            # Completion of Systole's commands for bash, made from what they say of themselves.
+            # Completion of Systole's commands for bash, generated from their option definitions.
             # shellcheck shell=bash
 
-            # What can follow: files, nodes, resources, or the words themselves.
+            # What can follow: files, nodes, resources, or literal keywords.
             _systole_after() {
                 case $1 in
             %s    esac
@@ -27,7 +27,7 @@ final class BashCompletion {
             %s    esac
             }
 
-            # Asks the node, by the program of this installation: there may be others.
+            # Queries the node with this installation's program, since others may be installed.
             _systole_ask() {
                 local program
                 program=$(readlink -f "$(type -P "$1")") || return

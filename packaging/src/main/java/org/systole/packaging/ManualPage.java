@@ -34,10 +34,10 @@ final class ManualPage {
         made.section("ENVIRONMENT")
                 .line(".TP")
                 .line(".B SYSTOLE_BASE")
-                .line(text("the node's directory, where --base does not name it; else /var/lib/systole"));
+                .line(text("the node's directory, unless --base is given (default: /var/lib/systole)"));
         made.section("EXIT STATUS")
-                .line(text("0 done, 64 wrong usage, 77 not permitted, 102 no node here, 105 no such"
-                        + " object, 106 no quorum, 124 no answer in time; docs/commands.md has them all."));
+                .line(text("0 success, 64 invalid arguments, 77 permission denied, 102 no node is running, 105 no such"
+                        + " object, 106 no quorum, 124 timeout; see docs/commands.md for the full list."));
         if (!syntax.program().equals("systole")) {
             made.section("SEE ALSO").line(".BR systole (8)");
         }

@@ -11,9 +11,10 @@ final class PackageTexts {
     private PackageTexts() {}
 
     static String changelog(String version, String date) {
-        return "systole (" + version + ") stable; urgency=medium\n\n"
-                + "  * What this version does stands in /usr/share/systole/CHANGELOG.md.\n\n"
-                + " -- Systole <systole@example.org>  " + DAY.format(LocalDate.parse(date)) + " 00:00:00 +0000\n";
+        return "systole (" + version
+                + ") stable; urgency=medium\n\n  * See /usr/share/systole/CHANGELOG.md for the changes in this"
+                + " version.\n\n -- Systole <systole@example.org>  " + DAY.format(LocalDate.parse(date))
+                + " 00:00:00 +0000\n";
     }
 
     /** The unit for where packages put the commands, without the lines for those who unpack an archive. */
@@ -23,6 +24,6 @@ final class PackageTexts {
 
     /** @param notice whose works are in the distribution, and under which licences */
     static String copyright(String notice) {
-        return notice + "\nOn Debian the Apache License 2.0 stands in /usr/share/common-licenses/Apache-2.0.\n";
+        return notice + "\nOn Debian, the Apache License 2.0 is in /usr/share/common-licenses/Apache-2.0.\n";
     }
 }

@@ -11,9 +11,9 @@ final class ZshCompletion {
     private static final String FRAME =
             """
             #compdef %s
-            # Completion of Systole's commands for zsh, made from what they say of themselves.
+            # Completion of Systole's commands for zsh, generated from their option definitions.
 
-            # Asks the node, by the program of this installation: there may be others.
+            # Queries the node with this installation's program, since others may be installed.
             _systole_ask() {
                 local program=${commands[$words[1]]:-$words[1]}
                 "${program:A:h}/$1" "${@:2}" 2> /dev/null

@@ -54,10 +54,10 @@ final class FileCluster implements ClusterAccess {
                 return new FileCluster(path, named ? cib : cib.with("validate-with", LegacyImport.SCHEMA));
             }
         } catch (Xml.Malformed e) {
-            throw new Refusal(ExitCode.DATA, e.getMessage() + "; crm_verify -x " + path + " says more.");
+            throw new Refusal(ExitCode.DATA, e.getMessage() + "; run crm_verify -x " + path + " for details.");
         }
         throw new Refusal(
-                ExitCode.DATA, path + " cannot be read as a configuration; crm_verify -x " + path + " says why.");
+                ExitCode.DATA, path + " is not a valid configuration; run crm_verify -x " + path + " for details.");
     }
 
     @Override
@@ -110,7 +110,7 @@ final class FileCluster implements ClusterAccess {
         }
         return new Answer.Refused(
                 ExitCode.NOT_CONNECTED.number(),
-                "The file " + path + " stands in for a cluster ($CIB_file); this needs a running one.");
+                "$CIB_file is set to " + path + ", but this command needs a running cluster.");
     }
 
     private Answer written(Element next, String sentence) {
@@ -121,8 +121,8 @@ final class FileCluster implements ClusterAccess {
         } catch (IOException e) {
             return new Answer.Refused(
                     ExitCode.CANNOT_CREATE.number(),
-                    path + " cannot be replaced and stays as it was: "
-                            + (e instanceof AccessDeniedException ? "this user may not write it" : e.getMessage()));
+                    path + " cannot be replaced and is unchanged: "
+                            + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()));
         }
     }
 

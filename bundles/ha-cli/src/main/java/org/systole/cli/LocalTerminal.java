@@ -97,17 +97,17 @@ final class LocalTerminal implements Terminal, FolderView {
                 return limited(stream.readNBytes(Frame.MAX_FILE + 1), path);
             }
         } catch (NoSuchFileException e) {
-            throw new IOException("There is no file " + path + ".", e);
+            throw new IOException("File not found: " + path + ".", e);
         } catch (AccessDeniedException e) {
-            throw new IOException("The file " + path + " may not be read by " + user() + ".", e);
+            throw new IOException("Cannot read " + path + ": permission denied for user " + user() + ".", e);
         }
     }
 
     /** Typed twice, and not shown. */
     private static byte[] password(Console console) throws IOException {
         String typed = String.valueOf(console.readPassword("Password: "));
-        if (!typed.equals(String.valueOf(console.readPassword("Once more: ")))) {
-            throw new IOException("These were two different passwords.");
+        if (!typed.equals(String.valueOf(console.readPassword("Repeat password: ")))) {
+            throw new IOException("The passwords do not match.");
         }
         return typed.getBytes(StandardCharsets.UTF_8);
     }
@@ -120,15 +120,16 @@ final class LocalTerminal implements Terminal, FolderView {
                     .sorted()
                     .toList();
         } catch (NoSuchFileException | NotDirectoryException e) {
-            throw new IOException("There is no directory " + directory + ".", e);
+            throw new IOException("Directory not found: " + directory + ".", e);
         } catch (AccessDeniedException e) {
-            throw new IOException("The directory " + directory + " may not be read by " + user() + ".", e);
+            throw new IOException(
+                    "Cannot read directory " + directory + ": permission denied for user " + user() + ".", e);
         }
     }
 
     private static byte[] limited(byte[] bytes, String name) throws IOException {
         if (bytes.length > Frame.MAX_FILE) {
-            throw new IOException(name + " is larger than the " + (Frame.MAX_FILE >> 20) + " MiB a command takes.");
+            throw new IOException(name + " exceeds the input limit of " + (Frame.MAX_FILE >> 20) + " MiB.");
         }
         return bytes;
     }
@@ -144,7 +145,7 @@ final class LocalTerminal implements Terminal, FolderView {
         } catch (NoSuchFileException e) {
             throw new IOException("The directory of " + path + " does not exist.", e);
         } catch (AccessDeniedException e) {
-            throw new IOException("The file " + path + " may not be written by " + user() + ".", e);
+            throw new IOException("Cannot write " + path + ": permission denied for user " + user() + ".", e);
         }
     }
 

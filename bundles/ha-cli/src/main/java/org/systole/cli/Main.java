@@ -92,7 +92,8 @@ public final class Main {
         }
         Optional<String> copy = given.isEmpty() ? Shadows.active(environment) : Optional.empty();
         if (copy.isPresent() && !Files.exists(Shadows.file(environment, copy.get()))) {
-            terminal.err("$CIB_shadow: there is no copy " + copy.get() + "; crm_shadow --create makes one\n");
+            terminal.err(
+                    "$CIB_shadow: shadow copy " + copy.get() + " does not exist; create it with crm_shadow --create\n");
             return ExitCode.NO_SUCH_OBJECT.number();
         }
         String cibFile = copy.map(name -> Shadows.file(environment, name).toString())
@@ -198,7 +199,8 @@ public final class Main {
             bug.printStackTrace(new PrintWriter(text));
             terminal.err(text.toString());
         } else {
-            terminal.err(program + ": set SYSTOLE_DEBUG=1 and repeat for the details to report\n");
+            terminal.err(
+                    program + ": to get the details for a bug report, set SYSTOLE_DEBUG=1 and repeat the command\n");
         }
     }
 
@@ -218,7 +220,7 @@ public final class Main {
     private static void pause(long millis) {
         try {
             if (new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("nobody counts this latch down");
+                throw new IllegalStateException("this latch is never counted down");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

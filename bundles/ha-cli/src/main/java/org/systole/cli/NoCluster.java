@@ -40,6 +40,6 @@ record NoCluster(FencingTools fencing) implements ClusterAccess {
     @Override
     public CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
         return CompletableFuture.completedFuture(
-                new Answer.Refused(ExitCode.NOT_CONNECTED.number(), "This needs a running node."));
+                new Answer.Refused(ExitCode.NOT_CONNECTED.number(), "This command needs a running node."));
     }
 }

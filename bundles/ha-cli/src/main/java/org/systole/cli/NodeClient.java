@@ -44,11 +44,12 @@ final class NodeClient {
         try {
             return converse(new Conversation(channel), line);
         } catch (Frame.Broken e) {
-            terminal.err(line.get(0) + ": The node does not speak this command's language: " + e.getMessage()
-                    + ". Use the commands that came with it.\n");
+            terminal.err(line.get(0) + ": Protocol error in the connection to the node: " + e.getMessage()
+                    + ". Use the commands of the node's Systole version.\n");
         } catch (IOException e) {
-            terminal.err(line.get(0) + ": The node went away, or cut the command off, before it was done. A change may"
-                    + " yet have been made: look with crm_mon -1.\n");
+            terminal.err(line.get(0)
+                    + ": The connection to the node was closed before the command finished. A change may still have"
+                    + " been applied: check with crm_mon -1.\n");
         }
         return ExitCode.NOT_CONNECTED.number();
     }
@@ -66,7 +67,7 @@ final class NodeClient {
                 case EXIT -> {
                     return (int) frame.number();
                 }
-                case CALL, CONTENT, FAILED -> throw new IOException("the node said " + frame.kind());
+                case CALL, CONTENT, FAILED -> throw new IOException("unexpected frame from the node: " + frame.kind());
             }
         }
     }
@@ -98,11 +99,13 @@ final class NodeClient {
         boolean mayLook =
                 Files.isReadable(base) && (!Files.exists(socket.getParent()) || Files.isExecutable(socket.getParent()));
         if (!Files.exists(base)) {
-            terminal.err(program + ": There is no node at " + base + ": the directory does not exist. Name another with"
-                    + " --base DIR or $SYSTOLE_BASE; systole configure prepares one.\n");
+            terminal.err(program + ": There is no node at " + base
+                    + ": the directory does not exist. Specify another with --base DIR or $SYSTOLE_BASE, or create"
+                    + " it with systole configure.\n");
         } else if (!mayLook || Files.exists(socket) && !Files.isWritable(socket)) {
-            terminal.err(program + ": " + terminal.user() + " may not give commands to the node at " + base
-                    + "; that is for root and members of the group haclient.\n");
+            terminal.err(
+                    program + ": Permission denied: user " + terminal.user() + " cannot send commands to the node at "
+                            + base + "; only root and members of the group haclient can.\n");
             return ExitCode.NO_PERMISSION.number();
         } else {
             terminal.err(program + ": No node is running at " + base + " (" + e.getMessage() + " on " + socket

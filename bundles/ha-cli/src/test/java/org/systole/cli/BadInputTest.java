@@ -81,7 +81,7 @@ class BadInputTest {
                 "103 | made for version 0.4.0 | cibadmin -P -X "
                         + "<diff#format='2'><version><source#epoch='4'/><target#epoch='5'/></version><change#operation='delete'#path='/cib/configuration/resources/primitive[@id=\"web\"]'/></diff>",
                 "66 | is a directory | cibadmin -R -x /",
-                "66 | There is no file | cibadmin -R -x /nowhere/cib.xml",
+                "66 | File not found: | cibadmin -R -x /nowhere/cib.xml",
             })
     void whatDoesNotFitIsRefused(int code, String sentence, String line) {
         String[] words = line.split(" ");
@@ -96,7 +96,7 @@ class BadInputTest {
     @Test
     void aHugeDocumentIsNotRead() {
         assertThat(run(new byte[100 << 20], "cibadmin", "-R", "-p")).isEqualTo(66);
-        assertThat(said).isEqualTo("cibadmin: the standard input is larger than the 16 MiB a command takes.\n");
+        assertThat(said).isEqualTo("cibadmin: the standard input exceeds the input limit of 16 MiB.\n");
         assertThat(cib).hasContent(CIB);
     }
 

@@ -126,7 +126,7 @@ class MainTest {
         assertThat(Files.readString(file)).contains("description=\"b\"");
 
         assertThat(run("cibadmin", "-M", "-x", directory + "/none.xml")).isEqualTo(66);
-        assertThat(err()).isEqualTo("cibadmin: There is no file " + directory + "/none.xml.\n");
+        assertThat(err()).isEqualTo("cibadmin: File not found: " + directory + "/none.xml.\n");
         assertThat(run("cibadmin", "-M", "-x", directory.toString())).isEqualTo(66);
         assertThat(err()).contains("is a directory");
 
@@ -182,7 +182,7 @@ class MainTest {
         assertThat(run("crm_simulate", "-P", directory.toString(), "-N", "2")).isZero();
         assertThat(out()).contains("Testing " + file);
         assertThat(run("crm_simulate", "-P", directory + "/none")).isEqualTo(66);
-        assertThat(err()).isEqualTo("crm_simulate: There is no directory " + directory + "/none.\n");
+        assertThat(err()).isEqualTo("crm_simulate: Directory not found: " + directory + "/none.\n");
         assertThat(run("crm_simulate", "-Xx", file.toString(), "-q", "false")).isZero();
         assertThat(Files.readString(file)).contains("have-quorum=\"0\"");
         assertThat(run("crm_mn", "--help")).isEqualTo(64);
@@ -282,7 +282,7 @@ class MainTest {
             rude.start();
 
             assertThat(run("crm_mon", "-1")).isEqualTo(102);
-            assertThat(err()).contains("The node went away");
+            assertThat(err()).contains("The connection to the node was closed");
             rude.join();
         }
     }

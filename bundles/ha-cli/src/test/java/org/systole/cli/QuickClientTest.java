@@ -204,11 +204,11 @@ class QuickClientTest {
         bothChange(change.replace("a file", "a pipe").getBytes(StandardCharsets.UTF_8), "cibadmin", "-M", "-p");
         assertThat(file).content().contains("from a pipe");
 
-        assertThat(both("cibadmin", "-M", "-x", directory + "/none.xml").err()).contains("There is no file");
+        assertThat(both("cibadmin", "-M", "-x", directory + "/none.xml").err()).contains("File not found:");
         assertThat(both("cibadmin", "-M", "-x", directory.toString()).err()).contains("is a directory");
         assertThat(both("cibadmin", "-M", "-x", named + "/x").code()).isEqualTo(66);
         assertThat(both(new byte[Frame.MAX_FILE + 1], "cibadmin", "-M", "-p").err())
-                .contains("larger than the 16 MiB");
+                .contains("exceeds the input limit of 16 MiB");
 
         both("crm_mon", "--output-as=xml", "--output-to", directory + "/none/mon.xml");
         both("crm_mon", "--output-as=xml", "--output-to", directory.toString());
@@ -277,7 +277,9 @@ class QuickClientTest {
         });
 
         assertThat(ended.code()).isEqualTo(102);
-        assertThat(ended.err()).startsWith("crm_mon: The node ");
+        assertThat(ended.err())
+                .matches(
+                        "(?s)crm_mon: (Protocol error in the connection to the node|The connection to the node was closed).*");
     }
 
     @Test
@@ -359,8 +361,8 @@ class QuickClientTest {
                 "cibadmin -Q | true; echo ${PIPESTATUS[0]}; 1",
                 "cibadmin -Q >&- ; echo $?; 1",
                 "cibadmin -M -p <&- 2>&1; echo $?; cibadmin: The standard input is closed. 66",
-                "crm_attribute -n a -v $'caf\\xe9' 2>&1 | cut -c1-45; echo ${PIPESTATUS[0]};"
-                        + " crm_attribute: 'caf?' is not written in UTF-8 64",
+                "crm_attribute -n a -v $'caf\\xe9' 2>&1 | cut -c1-43; echo ${PIPESTATUS[0]};"
+                        + " crm_attribute: 'caf?' is not valid in UTF-8 64",
                 "OCF_RESOURCE_INSTANCE=db crm_attribute -p -l forever -v 7 > /dev/null 2>&1; crm_attribute -p db -l forever -Gq; 7",
                 "env LC_ALL=xx_YY.UTF-8 crm_attribute -n a -G -d 5 -q; 5",
                 "PERL_UNICODE=SAD crm_attribute -n a -v ä > /dev/null 2>&1; crm_attribute -n a -Gq; ä"

@@ -100,11 +100,9 @@ public final class Deployer implements AutoCloseable {
                 look();
             }
         } catch (InterruptedException e) {
-            log.debug("Watching the plug-in directories ends.");
+            log.debug("Stopped watching the plug-in directories.");
         } catch (IOException e) {
-            log.error(
-                    "SY-1909 The plug-in directories are not watched any more; restart the node to deploy plug-ins.",
-                    e);
+            log.error("SY-1909 The plug-in directories are no longer watched; restart the node to deploy plug-ins.", e);
         }
     }
 
@@ -116,7 +114,7 @@ public final class Deployer implements AutoCloseable {
                     StandardWatchEventKinds.ENTRY_MODIFY,
                     StandardWatchEventKinds.ENTRY_DELETE);
         } catch (IOException e) {
-            log.info("{} is looked at every {} ms, as the kernel does not report changes: {}", path, LOOK_MILLIS, e);
+            log.info("Polling {} every {} ms, because the kernel does not report changes: {}", path, LOOK_MILLIS, e);
         }
     }
 
@@ -127,7 +125,7 @@ public final class Deployer implements AutoCloseable {
             try {
                 directory.look();
             } catch (IOException e) {
-                now.add("plug-in directory " + directory.path() + " cannot be read; its plug-ins stay as they are: "
+                now.add("plug-in directory " + directory.path() + " cannot be read; its plug-ins remain unchanged: "
                         + e);
             }
         }
@@ -167,7 +165,7 @@ public final class Deployer implements AutoCloseable {
         }
         deployed.put(file.symbolicName(), new Deployed(file, bundle.get()));
         log.info(
-                "{} {} {} from {} in {} ms; it offers {}.",
+                "{} {} {} from {} in {} ms; it provides {}.",
                 before == null ? "Deployed" : "Updated",
                 file.symbolicName(),
                 file.version(),
@@ -189,8 +187,8 @@ public final class Deployer implements AutoCloseable {
         } catch (BundleException | IOException e) {
             failed.put(
                     file,
-                    file.shortName() + " (" + file.symbolicName() + " " + file.version() + ") does not start"
-                            + (update ? ", so the version before it stays" : "") + ": " + why(e));
+                    file.shortName() + " (" + file.symbolicName() + " " + file.version() + ") failed to start"
+                            + (update ? ", so the previous version stays active" : "") + ": " + why(e));
             Optional.ofNullable(bundle).ifPresent(Deployer::uninstall);
             return Optional.empty();
         }
@@ -232,7 +230,7 @@ public final class Deployer implements AutoCloseable {
         try {
             bundle.uninstall();
         } catch (BundleException e) {
-            log.warn("SY-1911 Bundle {} was not taken away in order.", bundle.getSymbolicName(), e);
+            log.warn("SY-1911 Bundle {} was not removed cleanly.", bundle.getSymbolicName(), e);
         }
     }
 
@@ -249,6 +247,6 @@ public final class Deployer implements AutoCloseable {
         if (types.size() > SHOWN_TYPES) {
             return types.size() + " types, such as " + types.get(0);
         }
-        return types.isEmpty() ? "no service that Systole knows" : String.join(", ", types);
+        return types.isEmpty() ? "no service known to Systole" : String.join(", ", types);
     }
 }

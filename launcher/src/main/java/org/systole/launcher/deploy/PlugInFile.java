@@ -33,15 +33,16 @@ record PlugInFile(Path path, Stamp stamp, int precedence, String symbolicName, V
             String name =
                     manifest == null ? null : manifest.getMainAttributes().getValue(Constants.BUNDLE_SYMBOLICNAME);
             if (name == null) {
-                throw new NotABundle("is a jar file but no OSGi bundle: its manifest has no Bundle-SymbolicName;"
-                        + " build it with bnd-maven-plugin");
+                throw new NotABundle(
+                        "is a jar file but not an OSGi bundle: its manifest has no Bundle-SymbolicName; build it with"
+                                + " bnd-maven-plugin");
             }
             String version = manifest.getMainAttributes().getValue(Constants.BUNDLE_VERSION);
             return new PlugInFile(path, stamp, precedence, name.split(";")[0].strip(), Version.parseVersion(version));
         } catch (IOException e) {
-            throw new NotABundle("is no jar file: " + e.getMessage());
+            throw new NotABundle("is not a jar file: " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            throw new NotABundle("has an unusable Bundle-Version: " + e.getMessage());
+            throw new NotABundle("has an invalid Bundle-Version: " + e.getMessage());
         }
     }
 

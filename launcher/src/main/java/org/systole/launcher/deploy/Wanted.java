@@ -32,7 +32,7 @@ record Wanted(SortedMap<String, PlugInFile> bySymbolicName, List<String> passedO
         files.stream().sorted(order).forEach(file -> {
             if (core.contains(file.symbolicName())) {
                 passedOver.add(file.shortName() + " is not used: " + file.symbolicName()
-                        + " is part of the core, which is updated by a new distribution");
+                        + " is part of the core, which can only be updated with a new distribution");
                 return;
             }
             PlugInFile better = chosen.putIfAbsent(file.symbolicName(), file);

@@ -137,7 +137,7 @@ public final class LogSink {
             target.write((text + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             file = null;
-            console.println("The log file is given up, as it cannot be written: " + e.getMessage());
+            console.println("Cannot write the log file; logging to it is disabled: " + e.getMessage());
         }
     }
 }

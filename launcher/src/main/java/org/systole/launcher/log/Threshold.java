@@ -43,7 +43,7 @@ public record Threshold(Level general, SortedMap<String, Level> byPrefix) {
             return Level.valueOf(word.strip().toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "'" + word.strip() + "' is no log level; use ERROR, WARN, INFO, DEBUG or TRACE", e);
+                    "'" + word.strip() + "' is not a log level; use ERROR, WARN, INFO, DEBUG or TRACE", e);
         }
     }
 

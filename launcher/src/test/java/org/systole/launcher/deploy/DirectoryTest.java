@@ -72,7 +72,7 @@ class DirectoryTest {
         assertThat(directory.complaints())
                 .singleElement()
                 .asString()
-                .startsWith("deploy/x.jar is not used: it is no jar file: ");
+                .startsWith("deploy/x.jar is not used: it is not a jar file: ");
         assertThat(directory.undecided(path.resolve("x.jar"))).isFalse();
     }
 

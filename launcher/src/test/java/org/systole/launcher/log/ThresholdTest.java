@@ -24,6 +24,6 @@ class ThresholdTest {
     @Test
     void refusesALevelThatDoesNotExist() {
         assertThatThrownBy(() -> Threshold.parse("LOUD"))
-                .hasMessage("'LOUD' is no log level; use ERROR, WARN, INFO, DEBUG or TRACE");
+                .hasMessage("'LOUD' is not a log level; use ERROR, WARN, INFO, DEBUG or TRACE");
     }
 }

@@ -84,15 +84,16 @@ public final class AgentCommand {
         Optional<Operation> operation = Operation.of(words.action());
         if (operation.isEmpty() && !OTHER_ACTIONS.contains(words.action())) {
             List<String> actions = actions();
-            throw new UsageError("there is no action '" + words.action() + "', only " + String.join(", ", actions) + "."
-                    + DidYouMean.hint(words.action(), actions));
+            throw new UsageError("unknown action '" + words.action() + "'; valid actions: " + String.join(", ", actions)
+                    + "." + DidYouMean.hint(words.action(), actions));
         }
         if (!AgentTemplate.covers(agents.types(), words.agent())) {
-            terminal.err(PROGRAM + "there is no agent " + words.agent() + " here."
-                    + Nearest.to(words.agent(), agents.types())
-                            .map(near -> " Did you mean '" + near + "'?")
-                            .orElse("")
-                    + " 'systole agent list' names them; others are dropped into a deploy directory\n");
+            terminal.err(
+                    PROGRAM + "unknown agent " + words.agent() + "."
+                            + Nearest.to(words.agent(), agents.types())
+                                    .map(near -> " Did you mean '" + near + "'?")
+                                    .orElse("")
+                            + " Run 'systole agent list' to see the installed agents; to add one, copy it to a deploy directory\n");
             return Status.NOT_INSTALLED.code();
         }
         try (OperationRunner runner = new OperationRunner(agents, OperationLedger.none())) {
@@ -119,7 +120,7 @@ public final class AgentCommand {
             found.forEach(type -> terminal.out(type + remark(type) + "\n"));
         }
         if (found.isEmpty()) {
-            terminal.err(PROGRAM + "there is no agent " + words.agent() + ":... here\n");
+            terminal.err(PROGRAM + "no agent matches " + words.agent() + ":...\n");
         }
         return found.isEmpty() ? Status.NOT_INSTALLED.code() : 0;
     }
@@ -161,7 +162,7 @@ public final class AgentCommand {
         Timing timing = new Timing(calls);
         Optional<Answer> wrong = timing.run(words.repeat());
         if (wrong.isPresent()) {
-            terminal.err(PROGRAM + "nothing was measured: " + wrong.get().text());
+            terminal.err(PROGRAM + "the measurement failed: " + wrong.get().text());
             return wrong.get().exit() == 0 ? 1 : wrong.get().exit();
         }
         terminal.out(
@@ -188,10 +189,10 @@ public final class AgentCommand {
         } else {
             terminal.out(
                     wrong == 0
-                            ? words.agent() + " keeps the rules: " + answers.size()
-                                    + " calls answered as they should.\n"
-                            : words.agent() + " breaks the rules: " + wrong + " of " + answers.size()
-                                    + " answers are wrong"
+                            ? words.agent() + " passed the check: " + answers.size()
+                                    + " calls returned the expected result.\n"
+                            : words.agent() + " failed the check: " + wrong + " of " + answers.size()
+                                    + " calls returned an unexpected result"
                                     + (answers.size() <= Conformance.LOOKS ? "; nothing was started" : "") + ".\n");
         }
         return wrong == 0 ? 0 : 1;

@@ -38,27 +38,34 @@ record AgentWords(
         boolean json) {
     static final Syntax SYNTAX = new Syntax(
             "systole agent",
-            "calls one resource agent here, by hand: no cluster is asked, and none knows of it",
+            "calls one resource agent on this machine, bypassing the cluster",
             List.of(
                     "list [CLASS[:PROVIDER]]",
                     "CLASS:PROVIDER:TYPE ACTION [--param NAME=VALUE]...",
                     "CLASS:PROVIDER:TYPE check  [--param NAME=VALUE]...   start twice, stop twice, monitor in each state",
-                    "CLASS:PROVIDER:TYPE time   [--param NAME=VALUE]...   how long start, monitor and stop take"),
+                    "CLASS:PROVIDER:TYPE time   [--param NAME=VALUE]...   measure how long start, monitor and stop take"),
             List.of(
                     Option.value(
-                            'p', "param", "NAME=VALUE", "a parameter of the resource; never a secret, all can read it"),
-                    Option.value(' ', "params-from", "FILE", "parameters, one NAME=VALUE a line; - for standard input"),
+                            'p',
+                            "param",
+                            "NAME=VALUE",
+                            "a resource parameter; not for secrets, since all users can read arguments"),
+                    Option.value(
+                            ' ',
+                            "params-from",
+                            "FILE",
+                            "read parameters from FILE, one NAME=VALUE per line; - for standard input"),
                     Option.value(
                             't',
                             "timeout",
                             "TIME",
-                            "limit of each call, as 20, 20s, 500ms, 2min; else the agent's advice"),
-                    Option.value(' ', "resource", "ID", "name of the resource, by_hand if not given"),
-                    Option.value(' ', "node", "NODE", "name of this node, else that of the machine"),
-                    Option.value(' ', "level", "N", "how deep a monitor looks, as OCF_CHECK_LEVEL: 0, 10, 20"),
-                    Option.value(' ', "repeat", "N", "rounds of a measurement, 5 if not given"),
-                    Option.flag(' ', "probe", "a monitor is a probe: not to run is an ordinary answer"),
-                    Option.value(' ', "output-as", "text|json", "how the answer is printed")),
+                            "timeout of each call, such as 20, 20s, 500ms or 2min (default: the agent's advice)"),
+                    Option.value(' ', "resource", "ID", "name of the resource (default: by_hand)"),
+                    Option.value(' ', "node", "NODE", "name of this node (default: the host name)"),
+                    Option.value(' ', "level", "N", "monitor depth, as in OCF_CHECK_LEVEL: 0, 10 or 20"),
+                    Option.value(' ', "repeat", "N", "number of measurement rounds (default: 5)"),
+                    Option.flag(' ', "probe", "run monitor as a probe: 'not running' is a normal result"),
+                    Option.value(' ', "output-as", "text|json", "output format")),
             List.of(
                     "systole agent ocf:heartbeat:IPaddr2 validate-all -p ip=192.0.2.7",
                     "systole agent ocf:heartbeat:Filesystem check -p device=/dev/sdb1 -p directory=/srv",
@@ -69,10 +76,10 @@ record AgentWords(
         Parsed words = SYNTAX.parse(line);
         String agent = words.operand(0, "the agent, such as ocf:heartbeat:IPaddr2,");
         boolean lists = agent.equals("list");
-        String action = lists ? "list" : words.operand(1, "what " + agent + " shall do, such as monitor,");
+        String action = lists ? "list" : words.operand(1, "the action for " + agent + ", such as monitor,");
         if (words.operands().size() > 2) {
             throw new UsageError("'" + words.operands().get(2)
-                    + "' is one word too many; parameters are given as --param" + " NAME=VALUE");
+                    + "' is an unexpected argument; specify parameters as --param NAME=VALUE");
         }
         Map<String, String> open = new TreeMap<>();
         for (String pair : words.values("param")) {
@@ -97,7 +104,7 @@ record AgentWords(
     private static void put(String pair, String shown, Map<String, String> into) throws UsageError {
         int equals = pair.indexOf('=');
         if (equals < 1) {
-            throw new UsageError(shown + " is no NAME=VALUE");
+            throw new UsageError(shown + " is not of the form NAME=VALUE");
         }
         if (into.put(pair.substring(0, equals), pair.substring(equals + 1)) != null) {
             throw new UsageError("parameter " + pair.substring(0, equals) + " is given twice");
@@ -131,7 +138,8 @@ record AgentWords(
         java.util.regex.Matcher parts =
                 java.util.regex.Pattern.compile("([0-9]{1,7})(ms|s|min|m|h)?").matcher(given.get());
         if (!parts.matches() || Long.parseLong(parts.group(1)) == 0) {
-            throw new UsageError("--timeout " + given.get() + " is no time above zero, such as 20s, 500ms or 2min");
+            throw new UsageError(
+                    "--timeout " + given.get() + " is not a positive duration, such as 20s, 500ms or 2min");
         }
         long number = Long.parseLong(parts.group(1));
         String unit = parts.group(2) == null ? "s" : parts.group(2);
@@ -147,7 +155,7 @@ record AgentWords(
     private static int number(Parsed words, String option, String otherwise) throws UsageError {
         String number = words.value(option).orElse(otherwise);
         if (!number.matches("[0-9]{1,3}")) {
-            throw new UsageError("--" + option + " " + number + " is no number from 0 to 999");
+            throw new UsageError("--" + option + " " + number + " is not a number from 0 to 999");
         }
         return Integer.parseInt(number);
     }
@@ -155,7 +163,7 @@ record AgentWords(
     private static boolean json(Parsed words) throws UsageError {
         String form = words.value("output-as").orElse("text");
         if (!List.of("text", "json").contains(form)) {
-            throw new UsageError("--output-as " + form + " is not known; there is text and json");
+            throw new UsageError("--output-as " + form + " is not supported; use text or json");
         }
         return form.equals("json");
     }
@@ -165,8 +173,8 @@ record AgentWords(
         for (Parameter parameter : metadata.parameters()) {
             if (parameter.secret() && open.containsKey(parameter.name())) {
                 throw new UsageError(
-                        "parameter " + parameter.name() + " is secret, and everybody can read the words of a"
-                                + " command; put it into a file, and name that: --params-from FILE");
+                        "parameter " + parameter.name()
+                                + " is secret, and all users can read a command's arguments; put it in a file and use --params-from FILE");
             }
         }
     }

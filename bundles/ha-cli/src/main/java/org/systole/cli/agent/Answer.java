@@ -41,8 +41,8 @@ record Answer(Operation operation, OperationRunner.Outcome outcome, List<Status>
         String verdict = expected.isEmpty()
                 ? ""
                 : asExpected()
-                        ? "as it should  "
-                        : "WRONG, expected "
+                        ? "as expected  "
+                        : "FAILED, expected "
                                 + expected.stream().map(Answer::shown).collect(Collectors.joining(" or ")) + "  ";
         String reason = result().reason().isEmpty() ? "" : ": " + result().reason();
         StringBuilder text = new StringBuilder(verdict + operation.key() + " " + shown(result().status()) + " in "

@@ -46,7 +46,7 @@ final class Calls {
 
     private Lease<ResourceAgent> lease() {
         return agents.lease(words.agent(), LIMIT)
-                .orElseThrow(() -> new IllegalStateException(words.agent() + " has gone"));
+                .orElseThrow(() -> new IllegalStateException(words.agent() + " is no longer available"));
     }
 
     /** One call; answers after its limit at the latest. */

@@ -68,8 +68,8 @@ final class DeployedDrivers implements Drivers, AutoCloseable {
         String own =
                 types.stream().filter(t -> !t.matches("fence_.*|external/.*")).collect(Collectors.joining(", "));
         return reasons.isEmpty()
-                ? "there is no driver for '" + type + "'; there is " + own
-                        + ", any installed fence_* and external/* (looked into " + home.resolve("plugins") + ")"
+                ? "no fencing driver for '" + type + "'; available: " + own
+                        + ", any installed fence_* and external/* (searched " + home.resolve("plugins") + ")"
                 : String.join("; ", reasons);
     }
 

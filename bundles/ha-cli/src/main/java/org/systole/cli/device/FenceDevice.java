@@ -98,11 +98,11 @@ public final class FenceDevice {
             complain(e.getMessage());
             return e.code().number();
         } catch (InterruptedException e) {
-            complain("interrupted; nobody knows what became of the order: read the status");
+            complain("interrupted; the result of the action is unknown: check the status");
             return Report.Result.UNKNOWN.code();
         } catch (RuntimeException | LinkageError e) {
-            complain("a bug in Systole, please report it: " + e
-                    + "; nobody knows what became of the order: read the status");
+            complain("internal error, please report this bug: " + e
+                    + "; the result of the action is unknown: check the status");
             if (System.getenv().containsKey("SYSTOLE_DEBUG")) {
                 e.printStackTrace(err);
             }
@@ -123,8 +123,9 @@ public final class FenceDevice {
         if (order.action() == Order.Action.REBOOT && FencingDevices.isFabricDriver(metadata.traits())) {
             throw new Wrong(
                     ExitCode.USAGE,
-                    order.type() + " cannot reboot a node, and on would reconnect it while it still runs; use off,"
-                            + " and on after the node has rebooted");
+                    order.type()
+                            + " cannot reboot a node, because 'on' would reconnect it while it is still running; use 'off',"
+                            + " then 'on' after the node has rebooted");
         }
         Parameters parameters = Parameters.of(order, in).checked(metadata, order.type());
         parameters.warnings().forEach(warning -> complain("warning: " + warning));

@@ -75,7 +75,7 @@ final class Handling {
         List<Step> steps = new ArrayList<>(off.steps());
         Duration dwell = Duration.ofMillis(Math.round(seconds("dwell", DWELL_SECONDS) * 1000));
         ticker.pause(dwell);
-        steps.add(new Step("left without power", dwell));
+        steps.add(new Step("waited with the power off", dwell));
         Report on = report(call(Kind.ON), PowerState.ON);
         steps.addAll(on.steps());
         boolean done = on.result() == Result.CONFIRMED;
@@ -84,7 +84,7 @@ final class Handling {
                 done ? Result.CONFIRMED : Result.OFF_BUT_NOT_ON,
                 on.observed(),
                 on.names(),
-                done ? "" : "off was confirmed, but then: " + on.reason(),
+                done ? "" : "off was confirmed, but on was not: " + on.reason(),
                 off.verified() && on.verified(),
                 steps);
     }
@@ -99,7 +99,7 @@ final class Handling {
             case "on" -> read;
             case "off" -> with(read, Result.CONFIRMED_OFF, "");
             default -> with(
-                    read, Result.UNKNOWN, "the device was read, but says neither on nor off: " + read.observed());
+                    read, Result.UNKNOWN, "the device reports neither on nor off: " + Report.describe(read.observed()));
         };
     }
 
@@ -120,7 +120,10 @@ final class Handling {
                     all ? Result.CONFIRMED : Result.UNKNOWN,
                     done.observed(),
                     done.names(),
-                    all ? "" : "the driver confirms, but read " + done.observed(),
+                    all
+                            ? ""
+                            : "the driver reported success, but the device reports: "
+                                    + Report.describe(done.observed()),
                     done.verified(),
                     done.steps());
         }

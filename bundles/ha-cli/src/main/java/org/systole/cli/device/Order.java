@@ -32,25 +32,26 @@ record Order(
         Optional<Duration> timeout) {
     static final String HELP =
             """
-            systole fence-device: drive one fencing device by hand, without a cluster, to prove it before trusting it
+            systole fence-device: operate one fence device manually, without a cluster, to test it before use
 
             Usage:
               systole fence-device TYPE [OPTIONS] status|on|off|reboot PLUG
               systole fence-device TYPE [OPTIONS] list|monitor|metadata
 
             TYPE is apc, baytech, another driver of this distribution, a program fence_*, or a plug-in external/*.
-            PLUG is one outlet or several with commas; it may be left out where parameter plug is given.
+            PLUG is one outlet, or several separated by commas; it is optional if the parameter plug is set.
 
             Options:
-              --param NAME=VALUE      a parameter of the device. The value file:/PATH is read from a file of mode 0600,
-                                      the value - from the standard input, one line for each
-              --param-file FILE       lines NAME=VALUE; blank lines and lines that begin with # count for nothing.
-                                      The file - is the standard input
-              --timeout SECONDS       limit of one call, 60 unless the parameters ask for more; reboot makes two
-              --output-as text|json   json has the observed state, every step with its time, and the reason
+              --param NAME=VALUE      a device parameter. The value file:/PATH is read from a file with mode 0600;
+                                      the value - is read from standard input, one line per parameter
+              --param-file FILE       read NAME=VALUE lines; blank lines and lines that start with # are ignored.
+                                      The file - is standard input
+              --timeout SECONDS       timeout of each call (default: 60, or more if the parameters require it);
+                                      reboot makes two calls
+              --output-as text|json   json includes the observed state, each step with its duration, and the reason
 
             Exit codes: 0 confirmed (status: on), 1 failed, 2 status off, 3 unknown, 4 off confirmed but on failed,
-            64 wrong usage, 65 a parameter is wrong or missing, 66 a file cannot be read.
+            64 invalid arguments, 65 invalid or missing parameter, 66 a file cannot be read.
 
             Examples:
               systole fence-device apc --param ip=10.0.0.9 --param community=file:/etc/systole/pdu.community status 3
@@ -88,7 +89,7 @@ record Order(
         static Action of(String word) throws UsageError {
             List<String> words = Arrays.stream(values()).map(Action::word).toList();
             if (!words.contains(word)) {
-                throw new UsageError("there is no action '" + word + "'." + DidYouMean.hint(word, words));
+                throw new UsageError("unknown action '" + word + "'." + DidYouMean.hint(word, words));
             }
             return valueOf(word.toUpperCase(Locale.ROOT));
         }
@@ -117,8 +118,8 @@ record Order(
         Action action = Action.of(parsed.operand(1, "the action, one of " + actions() + ","));
         List<String> rest = parsed.operands().subList(2, parsed.operands().size());
         if (rest.size() > 1 || !rest.isEmpty() && !action.takesPlugs()) {
-            throw new UsageError("'" + rest.get(rest.size() - 1) + "' is too much: " + action.word() + " takes "
-                    + (action.takesPlugs() ? "one PLUG; write several outlets with commas" : "no PLUG"));
+            throw new UsageError("'" + rest.get(rest.size() - 1) + "' is an unexpected argument: " + action.word()
+                    + " takes " + (action.takesPlugs() ? "one PLUG; separate several outlets with commas" : "no PLUG"));
         }
         List<String> plugs =
                 rest.isEmpty() ? List.of() : List.of(rest.get(0).strip().split("\\s*,\\s*"));
@@ -133,7 +134,7 @@ record Order(
     private static boolean json(Parsed parsed) throws UsageError {
         String format = parsed.value("output-as").orElse("text");
         if (!format.equals("text") && !format.equals("json")) {
-            throw new UsageError("there is no output format '" + format + "'; there is text and json");
+            throw new UsageError("unknown output format '" + format + "'; use text or json");
         }
         return format.equals("json");
     }
@@ -141,7 +142,7 @@ record Order(
     private static Optional<Duration> limit(Parsed parsed) throws UsageError {
         Optional<String> text = parsed.value("timeout").map(t -> t.replaceFirst("s$", ""));
         if (text.isPresent() && !text.get().matches("[1-9]\\d{0,4}")) {
-            throw new UsageError("--timeout " + text.get() + " is no number of seconds from 1 to 99999");
+            throw new UsageError("--timeout " + text.get() + " is not a number of seconds from 1 to 99999");
         }
         return text.map(t -> Duration.ofSeconds(Long.parseLong(t)));
     }

@@ -71,7 +71,7 @@ record Parameters(SortedMap<String, String> values, List<String> warnings) {
         if (equals < 1) {
             throw new Wrong(
                     ExitCode.USAGE,
-                    where + ": a parameter is written NAME=VALUE"
+                    where + ": a parameter must have the form NAME=VALUE"
                             + (equals < 0 && where.equals("--param") ? ", and '" + word + "' has no '='" : ""));
         }
         values.put(word.substring(0, equals).strip(), word.substring(equals + 1).strip());
@@ -81,12 +81,11 @@ record Parameters(SortedMap<String, String> values, List<String> warnings) {
         try {
             String line = input.readLine();
             if (line == null) {
-                throw new Wrong(
-                        ExitCode.NO_INPUT, "parameter " + name + "=-: the standard input has no more line for it");
+                throw new Wrong(ExitCode.NO_INPUT, "parameter " + name + "=-: no more lines on standard input");
             }
             return line;
         } catch (IOException e) {
-            throw new Wrong(ExitCode.NO_INPUT, "parameter " + name + "=-: the standard input cannot be read");
+            throw new Wrong(ExitCode.NO_INPUT, "parameter " + name + "=-: cannot read standard input");
         }
     }
 
@@ -96,9 +95,9 @@ record Parameters(SortedMap<String, String> values, List<String> warnings) {
                     ? input.lines().toList()
                     : FileText.lines(Files.readAllBytes(Path.of(file)));
         } catch (NoSuchFileException e) {
-            throw new Wrong(ExitCode.NO_INPUT, "--param-file " + file + ": there is no such file");
+            throw new Wrong(ExitCode.NO_INPUT, "--param-file " + file + ": file not found");
         } catch (AccessDeniedException e) {
-            throw new Wrong(ExitCode.NO_INPUT, "--param-file " + file + ": this user may not read it");
+            throw new Wrong(ExitCode.NO_INPUT, "--param-file " + file + ": permission denied");
         } catch (IOException e) {
             String what = Files.isDirectory(Path.of(file)) ? "it is a directory" : "it cannot be read as text";
             throw new Wrong(ExitCode.NO_INPUT, "--param-file " + file + ": " + what);
@@ -113,10 +112,11 @@ record Parameters(SortedMap<String, String> values, List<String> warnings) {
             if (secret
                     && (mode.contains(PosixFilePermission.GROUP_READ)
                             || mode.contains(PosixFilePermission.OTHERS_READ))) {
-                warnings.add("--param-file " + file + " holds a secret and can be read by others; chmod 600 it");
+                warnings.add("--param-file " + file
+                        + " contains a secret and is readable by other users; run chmod 600 on it");
             }
         } catch (IOException | UnsupportedOperationException e) {
-            warnings.add("--param-file " + file + ": nobody knows who else can read it");
+            warnings.add("--param-file " + file + ": cannot check whether other users can read it");
         }
     }
 

@@ -3,6 +3,7 @@ package org.systole.cli.device;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -63,6 +64,16 @@ record Report(
             return "unknown";
         }
         return observed.containsValue(PowerState.ON) ? "on" : "off";
+    }
+
+    /** Plug states for a message, such as {@code plug 3 is off, plug 4 is on}. */
+    static String describe(Map<String, PowerState> states) {
+        if (states.isEmpty()) {
+            return "no plug state";
+        }
+        return states.entrySet().stream()
+                .map(e -> "plug " + e.getKey() + " is " + word(e.getValue()))
+                .collect(Collectors.joining(", "));
     }
 
     private static String word(PowerState state) {

@@ -28,28 +28,29 @@ public final class CrmShadow {
 
     public static final Syntax SYNTAX = new Syntax(
             "crm_shadow",
-            "tries changes on a copy of the configuration; all commands use the copy that $CIB_shadow names",
+            "tests changes on a shadow copy of the configuration; all commands use the copy that $CIB_shadow names",
             List.of(
                     "--create NAME | --create-empty NAME | --switch NAME [--batch]",
                     "--which | --file | --display | --diff | --edit",
                     "--commit NAME | --reset NAME | --delete NAME [--force]"),
             List.of(
-                    Option.flag('w', "which", "print the name of the copy in use"),
-                    Option.flag('F', "file", "print where it is"),
-                    Option.flag('p', "display", "print it"),
-                    Option.flag('d', "diff", "print in what it differs from the cluster; 1 if it does"),
-                    Option.flag('E', "edit", "edit it with $EDITOR"),
-                    Option.value('c', "create", "NAME", "copy the cluster's configuration"),
-                    Option.value('e', "create-empty", "NAME", "begin with an empty configuration"),
-                    Option.value('r', "reset", "NAME", "copy the cluster's configuration anew"),
-                    Option.value('s', "switch", "NAME", "use this copy"),
-                    Option.value('C', "commit", "NAME", "give the copy to the cluster; needs --force"),
-                    Option.value('D', "delete", "NAME", "remove the copy; needs --force"),
-                    Option.value('v', "validate-with", "SCHEMA", "with --create-empty: the schema it names"),
-                    Option.flag('b', "batch", "start no shell that uses the copy"),
-                    Option.flag('a', "all", "accepted; the status belongs to the cluster"),
-                    Option.flag('f', "force", "do it although a copy is lost, or the cluster changes"),
-                    Option.flag('V', "verbose", "accepted")),
+                    Option.flag('w', "which", "print the name of the active shadow copy"),
+                    Option.flag('F', "file", "print the path of the active shadow copy"),
+                    Option.flag('p', "display", "print the contents of the active shadow copy"),
+                    Option.flag('d', "diff", "print its differences from the cluster; exit with 1 if there are any"),
+                    Option.flag('E', "edit", "edit the active shadow copy with $EDITOR"),
+                    Option.value('c', "create", "NAME", "create a shadow copy of the cluster's configuration"),
+                    Option.value('e', "create-empty", "NAME", "create a shadow copy with an empty configuration"),
+                    Option.value('r', "reset", "NAME", "overwrite the shadow copy with the cluster's configuration"),
+                    Option.value('s', "switch", "NAME", "switch to this shadow copy"),
+                    Option.value('C', "commit", "NAME", "apply the shadow copy to the cluster; needs --force"),
+                    Option.value('D', "delete", "NAME", "delete the shadow copy; needs --force"),
+                    Option.value(
+                            'v', "validate-with", "SCHEMA", "with --create-empty: the schema of the new configuration"),
+                    Option.flag('b', "batch", "do not start a shell that uses the shadow copy"),
+                    Option.flag('a', "all", "ignored; the cluster maintains the status section"),
+                    Option.flag('f', "force", "confirm an action that discards a shadow copy or changes the cluster"),
+                    Option.flag('V', "verbose", "ignored")),
             List.of("crm_shadow --create try", "crm_shadow --diff", "crm_shadow --commit try --force"));
 
     private final Map<String, String> environment;
@@ -92,7 +93,7 @@ public final class CrmShadow {
                     .filter(words::has)
                     .toList();
             if (asked.size() != 1 || !words.operands().isEmpty()) {
-                throw new UsageError("say one thing to do, such as --create NAME, --which or --diff");
+                throw new UsageError("specify exactly one command, such as --create NAME, --which or --diff");
             }
             return QUERIES.contains(asked.get(0)) ? query(asked.get(0)) : change(asked.get(0), words);
         } catch (UsageError e) {
@@ -112,7 +113,8 @@ public final class CrmShadow {
     private ExitCode query(String what) throws Refusal, IOException {
         String name = Shadows.active(environment)
                 .orElseThrow(() -> new Refusal(
-                        ExitCode.NO_SUCH_OBJECT, "no copy is in use: $CIB_shadow is not set; --create NAME makes one"));
+                        ExitCode.NO_SUCH_OBJECT,
+                        "no shadow copy is active: $CIB_shadow is not set; create one with --create NAME"));
         Path file = Shadows.file(environment, name);
         switch (what) {
             case "which" -> terminal.out(name + "\n");
@@ -129,7 +131,7 @@ public final class CrmShadow {
     private String editor() throws Refusal {
         return Optional.ofNullable(environment.get("EDITOR"))
                 .filter(e -> !e.isEmpty())
-                .orElseThrow(() -> new Refusal(ExitCode.NOT_CONFIGURED, "$EDITOR names no editor"));
+                .orElseThrow(() -> new Refusal(ExitCode.NOT_CONFIGURED, "$EDITOR is not set"));
     }
 
     private ExitCode difference(Element copy) throws Refusal {
@@ -144,7 +146,8 @@ public final class CrmShadow {
     private ExitCode change(String what, Parsed words) throws Refusal, UsageError, IOException {
         String name = words.need(what);
         if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_.-]*")) {
-            throw new UsageError("'" + name + "' cannot be the name of a copy; letters, digits, '_', '.' and '-' can");
+            throw new UsageError(
+                    "'" + name + "' is not a valid name for a shadow copy; use letters, digits, '_', '.' and '-'");
         }
         Path file = Shadows.file(environment, name);
         boolean force = words.has("force");
@@ -153,7 +156,8 @@ public final class CrmShadow {
             case "create", "create-empty" -> {
                 if (there && !force) {
                     throw new Refusal(
-                            ExitCode.CANNOT_CREATE, "there is a copy " + name + " already; --force replaces it");
+                            ExitCode.CANNOT_CREATE,
+                            "shadow copy " + name + " already exists; use --force to replace it");
                 }
                 write(file, what.equals("create") ? ofCluster() : empty(words));
             }
@@ -173,7 +177,7 @@ public final class CrmShadow {
                 return ended();
             }
             default -> {
-                force(force, "The copy " + name + " would be lost");
+                force(force, "Shadow copy " + name + " would be lost");
                 Files.deleteIfExists(file);
                 return ended();
             }
@@ -183,23 +187,23 @@ public final class CrmShadow {
 
     private static void need(boolean there, String name) throws Refusal {
         if (!there) {
-            throw new Refusal(ExitCode.NO_SUCH_OBJECT, "there is no copy " + name);
+            throw new Refusal(ExitCode.NO_SUCH_OBJECT, "no such shadow copy: " + name);
         }
     }
 
     private static void force(boolean force, String why) throws Refusal {
         if (!force) {
-            throw new Refusal(ExitCode.USAGE, why + "; repeat with --force if that is meant");
+            throw new Refusal(ExitCode.USAGE, why + "; repeat with --force to confirm");
         }
     }
 
     private ExitCode use(String name, boolean batch) throws IOException {
         if (!batch) {
-            terminal.remark("This shell uses the copy " + name + "; leave it with exit.\n");
+            terminal.remark("This shell uses shadow copy " + name + "; leave it with exit.\n");
             surroundings.program(List.of(environment.getOrDefault("SHELL", "/bin/sh")), "CIB_shadow", name);
             return ExitCode.OK;
         }
-        terminal.out("To use the copy, type:\n  CIB_shadow=" + name + " ; export CIB_shadow\n");
+        terminal.out("To use the shadow copy, type:\n  CIB_shadow=" + name + " ; export CIB_shadow\n");
         return ExitCode.OK;
     }
 
@@ -223,7 +227,8 @@ public final class CrmShadow {
     private String asked(String... line) throws Refusal {
         return surroundings
                 .ask(List.of(line))
-                .orElseThrow(() -> new Refusal(ExitCode.NOT_CONNECTED, "the cluster did not give its configuration"));
+                .orElseThrow(
+                        () -> new Refusal(ExitCode.NOT_CONNECTED, "cannot get the configuration from the cluster"));
     }
 
     private Element read(Path file) throws Refusal {

@@ -128,7 +128,7 @@ class AgentCommandTest {
     @Test
     void checksTheRules() throws Exception {
         assertThat(run(Switch.TYPE, "check", "-p", "lamp=3")).as(out.toString()).isZero();
-        assertThat(out).contains("keeps the rules: 12 calls");
+        assertThat(out).contains("passed the check: 12 calls");
         assertThat(agent.on).isFalse();
     }
 
@@ -138,8 +138,8 @@ class AgentCommandTest {
 
         assertThat(run(Switch.TYPE, "check", "-p", "lamp=3")).isEqualTo(1);
         assertThat(out)
-                .contains("WRONG, expected ok (0)  start generic error (1)")
-                .contains("1 of 12 answers");
+                .contains("FAILED, expected ok (0)  start generic error (1)")
+                .contains("1 of 12 calls");
         assertThat(agent.on).isFalse();
     }
 
@@ -167,7 +167,7 @@ class AgentCommandTest {
     void measuresNothingThatRunsAlready() throws Exception {
         agent.on = true;
         assertThat(run(Switch.TYPE, "time", "-p", "lamp=3")).isEqualTo(1);
-        assertThat(err).contains("nothing was measured");
+        assertThat(err).contains("the measurement failed");
         assertThat(agent.on).isTrue();
     }
 
@@ -206,17 +206,17 @@ class AgentCommandTest {
         Path file = Files.writeString(directory.resolve("p"), "lamp=3\nxyzzy\n");
 
         assertThat(run(Switch.TYPE, "start", "--params-from", file.toString())).isEqualTo(64);
-        assertThat(err).contains("p:2 is no NAME=VALUE").doesNotContain("xyzzy");
+        assertThat(err).contains("p:2 is not of the form NAME=VALUE").doesNotContain("xyzzy");
     }
 
     @Test
     void saysInOneLineWhatIsWrongWithItsWords() throws Exception {
         assertThat(run(Switch.TYPE)).isEqualTo(64);
-        assertThat(err).contains("what ocf:test:Switch shall do");
+        assertThat(err).contains("the action for ocf:test:Switch");
         assertThat(run(Switch.TYPE, "sturt")).isEqualTo(64);
         assertThat(err).contains("Did you mean 'start'?");
         assertThat(run(Switch.TYPE, "start", "lamp=3")).isEqualTo(64);
-        assertThat(err).contains("'lamp=3' is one word too many");
+        assertThat(err).contains("'lamp=3' is an unexpected argument");
         assertThat(run(Switch.TYPE, "start", "-p", "lamp=3", "-p", "lamp=4")).isEqualTo(64);
         assertThat(err).contains("lamp is given twice");
         assertThat(run(Switch.TYPE, "start", "--timeout", "soon")).isEqualTo(64);

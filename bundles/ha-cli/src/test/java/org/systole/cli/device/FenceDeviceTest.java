@@ -100,7 +100,7 @@ class FenceDeviceTest {
         assertThat(run("demo", "--param", "ip=x", "--param=dwell=0.05", "reboot", "2"))
                 .isZero();
         assertThat(out())
-                .containsSubsequence("12.0 ms  OFF with", "50.0 ms  left without power", "12.0 ms  ON with")
+                .containsSubsequence("12.0 ms  OFF with", "50.0 ms  waited with the power off", "12.0 ms  ON with")
                 .contains("plug 2 is on\nreboot: confirmed\n");
     }
 
@@ -152,16 +152,16 @@ class FenceDeviceTest {
     @ParameterizedTest
     @CsvSource({
         "demo --param ip=x offf 2,64,Did you mean 'off'",
-        "demo --param ip=x off 2 3,64,'3' is too much",
+        "demo --param ip=x off 2 3,64,'3' is an unexpected argument",
         "demo --param ip=x monitor 2,64,monitor takes no PLUG",
         "demo --param ip off 2,64,'ip' has no '='",
         "demo --parm ip=x off 2,64,Did you mean --param",
-        "demo --output-as yaml --param ip=x off 2,64,there is text and json",
+        "demo --output-as yaml --param ip=x off 2,64,use text or json",
         "demo --timeout 0 --param ip=x off 2,64,1 to 99999",
         "demo,64,the action",
         "demo off 2,65,parameter ip is required and not set",
         "demo --param ip=x --param snmp_prt=1 off 2,65,did you mean 'snmp_port'",
-        "demo --param-file /no/such/file off 2,66,there is no such file",
+        "demo --param-file /no/such/file off 2,66,file not found",
         "demo --param-file / off 2,66,it is a directory",
         "demo --param ip=x --param password=- off 2,66,no more line",
         "dmo --param ip=x off 2,105,there is no driver for 'dmo'; there is demo",
@@ -191,6 +191,6 @@ class FenceDeviceTest {
     @Test
     void aFabricDeviceDoesNotReboot() {
         assertThat(run("fabric", "reboot", "2")).isEqualTo(ExitCode.USAGE.number());
-        assertThat(err()).contains("cannot reboot a node", "use off");
+        assertThat(err()).contains("cannot reboot a node", "use 'off'");
     }
 }

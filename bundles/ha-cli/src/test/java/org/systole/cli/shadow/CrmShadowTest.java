@@ -133,7 +133,7 @@ class CrmShadowTest {
     @Test
     void aNameStaysInTheDirectory() {
         assertThat(run("-b -c ../x")).isEqualTo(64);
-        assertThat(err).contains("'../x' cannot be the name of a copy");
+        assertThat(err).contains("'../x' is not a valid name for a shadow copy");
     }
 
     @Test

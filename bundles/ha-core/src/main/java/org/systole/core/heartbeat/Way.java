@@ -96,8 +96,8 @@ final class Way {
     }
 
     String evidence(long now) {
-        return address + " silent for " + rhythm.silence(now) + " ms, where pauses last up to " + rhythm.longestPause()
-                + " ms";
+        return address + " silent for " + rhythm.silence(now) + " ms (longest usual pause: " + rhythm.longestPause()
+                + " ms)";
     }
 
     /** Whether it is time to see if the kernel answers; then the look counts as begun. */

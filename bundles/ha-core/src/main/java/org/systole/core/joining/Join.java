@@ -95,13 +95,13 @@ public final class Join {
                         .orElse("");
             }
         } catch (IOException e) {
-            throw new Stop(JoinWords.CANNOT_READ, "the token cannot be read: " + e.getMessage());
+            throw new Stop(JoinWords.CANNOT_READ, "cannot read the token: " + e.getMessage());
         }
         return Token.parse(text)
                 .orElseThrow(() -> new Stop(
                         JoinWords.USAGE,
-                        "this is no token; 'systole invite' on a node of the cluster prints one, such as"
-                                + " 10.0.0.1:3535/2Q7..., to be copied whole"));
+                        "invalid token; run 'systole invite' on a cluster node and copy the whole token, such as"
+                                + " 10.0.0.1:3535/2Q7..."));
     }
 
     private void join(JoinWords asked, Token token, NewNode directory) throws Stop {
@@ -131,10 +131,10 @@ public final class Join {
         } catch (IOException e) {
             throw new Stop(
                     JoinWords.NO_ANSWER,
-                    token.address() + " does not let this machine in: " + e.getMessage()
-                            + ". A token is good for one machine and a limited time; 'systole invite' makes a new one");
+                    token.address() + " did not accept this machine: " + e.getMessage()
+                            + ". A token is valid for one machine and a limited time; create a new one with 'systole invite'");
         }
-        out.println(name + " belongs to the cluster now; " + asked.base() + " is ready.");
+        out.println(name + " has joined the cluster; " + asked.base() + " is ready.");
         out.println("Next: start the node: "
                 + (asked.base().equals(JoinWords.BASE)
                         ? "systemctl start systole"
@@ -150,9 +150,9 @@ public final class Join {
         } catch (SocketTimeoutException e) {
             throw new Stop(
                     JoinWords.REFUSED,
-                    "small messages get to " + token.address() + " and back, but one of " + LARGE + " bytes does not."
-                            + " Have the switches pass packets as large as the MTU of the devices, or set a smaller"
-                            + " one: ip link set DEVICE mtu N");
+                    "small messages reach " + token.address() + " and return, but a message of " + LARGE
+                            + " bytes does not. Configure the switches for the MTU of the network devices, or lower the"
+                            + " MTU: ip link set DEVICE mtu N");
         }
     }
 
@@ -196,8 +196,8 @@ public final class Join {
             if (own(medium, here).isEmpty()) {
                 throw new Stop(
                         JoinWords.USAGE,
-                        "the cluster's nodes use their network device " + medium.device()
-                                + ", and there is none with an address here; say which it is with --interface "
+                        "the cluster's nodes use network device " + medium.device()
+                                + ", but this machine has no such device with an address; specify the local device with --interface "
                                 + medium.device() + "=NAME, one of "
                                 + String.join(", ", network.addresses().keySet()));
             }
@@ -247,10 +247,10 @@ public final class Join {
         } catch (SocketTimeoutException e) {
             throw new Stop(
                     JoinWords.REFUSED,
-                    "nothing is heard of the cluster on " + where
-                            + "; a firewall here, or the switch, holds back multicast");
+                    "no traffic from the cluster was received on " + where
+                            + "; a local firewall or the switch is blocking multicast");
         } catch (IOException e) {
-            throw new Stop(JoinWords.REFUSED, "nothing can be heard on " + where + ": " + e.getMessage());
+            throw new Stop(JoinWords.REFUSED, "cannot listen on " + where + ": " + e.getMessage());
         }
     }
 

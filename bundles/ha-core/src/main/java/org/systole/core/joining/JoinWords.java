@@ -29,18 +29,21 @@ record JoinWords(String token, Path base, Optional<String> node, boolean again, 
     static final String HELP =
             """
             systole join TOKEN [--base DIR] [--node NAME] [--again] [--interface THEIRS=OURS]
-            Makes this machine a node of a running cluster. 'systole invite' on one of its nodes prints the TOKEN, which is
-            good for one machine and an hour. Looks first whether clock, name, version and ports fit, and changes nothing if not.
+            Adds this machine to a running cluster. Run 'systole invite' on a cluster node to get the TOKEN, which is valid
+            for one machine and one hour. The clock, name, version and ports are checked first; if a check fails, nothing
+            is changed.
 
               TOKEN                     the token; @FILE reads it from a file, - from standard input
-              --base DIR                the node's directory (default /var/lib/systole)
-              --node NAME               what the node is called (default: what 'uname -n' prints)
-              --again                   although this machine was a node, perhaps with another name or address; its ha.cf and log are set aside
-              --interface THEIRS=OURS   the network device that is THEIRS on the other nodes is called OURS here; needed for a
-                                        second network with devices of different names
+              --base DIR                the node's directory (default: /var/lib/systole)
+              --node NAME               the node's name (default: the output of 'uname -n')
+              --again                   join although this machine was a node before, possibly with another name or
+                                        address; its old ha.cf and Raft log are moved to a backup
+              --interface THEIRS=OURS   the network device named THEIRS on the other nodes is named OURS here; needed for
+                                        a second network whose devices have different names
             Example: systole join 10.0.0.1:3535/2Q7AB3CD4EF5GH6JK7MN8PQ9RS2TV3WX4
-            Exit codes: 0 done; 64 wrong words; 66 the token cannot be read; 69 no answer, or the token is not good any more;
-                        73 DIR cannot be written, or is that of a node already; 77 the cluster does not take this machine
+            Exit codes: 0 success; 64 invalid arguments; 66 the token cannot be read; 69 no response, or the token is no
+                        longer valid; 73 DIR cannot be written or already belongs to a node; 77 the cluster rejected this
+                        machine
             """;
 
     static JoinWords parse(List<String> words) throws Stop {
@@ -61,13 +64,13 @@ record JoinWords(String token, Path base, Optional<String> node, boolean again, 
                 case "--interface" -> {
                     String[] names = value(word, left).split("=", -1);
                     if (names.length != 2 || names[0].isEmpty() || names[1].isEmpty()) {
-                        throw wrong("--interface takes THEIRS=OURS, as in eth1=ens4");
+                        throw wrong("--interface takes THEIRS=OURS, such as eth1=ens4");
                     }
                     devices.put(names[0], names[1]);
                 }
                 default -> {
                     if (word.startsWith("--") || !token.isEmpty()) {
-                        throw wrong("'" + word + "' has no place here");
+                        throw wrong("'" + word + "' is an unexpected argument");
                     }
                     token = word;
                 }

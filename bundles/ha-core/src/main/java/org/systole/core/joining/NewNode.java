@@ -25,8 +25,9 @@ final class NewNode {
         if (!again && Files.exists(base.resolve("ha.cf"))) {
             throw new Stop(
                     JoinWords.CANNOT_WRITE,
-                    base.resolve("ha.cf") + " is there: this machine is a node, or was one. If it is to join another"
-                            + " cluster, or the same anew, say --again");
+                    base.resolve("ha.cf")
+                            + " already exists: this machine is or was a node. To join another cluster, or the same cluster"
+                            + " again, add --again");
         }
     }
 

@@ -95,18 +95,18 @@ public final class Reception implements AutoCloseable {
                     if (door.isClosed()) {
                         return;
                     }
-                    log.info("Somebody who wanted to join went away: {}", e.getMessage());
+                    log.info("A joining machine disconnected: {}", e.getMessage());
                 } catch (IOException e) {
                     wrong += e instanceof SealedTalk.WrongSecret ? 1 : 0;
                     if (remaining() > 0) {
-                        log.info("Somebody who wanted to join was not let in: {}", e.getMessage());
+                        log.info("A join request was rejected: {}", e.getMessage());
                     }
                 }
             }
-            log.info("Nobody can join with {} any more.", token);
+            log.info("The invitation is closed: {} is no longer valid.", token);
         } catch (IOException e) {
             if (!door.isClosed()) {
-                log.warn("SY-1120 No machine can join here: {}", e.getMessage());
+                log.warn("SY-1120 Cannot accept join requests: {}", e.getMessage());
             }
         }
     }
@@ -152,7 +152,7 @@ public final class Reception implements AutoCloseable {
     }
 
     private static boolean refuse(SealedTalk talk, String name, String why) throws IOException {
-        log.info("{} was not let in: {}", name, why);
+        log.info("The join request of {} was rejected: {}", name, why);
         talk.say(Element.of("no", "text", why));
         return false;
     }
@@ -170,12 +170,12 @@ public final class Reception implements AutoCloseable {
 
     private Optional<String> objection(Element hello, String name) {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
-            return Optional.of("'" + name + "' is no host name; give another with --node");
+            return Optional.of("'" + name + "' is not a valid host name; specify another with --node");
         }
         long ahead = Long.parseLong(hello.attribute("time", "0")) - System.currentTimeMillis() / 1000;
         if (Math.abs(ahead) > CLOCKS_DIFFER_SECONDS) {
             return Optional.of("its clock is " + Math.abs(ahead) + " s " + (ahead > 0 ? "ahead" : "behind")
-                    + "; set it right, and keep it so with NTP");
+                    + "; correct it and keep it synchronized with NTP");
         }
         return household.objection(new NodeId(name), Integer.parseInt(hello.attribute("level", "0")));
     }
@@ -187,7 +187,7 @@ public final class Reception implements AutoCloseable {
                 probe.connect(new InetSocketAddress(address, port), REACHED_MILLIS);
             } catch (IOException e) {
                 return Optional.of("TCP port " + port + " of " + address + " cannot be reached from here ("
-                        + e.getMessage() + "); let the nodes reach each other there, see docs/platform.md");
+                        + e.getMessage() + "); allow connections between the nodes on that port, see docs/platform.md");
             }
         }
         return Optional.empty();

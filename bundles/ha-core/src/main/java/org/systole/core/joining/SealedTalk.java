@@ -39,7 +39,7 @@ final class SealedTalk implements AutoCloseable {
         private static final long serialVersionUID = 1L;
 
         WrongSecret() {
-            super("the other side has another token");
+            super("the peer uses a different token");
         }
     }
 
@@ -72,7 +72,7 @@ final class SealedTalk implements AutoCloseable {
             mac.update(("systole join " + direction).getBytes(StandardCharsets.US_ASCII));
             return new SecretKeySpec(mac.doFinal(randoms), "AES");
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no HMAC-SHA256, which every Java must have", e);
+            throw new IllegalStateException("this Java runtime lacks the required algorithm HMAC-SHA256", e);
         }
     }
 
@@ -91,7 +91,7 @@ final class SealedTalk implements AutoCloseable {
             out.write(sealed);
             out.flush();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a message could not be sealed with AES-256-GCM", e);
+            throw new IllegalStateException("cannot encrypt a message with AES-256-GCM", e);
         }
     }
 
@@ -109,7 +109,7 @@ final class SealedTalk implements AutoCloseable {
         try {
             length = in.readInt();
         } catch (EOFException e) {
-            throw new IOException("the other side ended the talk", e);
+            throw new IOException("the peer closed the connection", e);
         }
         if (length < 0 || length > LONGEST) {
             throw new WrongSecret();
@@ -120,7 +120,7 @@ final class SealedTalk implements AutoCloseable {
         } catch (AEADBadTagException e) {
             throw new WrongSecret();
         } catch (GeneralSecurityException | Xml.Malformed e) {
-            throw new IOException("a message of the other side cannot be read: " + e.getMessage(), e);
+            throw new IOException("cannot read a message from the peer: " + e.getMessage(), e);
         }
     }
 

@@ -49,6 +49,6 @@ public record Token(String address, int port, String secret) {
     /** Does not tell the secret. */
     @Override
     public String toString() {
-        return "a token for " + address + ":" + port;
+        return "the token for " + address + ":" + port;
     }
 }

@@ -100,9 +100,10 @@ final class Border extends Protocol {
         }
         if (strangers.add(message.getSrc())) {
             LOG.warn(
-                    "SY-1130 {} has this cluster's key, but its log belongs to another cluster ({}, here {}); it is"
-                            + " ignored. Give each cluster a key and a multicast group or port of its own. If the two are"
-                            + " to be one, end the node with the wrong log and move its var/raft away",
+                    "SY-1130 {} has this cluster's key, but its Raft log belongs to another cluster ({}, this"
+                            + " cluster is {}); ignoring it. Give each cluster its own key and its own multicast group or"
+                            + " port. If both should be one cluster, stop the node with the wrong Raft log and move its"
+                            + " var/raft away",
                     MemberAddress.nameOf(message.getSrc()),
                     shown.cluster(),
                     own.get().cluster());

@@ -79,8 +79,9 @@ public final class IncarnationSource {
         String owner = Files.readString(file).strip();
         if (!owner.equals(self.value())) {
             throw new IOException(var + " was written by " + owner + ", but this node is " + self
-                    + ". If the disk is a copy, remove " + var + ": the node fetches everything from the others."
-                    + " If the machine was renamed, give it its name back, or type 'systole replace " + owner + " "
+                    + ". If the disk was cloned, remove " + var
+                    + ": the node then fetches all data from the other nodes. If the machine was renamed, restore"
+                    + " its name, or run 'systole replace " + owner + " "
                     + self + "' on another node");
         }
     }
@@ -110,8 +111,9 @@ public final class IncarnationSource {
             return UUID.fromString(text).toString();
         } catch (IllegalArgumentException e) {
             throw new IOException(
-                    file + " holds '" + text + "', which is no UUID. If this node's disk was copied or edited, remove"
-                            + " the file: the node then counts as new",
+                    file + " contains '" + text
+                            + "', which is not a UUID. If this node's disk was cloned or edited, remove the file: the node"
+                            + " is then treated as new",
                     e);
         }
     }
@@ -135,8 +137,9 @@ public final class IncarnationSource {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
             throw new IOException(
-                    file + " holds '" + text + "', which is no number; write one higher than this node ever had,"
-                            + " for instance the seconds since 1970",
+                    file + " contains '" + text
+                            + "', which is not a number; write a number higher than any that this node has used, such as"
+                            + " the seconds since 1970",
                     e);
         }
     }

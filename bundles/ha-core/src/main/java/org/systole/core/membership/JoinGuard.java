@@ -148,8 +148,7 @@ public final class JoinGuard extends Protocol {
                     .putHeader(VIEWS, new GMS.GmsHeader(GMS.GmsHeader.JOIN_RSP));
             down_prot.down(answer);
         } catch (Exception e) {
-            LOG.warn(
-                    "SY-1109 {} could not be told that it was refused: {}", MemberAddress.nameOf(joiner), e.toString());
+            LOG.warn("SY-1109 Cannot notify {} that it was refused: {}", MemberAddress.nameOf(joiner), e.toString());
         }
         return true;
     }
@@ -186,13 +185,13 @@ public final class JoinGuard extends Protocol {
     private Optional<String> objection(Address joiner) {
         Optional<MemberAddress> found = MemberAddress.of(joiner);
         if (found.isEmpty()) {
-            return Optional.of(self + " refuses " + joiner + ": it is no Systole node");
+            return Optional.of(self + " refuses " + joiner + ": it is not a Systole node");
         }
         MemberAddress member = found.get();
         Collection<NodeId> known = nodes.get();
         if (!known.contains(member.node())) {
             return Optional.of(self + " refuses " + member.node() + ": this cluster's nodes are " + known
-                    + ". Let it join with 'systole invite' here and 'systole join' there, or correct its name");
+                    + ". Add it with 'systole invite' here and 'systole join' there, or correct its name");
         }
         View present = view;
         if (present == null) {
@@ -208,11 +207,13 @@ public final class JoinGuard extends Protocol {
 
     private String sameName(MemberAddress joiner, MemberAddress present) {
         if (Objects.equals(joiner.incarnation().uuid(), present.incarnation().uuid())) {
-            return self + " still sees an earlier life of " + joiner.node() + "; it can join when that one is gone."
-                    + " If this lasts, two machines run with copies of one disk: end one";
+            return self + " still sees a previous incarnation of " + joiner.node()
+                    + "; it can join when that one has left. If this persists, two machines are running with clones"
+                    + " of one disk: stop one";
         }
-        return self + " refuses a second node named " + joiner.node() + ": one with that name is a member already"
-                + " (uuid " + present.incarnation().uuid() + ", the new one "
+        return self + " refuses a second node named " + joiner.node()
+                + ": a node with that name is already a member (uuid "
+                + present.incarnation().uuid() + ", the new one "
                 + joiner.incarnation().uuid() + "). Give every node its own name";
     }
 

@@ -66,10 +66,10 @@ public record Passport(String cluster, int knows, int needs, String uses, List<S
     Optional<String> objectionTo(Passport joiner) {
         if (joiner.knows < needs) {
             return Optional.of("its version of Systole is too old, as this cluster uses " + uses
-                    + ". Install the version of the other nodes there");
+                    + ". Upgrade it to the version of the other nodes");
         }
         if (knows < joiner.needs) {
-            return Optional.of("its log is too new, as it uses " + joiner.uses
+            return Optional.of("its Raft log is too new, as it uses " + joiner.uses
                     + ". Install its version of Systole on the node that refuses it");
         }
         return Optional.empty();

@@ -53,7 +53,7 @@ public final class StallWatchdog {
         for (Progress progress : watched) {
             switch (progress.look(ran, limit.toNanos())) {
                 case STALLED -> stalled.accept(
-                        progress.name + " has not finished one step for more than " + limit.toMillis() + " ms");
+                        progress.name + " has been blocked in one step for more than " + limit.toMillis() + " ms");
                 case GOES_ON -> goesOn.accept(progress.name);
                 case NOTHING_NEW -> {}
             }

@@ -130,12 +130,12 @@ final class Ballot {
 
     private static State newest(Path file, byte[] content) throws LogDamaged {
         if (content.length != 2 * Sectors.SIZE) {
-            throw new LogDamaged(file, content.length, "the file must have " + 2 * Sectors.SIZE + " bytes");
+            throw new LogDamaged(file, content.length, "the file size must be " + 2 * Sectors.SIZE + " bytes");
         }
         State even = slotState(file, content, 0);
         State odd = slotState(file, content, 1);
         if (odd == null || (even == null && odd.sequence != 1)) {
-            throw new LogDamaged(file, 0, "term and vote are not there as they were written");
+            throw new LogDamaged(file, 0, "the stored term and vote are missing or corrupt");
         }
         return even == null || odd.sequence > even.sequence ? odd : even;
     }
@@ -143,14 +143,13 @@ final class Ballot {
     private static State slotState(Path file, byte[] content, int slot) throws LogDamaged {
         return switch (Sectors.state(content, slot, MAGIC)) {
             case EMPTY, TORN -> null;
-            case DAMAGED -> throw new LogDamaged(
-                    file, (long) slot * Sectors.SIZE, "the bytes are not what was written (checksum)");
+            case DAMAGED -> throw new LogDamaged(file, (long) slot * Sectors.SIZE, "checksum mismatch");
             case WHOLE -> {
                 ByteBuffer bytes = ByteBuffer.allocate(Sectors.PAYLOAD);
                 Sectors.payload(content, slot, bytes);
                 bytes.flip();
                 if (bytes.getLong() != MAGIC) {
-                    throw new LogDamaged(file, 0, "this is no ballot of a replicated log");
+                    throw new LogDamaged(file, 0, "not a Raft ballot file");
                 }
                 UUID disk = new UUID(bytes.getLong(), bytes.getLong());
                 long term = bytes.getLong();

@@ -96,7 +96,7 @@ public final class ClusterNode implements AutoCloseable {
             NodeSettings settings, Incarnation incarnation, FileOperations files, LogStore.Limits limits)
             throws IOException {
         if (!settings.nodes().contains(settings.self())) {
-            throw new IOException("this node's name is " + settings.self() + ", but ha.cf names only "
+            throw new IOException("this node's name is " + settings.self() + ", but ha.cf lists only "
                     + settings.nodes() + "; add a line 'node " + settings.self() + "' or correct the host name");
         }
         Path directory = settings.base().resolve("var").resolve("raft");
@@ -110,8 +110,9 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     private static String givenUpRemedy(NodeSettings settings) {
-        return " has continued without " + settings.self() + " ('systole give-up'), so its log is outdated. Remove "
-                + settings.base() + ", then add the machine as a new node with 'systole invite' and 'systole join'";
+        return " has continued without " + settings.self()
+                + " ('systole give-up'), so its Raft log is outdated. Remove " + settings.base()
+                + ", then add the machine as a new node with 'systole invite' and 'systole join'";
     }
 
     private static LogStore store(NodeSettings settings, Path directory, FileOperations files, LogStore.Limits limits)
@@ -121,8 +122,9 @@ public final class ClusterNode implements AutoCloseable {
         } catch (LogDamaged e) {
             Path aside = new DamagedLogs(directory).setAside(e);
             log.error(
-                    "SY-1205 {}; it is set aside in {}. {} fetches everything from the others and votes again when they have"
-                            + " admitted it. Check the disk, and remove what was set aside when the node has caught up",
+                    "SY-1205 {}; it was moved to {}. {} fetches all data from the other nodes and votes again"
+                            + " once they have admitted it. Check the disk, and remove the moved files when the node has"
+                            + " caught up",
                     e.getMessage(),
                     aside,
                     settings.self());
@@ -228,7 +230,7 @@ public final class ClusterNode implements AutoCloseable {
         try {
             givenUp.add(logs);
         } catch (IOException e) {
-            reason += ". Do not start it before, as this could not be recorded: " + e.getMessage();
+            reason += ". Do not start it before that, because this could not be recorded: " + e.getMessage();
         }
         replicated.failed(reason);
     }
@@ -300,7 +302,7 @@ public final class ClusterNode implements AutoCloseable {
             try {
                 joiner.execute(work);
             } catch (RejectedExecutionException e) {
-                log.debug("{} is leaving already", settings.self(), e);
+                log.debug("{} is already leaving", settings.self(), e);
             }
         }
     }
@@ -339,7 +341,10 @@ public final class ClusterNode implements AutoCloseable {
                 return;
             } catch (IOException e) {
                 if (told.add(String.valueOf(e.getMessage()))) {
-                    log.warn("SY-1111 {} could not join and keeps trying: {}", settings.self(), e.getMessage());
+                    log.warn(
+                            "SY-1111 {} failed to join the cluster and will retry: {}",
+                            settings.self(),
+                            e.getMessage());
                 }
             }
             try {
@@ -394,7 +399,7 @@ public final class ClusterNode implements AutoCloseable {
         joiner.shutdownNow();
         try {
             if (!joiner.awaitTermination(10, TimeUnit.SECONDS)) {
-                log.warn("SY-1112 {} is still joining while it is closed", settings.self());
+                log.warn("SY-1112 {} is shutting down while it is still joining", settings.self());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -51,8 +51,9 @@ final class DamagedLogs {
         List<Path> before = all();
         if (before.size() >= MOST) {
             throw new IOException(
-                    why.getMessage() + ". That is the " + (MOST + 1) + "th time, so the node does not start: check the"
-                            + " disk, then remove " + directory.resolveSibling(prefix() + "*"),
+                    why.getMessage() + ". The Raft log has now been corrupt " + (MOST + 1)
+                            + " times, so the node does not start: check the disk, then remove "
+                            + directory.resolveSibling(prefix() + "*"),
                     why);
         }
         int number = 1;

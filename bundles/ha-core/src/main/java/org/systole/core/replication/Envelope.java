@@ -158,7 +158,7 @@ sealed interface Envelope {
             case 2, 3 -> Admission.decode(kind == 2, bytes);
             case Change.KIND -> Change.decode(bytes);
             default -> throw new IllegalStateException(
-                    "an entry of the log is of unknown kind " + kind + "; a newer version of this program wrote it");
+                    "a Raft log entry has unknown type " + kind + "; it was written by a newer version of Systole");
         };
     }
 }

@@ -468,7 +468,7 @@ final class GuardedElection extends BaseElection {
                         .ifPresent(member -> disks.put(member.node().value(), member.disk()));
             }
         });
-        LOG.info("{} founds a cluster on the empty disks of {}", engine.self(), disks.keySet());
+        LOG.info("{} is bootstrapping a new cluster with the empty Raft logs of {}", engine.self(), disks.keySet());
         engine.founding(disks);
         return local_addr;
     }

@@ -58,11 +58,11 @@ final class GuardedLeader extends Leader {
         // Who leads the controller tells everywhere; that a cluster is founded is known here alone.
         foundation.ifPresentOrElse(
                 f -> LOG.info(
-                        "{} leads in term {} and founds the cluster with {}",
+                        "{} is the leader of term {} and bootstraps the cluster with {}",
                         engine.self(),
                         term,
                         f.disks().keySet()),
-                () -> LOG.debug("{} leads in term {}", engine.self(), term));
+                () -> LOG.debug("{} is the leader of term {}", engine.self(), term));
         append(List.of(foundation
                 .map(Envelope.class::cast)
                 .orElseGet(Envelope.Barrier::new)
@@ -106,7 +106,7 @@ final class GuardedLeader extends Leader {
             return;
         }
         engine.admissions().wanting(view, term).forEach((name, disk) -> {
-            LOG.info("{} admits the disk of {}", engine.self(), name);
+            LOG.info("{} admits the Raft log of {}", engine.self(), name);
             engine.admissions().askedFor(disk, new Position(term, engine.store().last() + 1));
             append(List.of(new Envelope.Admission(false, new TreeMap<>(Map.of(name, disk))).encode()));
         });

@@ -107,7 +107,7 @@ final class GuardedRaft extends OneAtATimeRaft {
     /** The machine was restored before the engine began; see {@link RaftLog}. */
     @Override
     public void initStateMachineFromLog() {
-        LOG.debug("{} begins at {}", self, machine.position());
+        LOG.debug("{} starts at {}", self, machine.position());
     }
 
     @Override
@@ -283,7 +283,7 @@ final class GuardedRaft extends OneAtATimeRaft {
                 pending.refuseFrom(first, "the disk of " + self + " is full");
             }
         } else {
-            proposals.forEach(proposal -> proposal.notAccepted(self + " does not lead"));
+            proposals.forEach(proposal -> proposal.notAccepted(self + " is not the leader"));
         }
     }
 
@@ -320,7 +320,7 @@ final class GuardedRaft extends OneAtATimeRaft {
         public void snapshot(Address to, SnapshotFile.Snapshot snapshot) {
             Position position = snapshot.position();
             LOG.info(
-                    "{} sends {} the snapshot at {} ({} bytes)",
+                    "{} is sending {} the snapshot at {} ({} bytes)",
                     self,
                     MemberAddress.nameOf(to),
                     position,
@@ -362,7 +362,7 @@ final class GuardedRaft extends OneAtATimeRaft {
     }
 
     private void failPending() {
-        pending.giveUp(self + " lost the leadership before a majority had confirmed; it may yet be committed");
+        pending.giveUp(self + " lost leadership before a majority acknowledged the entry; it may still be committed");
     }
 
     // ---------------------------------------------------------------- committing
@@ -376,8 +376,8 @@ final class GuardedRaft extends OneAtATimeRaft {
     protected void applyCommit(long index, boolean serialize) {
         LogStore.Entry entry = store.get(index);
         if (entry == null || entry.body() == null) {
-            halt("entry " + index + " is committed but not in the log of " + self
-                    + "; this is an error in the program");
+            halt("entry " + index + " is committed but missing from the Raft log of " + self
+                    + "; this is a bug in Systole");
             throw new IllegalStateException("no entry " + index);
         }
         Position position = new Position(entry.term(), index);
@@ -389,7 +389,7 @@ final class GuardedRaft extends OneAtATimeRaft {
             throw e;
         } catch (RuntimeException e) {
             LOG.error("SY-1207 {} could not apply entry {}", self, position, e);
-            halt("applying entry " + position + " failed (" + e + "); this is an error in the program");
+            halt("applying entry " + position + " failed (" + e + "); this is a bug in Systole");
             throw e;
         }
         pending.applied(position, answer);
@@ -399,7 +399,9 @@ final class GuardedRaft extends OneAtATimeRaft {
     protected void takeSnapshot() {
         boolean kept = store.keepSnapshot(machine.snapshot());
         if (!kept && !snapshotMissing) {
-            LOG.warn("SY-1206 {} has no space for a snapshot of its state; the log grows until there is", self);
+            LOG.warn(
+                    "SY-1206 {} has no disk space for a snapshot; the Raft log keeps growing until space is available",
+                    self);
         }
         snapshotMissing = !kept;
         snapshotRefused = kept ? snapshotRefused : System.nanoTime();
@@ -438,7 +440,7 @@ final class GuardedRaft extends OneAtATimeRaft {
     private void goByVoters() {
         List<String> names = (impl instanceof GuardedLeader ? voters.logged() : voters.heard()).names();
         if (names.size() != members().size() || !members().containsAll(names)) { // in whichever order
-            LOG.info("{} goes by the voters {}", self, names);
+            LOG.info("{} now uses the voter set {}", self, names);
             members(names);
         }
     }
@@ -486,8 +488,8 @@ final class GuardedRaft extends OneAtATimeRaft {
     }
 
     void diverged(String what) {
-        halt(what + "; this node's log contradicts what the cluster has committed. Move its directory away and start it"
-                + " again: it fetches everything from the others");
+        halt(what + "; this node's Raft log conflicts with what the cluster has committed. Move the Raft log's"
+                + " directory away and restart the node: it then fetches all data from the other nodes");
         throw new IllegalStateException(what);
     }
 

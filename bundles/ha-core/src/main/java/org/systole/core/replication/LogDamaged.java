@@ -12,6 +12,6 @@ public final class LogDamaged extends IOException {
     private static final long serialVersionUID = 1L;
 
     LogDamaged(Path file, long offset, String what) {
-        super(file + ", offset " + offset + ": " + what + ". This node's part of the replicated log cannot be trusted");
+        super(file + ", offset " + offset + ": " + what + ". This node's Raft log is corrupt");
     }
 }

@@ -154,8 +154,9 @@ final class LogMachine {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(snapshot.data()))) {
             byte version = in.readByte();
             if (version != VERSION && version != WITH_VOTERS) {
-                throw new IllegalStateException("the snapshot is of format " + version + ", this program knows only "
-                        + VERSION + " and " + WITH_VOTERS + "; install the newer version on this node");
+                throw new IllegalStateException(
+                        "the snapshot has format " + version + ", but this version of Systole supports only " + VERSION
+                                + " and " + WITH_VOTERS + "; install the newer version on this node");
             }
             Optional<Electorate> voters = version == WITH_VOTERS ? Optional.of(voters(in)) : Optional.empty();
             SortedMap<String, Admitted> admitted = new TreeMap<>();
@@ -172,7 +173,7 @@ final class LogMachine {
             user.restore(snapshot.position(), content);
             position = snapshot.position();
         } catch (IOException e) {
-            throw new IllegalStateException("the snapshot at " + snapshot.position() + " ends too early", e);
+            throw new IllegalStateException("the snapshot at " + snapshot.position() + " is truncated", e);
         }
     }
 }

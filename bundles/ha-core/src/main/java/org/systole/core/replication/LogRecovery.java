@@ -47,13 +47,13 @@ final class LogRecovery {
                 files.list(directory).stream().filter(LogWriter::isSegment).toList();
         boolean ballotThere = Files.exists(directory.resolve("ballot"));
         if (!ballotThere && (snapshots.exists() || !segmentFiles.isEmpty())) {
-            throw new LogDamaged(directory.resolve("ballot"), 0, "the file with term and vote is missing");
+            throw new LogDamaged(directory.resolve("ballot"), 0, "the file with the term and vote is missing");
         }
         Ballot ballot = Ballot.open(directory, files, !ballotThere);
         Optional<Snapshot> snapshot = snapshots.load(ballot.disk());
         List<Segment> segments = segments(segmentFiles, ballot.disk());
         if (segments.isEmpty() && (ballot.term() > 0 || snapshot.isPresent())) {
-            throw new LogDamaged(directory.resolve(Segment.name(1)), 0, "the segments of the log are missing");
+            throw new LogDamaged(directory.resolve(Segment.name(1)), 0, "the segments of the Raft log are missing");
         }
         LogContent content = content(segments, snapshot);
         long nextSegment = segments.isEmpty() ? 1 : last(segments).header().number() + 1;
@@ -69,7 +69,7 @@ final class LogRecovery {
                 throw new LogDamaged(
                         file,
                         0,
-                        "the segment belongs to another disk's log ("
+                        "the segment belongs to a different Raft log ("
                                 + segment.header().disk() + ")");
             }
             if (segment.header().complete()) {
@@ -89,7 +89,9 @@ final class LogRecovery {
     private static void checkFollows(Segment before, Segment next) throws LogDamaged {
         if (next.header().number() != before.header().number() + 1) {
             throw new LogDamaged(
-                    next.file(), 0, "segment " + Segment.name(before.header().number() + 1) + " is missing before it");
+                    next.file(),
+                    0,
+                    "segment " + Segment.name(before.header().number() + 1) + ", which precedes it, is missing");
         }
         if (next.header().firstBatch() != before.nextBatch()) {
             throw new LogDamaged(
@@ -113,7 +115,7 @@ final class LogRecovery {
             throw new LogDamaged(
                     first,
                     0,
-                    "the log begins after entry " + content.base().index() + ", but "
+                    "the Raft log starts after entry " + content.base().index() + ", but "
                             + (snapshot.isEmpty() ? "there is no snapshot" : "the snapshot ends at entry " + reached));
         }
         if (snapshot.isPresent()) {
@@ -141,12 +143,14 @@ final class LogRecovery {
                 base.index() == content.last() && (base.index() == 0 || before != null && before.term() == base.term());
         if (!fits) {
             throw new LogDamaged(
-                    segment.file(), 0, "it begins after entry " + base + ", which the segment before does not have");
+                    segment.file(),
+                    0,
+                    "it starts after entry " + base + ", which is missing from the previous segment");
         }
         for (Segment.Batch batch : segment.batches()) {
             if (!content.replay(batch.bytes())) {
                 throw new LogDamaged(
-                        segment.file(), 0, "batch " + batch.number() + " does not fit the entries before it");
+                        segment.file(), 0, "batch " + batch.number() + " is inconsistent with the preceding entries");
             }
         }
     }

@@ -221,8 +221,8 @@ final class LogStore implements AutoCloseable {
      */
     synchronized void append(long index, List<Entry> entries) {
         if (index <= content.committed() || index > content.last() + 1) {
-            throw new IllegalStateException("entries from " + index + " do not fit a log that ends at " + content.last()
-                    + " and is committed up to " + content.committed());
+            throw new IllegalStateException("entries from " + index + " cannot be appended to a Raft log that ends at "
+                    + content.last() + " and is committed up to " + content.committed());
         }
         byte[] batch = LogContent.batch(content.committed(), index, entries);
         write(() -> {
@@ -344,8 +344,9 @@ final class LogStore implements AutoCloseable {
 
     private LogFailed fail(IOException e) {
         failure = new LogFailed(
-                "writing the replicated log failed (" + e + "). This node stops taking part, because nobody knows what"
-                        + " reached the disk; check the disk and start the node again",
+                "writing the Raft log failed (" + e
+                        + "). This node stops participating, because it is unknown what reached the disk; check the"
+                        + " disk and restart the node",
                 e);
         return failure;
     }
@@ -362,7 +363,7 @@ final class LogStore implements AutoCloseable {
             throw fail(e);
         } finally {
             thread.close();
-            failure = new LogFailed("the replicated log is closed", null);
+            failure = new LogFailed("the Raft log is closed", null);
         }
     }
 }

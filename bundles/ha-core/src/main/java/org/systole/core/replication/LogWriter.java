@@ -59,7 +59,7 @@ final class LogWriter {
         private static final long serialVersionUID = 1L;
 
         NoSpace(Path directory, long wanted) {
-            super(directory + " has no room for " + wanted + " more bytes of log");
+            super(directory + " has no space for " + wanted + " more bytes of the Raft log");
         }
     }
 

@@ -17,7 +17,7 @@ import org.systole.core.transport.JGroupsLogs;
  * engine, whichever way it came.
  */
 abstract class OneAtATimeRaft extends RAFT {
-    static final String CLOSED = "this node has left the replicated log";
+    static final String CLOSED = "this node has stopped participating in Raft replication";
 
     static {
         JGroupsLogs.install(); // before the first is made: JGroups' own log writes every trace line, to drop it
@@ -57,7 +57,7 @@ abstract class OneAtATimeRaft extends RAFT {
 
     /** Runs something on the engine's thread, unless the engine has stopped. */
     final void enqueue(Runnable work) {
-        enqueue(work, why -> log.debug("%s: a step was left out: %s", local_addr, why));
+        enqueue(work, why -> log.debug("%s: skipped a step: %s", local_addr, why));
     }
 
     /**
@@ -86,7 +86,7 @@ abstract class OneAtATimeRaft extends RAFT {
 
         @Override
         protected void failed(Throwable cause) {
-            leftOut.accept("too much is waiting in the queue of the log; try again");
+            leftOut.accept("the Raft request queue is full; try again");
         }
     }
 

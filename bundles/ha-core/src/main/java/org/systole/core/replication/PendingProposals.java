@@ -51,7 +51,7 @@ final class PendingProposals {
         if (waiting.term == position.term()) {
             waiting.proposal.committed(position, answer);
         } else {
-            waiting.proposal.notAccepted("another leader's entry stands at " + position);
+            waiting.proposal.notAccepted("another leader's entry was committed at " + position);
         }
     }
 

@@ -79,7 +79,7 @@ final class RaftLog implements ReplicatedLog {
             restored.apply(new Position(entry.term(), index), entry.body());
         }
         log.info(
-                "{} has the replicated log up to {}, {} more entries may be committed",
+                "{} restored its Raft log up to {}; {} more entries may be committed",
                 self,
                 restored.position(),
                 store.last() - store.committed());
@@ -109,7 +109,9 @@ final class RaftLog implements ReplicatedLog {
             public void full(boolean full) {
                 // Once it was said that there is none, the node leaves, and says otherwise when it has joined again.
                 if (full) {
-                    log.error("SY-1203 {} has no space for the replicated log and leaves until it has", self);
+                    log.error(
+                            "SY-1203 {} has no disk space for the Raft log and leaves the cluster until space is available",
+                            self);
                     tell(() -> now.listener().outOfSpace(true));
                     stay.leaveUntilSpace();
                 }
@@ -129,7 +131,7 @@ final class RaftLog implements ReplicatedLog {
     /** The log can never be written again in this process. */
     void failed(String reason) {
         Started now = started;
-        log.error("SY-1204 {} stops taking part in the replicated log: {}", self, reason);
+        log.error("SY-1204 {} stops participating in Raft replication: {}", self, reason);
         tell(() -> now.listener().failed(reason));
         stay.leaveForGood();
     }
@@ -137,7 +139,7 @@ final class RaftLog implements ReplicatedLog {
     /** The node takes part again after it had no space. */
     void spaceAgain() {
         Started now = started;
-        log.info("{} has space for the replicated log again and joins", self);
+        log.info("{} has disk space for the Raft log again and is rejoining", self);
         tell(() -> now.listener().outOfSpace(false));
     }
 
@@ -173,7 +175,7 @@ final class RaftLog implements ReplicatedLog {
         CompletableFuture<Committed> answer = new CompletableFuture<>();
         GuardedRaft raft = engine;
         if (raft == null) {
-            answer.completeExceptionally(new NotAccepted(self + " has not started its log"));
+            answer.completeExceptionally(new NotAccepted(self + " has not started its Raft log"));
             return answer;
         }
         raft.propose(new Proposal(entry, started.machine().votersAfter(entry)) {
@@ -199,8 +201,8 @@ final class RaftLog implements ReplicatedLog {
         TimeLimit.of(
                 answer,
                 timeout,
-                () -> answer.completeExceptionally(new OutcomeUnknown(
-                        "no majority confirmed within " + timeout.toMillis() + " ms; the entry may yet be committed")));
+                () -> answer.completeExceptionally(new OutcomeUnknown("no majority acknowledged the entry within "
+                        + timeout.toMillis() + " ms; it may still be committed")));
         return answer;
     }
 
@@ -213,7 +215,7 @@ final class RaftLog implements ReplicatedLog {
     void outlive(List<String> names) throws IOException {
         GuardedRaft raft = engine;
         if (raft == null) {
-            throw new IOException(self + " has not started its log");
+            throw new IOException(self + " has not started its Raft log");
         }
         Electorate left = new Electorate(raft.electorate().since(), names);
         try {

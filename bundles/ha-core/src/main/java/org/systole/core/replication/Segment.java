@@ -40,7 +40,7 @@ record Segment(Path file, Header header, List<Batch> batches) {
 
         static Header decode(Path file, ByteBuffer bytes) throws LogDamaged {
             if (bytes.remaining() < Long.BYTES * 7 + Integer.BYTES + 1 || bytes.getLong() != MAGIC) {
-                throw new LogDamaged(file, 0, "this is no segment of a replicated log");
+                throw new LogDamaged(file, 0, "not a Raft log segment");
             }
             return new Header(
                     bytes.getLong(),
@@ -94,7 +94,7 @@ record Segment(Path file, Header header, List<Batch> batches) {
                 throw new LogDamaged(file, content.length, "the file ends in the middle of a sector");
             }
             if (Sectors.state(content, 0, number) != Sectors.State.WHOLE) {
-                throw new LogDamaged(file, 0, "the header is damaged");
+                throw new LogDamaged(file, 0, "the header is corrupt");
             }
             Header header = Header.decode(file, payload(0, 1));
             int sectors = content.length / Sectors.SIZE;
@@ -102,7 +102,7 @@ record Segment(Path file, Header header, List<Batch> batches) {
                 throw new LogDamaged(
                         file,
                         content.length,
-                        "the header says segment " + header.number() + " of " + header.sectors()
+                        "the header specifies segment " + header.number() + " of " + header.sectors()
                                 + " sectors, but this is segment " + number + " of " + sectors);
             }
             List<Batch> batches = new ArrayList<>();
@@ -127,7 +127,7 @@ record Segment(Path file, Header header, List<Batch> batches) {
                     case EMPTY, TORN -> {
                         return -1;
                     }
-                    case DAMAGED -> throw damaged(sector, "the bytes are not what was written (checksum)");
+                    case DAMAGED -> throw damaged(sector, "checksum mismatch");
                     case WHOLE -> checkPlace(sector, sector == first, expected);
                 }
                 if ((Sectors.flags(content, sector) & Sectors.LAST) != 0) {
@@ -141,8 +141,7 @@ record Segment(Path file, Header header, List<Batch> batches) {
             boolean marked = (Sectors.flags(content, sector) & Sectors.FIRST) != 0;
             if (Sectors.batch(content, sector) != expected || marked != first) {
                 throw damaged(
-                        sector,
-                        "batch " + expected + " should stand here, not batch " + Sectors.batch(content, sector));
+                        sector, "expected batch " + expected + ", but found batch " + Sectors.batch(content, sector));
             }
         }
 
@@ -150,19 +149,19 @@ record Segment(Path file, Header header, List<Batch> batches) {
             for (int sector = from; sector < sectors; sector++) {
                 Sectors.State state = Sectors.state(content, sector, number);
                 if (state == Sectors.State.DAMAGED) {
-                    throw damaged(sector, "the bytes are not what was written (checksum)");
+                    throw damaged(sector, "checksum mismatch");
                 }
                 if (state == Sectors.State.WHOLE && Sectors.batch(content, sector) != unfinished) {
                     throw damaged(
                             from,
-                            "batch " + unfinished + " was complete once (batch " + Sectors.batch(content, sector)
-                                    + " follows) and is not any more");
+                            "batch " + unfinished + " is incomplete, although it was fully written (batch "
+                                    + Sectors.batch(content, sector) + " follows)");
                 }
                 if (state != Sectors.State.EMPTY && !last) {
                     throw damaged(
                             from,
-                            "batch " + unfinished + " was complete once (another file follows) and is not"
-                                    + " any more");
+                            "batch " + unfinished
+                                    + " is incomplete, although it was fully written (another file follows)");
                 }
             }
         }

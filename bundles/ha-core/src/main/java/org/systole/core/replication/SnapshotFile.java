@@ -40,17 +40,17 @@ final class SnapshotFile {
         }
         byte[] content = files.read(file);
         if (content.length < HEADER + Integer.BYTES) {
-            throw new LogDamaged(file, content.length, "the snapshot ends too early");
+            throw new LogDamaged(file, content.length, "the snapshot is truncated");
         }
         CRC32C crc = new CRC32C();
         crc.update(content, 0, content.length - Integer.BYTES);
         ByteBuffer bytes = ByteBuffer.wrap(content);
         if (bytes.getInt(content.length - Integer.BYTES) != (int) crc.getValue() || bytes.getLong() != MAGIC) {
-            throw new LogDamaged(file, 0, "the snapshot is not what was written (checksum)");
+            throw new LogDamaged(file, 0, "checksum mismatch in the snapshot");
         }
         UUID owner = new UUID(bytes.getLong(), bytes.getLong());
         if (!owner.equals(disk)) {
-            throw new LogDamaged(file, Long.BYTES, "the snapshot belongs to another disk's log (" + owner + ")");
+            throw new LogDamaged(file, Long.BYTES, "the snapshot belongs to a different Raft log (" + owner + ")");
         }
         Position position = new Position(bytes.getLong(), bytes.getLong());
         byte[] data = new byte[(int) bytes.getLong()];

@@ -99,7 +99,7 @@ final class StallMonitor {
         View view = election.currentView();
         boolean stepsDown = commitDeadline.sample(engine.commitIndex(), awaitsCommit(view), System.nanoTime());
         if (stepsDown && !stalled) {
-            LOG.warn("SY-1220 This node has committed nothing as the leader for several seconds, and steps down.");
+            LOG.warn("SY-1220 This node is the leader but has committed nothing for several seconds; stepping down.");
         }
         stalled = stepsDown || blocked.compareTo(ANNOUNCE_AFTER) >= 0;
         if (!stalled || view == null) {

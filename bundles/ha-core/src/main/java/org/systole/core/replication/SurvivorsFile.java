@@ -50,8 +50,8 @@ final class SurvivorsFile {
 
     private IOException unreadable(Exception cause) {
         return new IOException(
-                file + " does not say which nodes are left, and was changed by something else than this program;"
-                        + " remove it, and give up the lost nodes once more: systole give-up",
+                file + " does not list the surviving nodes and was modified outside Systole; remove it and repeat"
+                        + " the quorum recovery: systole give-up",
                 cause);
     }
 

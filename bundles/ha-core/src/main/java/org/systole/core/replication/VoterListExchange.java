@@ -90,7 +90,11 @@ final class VoterListExchange {
         if (counted >= list.majority()) {
             return best;
         }
-        LOG.info("{} of the votes for {} count by its log, whose voters are {}", counted, best, list.names());
+        LOG.info(
+                "only {} of the votes for {} are valid for its Raft log, whose voters are {}",
+                counted,
+                best,
+                list.names());
         return null;
     }
 }

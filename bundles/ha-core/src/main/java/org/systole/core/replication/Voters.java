@@ -12,7 +12,7 @@ import org.systole.core.replication.ReplicatedLog.Position;
  * the engine holds its lock.
  */
 final class Voters {
-    private static final String CHANGING = "the last change of the voters is not committed yet";
+    private static final String CHANGING = "the previous change of the voters is not committed yet";
 
     private final LogStore store;
     private final LogMachine machine;
@@ -65,7 +65,7 @@ final class Voters {
             Optional<String> objection = Optional.empty();
             if (proposal.voters().isPresent()) {
                 objection = !proven
-                        ? Optional.of("the leader has not yet proved that it leads")
+                        ? Optional.of("the leader has not yet confirmed its leadership")
                         : changing
                                 ? Optional.of(CHANGING)
                                 : objection(proposal.voters().get());
@@ -83,13 +83,13 @@ final class Voters {
         long gone =
                 logged().names().stream().filter(name -> !next.contains(name)).count();
         if (next.isEmpty() || newcomers.size() + gone > 1) {
-            return Optional.of(
-                    "voters come and go one at a time, but these would be " + next + " after " + logged().names());
+            return Optional.of("voters can only be added or removed one at a time, but the new voters would be " + next
+                    + " after " + logged().names());
         }
         return newcomers.stream()
                 .filter(name -> machine.admitted(name).isEmpty())
                 .findFirst()
-                .map(name -> "the log on " + name + " is not admitted yet");
+                .map(name -> "the Raft log on " + name + " is not admitted yet");
     }
 
     /**

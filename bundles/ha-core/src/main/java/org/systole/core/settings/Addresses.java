@@ -23,12 +23,14 @@ public final class Addresses {
             return multicast6Problem(text);
         }
         if (!isAddress(text)) {
-            return Optional.of("'" + text + "' is no IPv4 address; multicast groups are 224.0.0.0 to 239.255.255.255");
+            return Optional.of(
+                    "'" + text + "' is not an IPv4 address; multicast groups are 224.0.0.0 to 239.255.255.255");
         }
         int first = first(text);
         if (first < FIRST_MULTICAST || first > LAST_MULTICAST) {
-            return Optional.of("'" + text + "' is no multicast group; groups are 224.0.0.0 to 239.255.255.255, and"
-                    + " 239.192.0.0 and above are for use within a site");
+            return Optional.of("'" + text
+                    + "' is not a multicast group; groups are 224.0.0.0 to 239.255.255.255, and 239.192.0.0 and"
+                    + " above are for use within a site");
         }
         return Optional.empty();
     }
@@ -36,11 +38,12 @@ public final class Addresses {
     private static Optional<String> multicast6Problem(String text) {
         Optional<InetAddress> address = parse6(text);
         if (address.isEmpty()) {
-            return Optional.of("'" + text + "' is no IPv6 address; a multicast group is written like ff15::77");
+            return Optional.of("'" + text + "' is not an IPv6 address; an example of a multicast group is ff15::77");
         }
         if (!address.get().isMulticastAddress() || scope(address.get()) < LINK_LOCAL) {
-            return Optional.of("'" + text + "' is no multicast group that reaches other nodes; ff15::77 is one for use"
-                    + " within a site, ff12::77 one for a single network");
+            return Optional.of("'" + text
+                    + "' is not a multicast group that reaches other nodes; use one such as ff15::77 (site-local)"
+                    + " or ff12::77 (link-local)");
         }
         return Optional.empty();
     }
@@ -53,17 +56,17 @@ public final class Addresses {
         if (isIpv6(text)) {
             Optional<InetAddress> address = parse6(text);
             if (address.isEmpty()) {
-                return Optional.of("'" + text + "' is no IPv6 address; write it like fd77::1");
+                return Optional.of("'" + text + "' is not an IPv6 address, such as fd77::1");
             }
             return address.get().isMulticastAddress() || address.get().isAnyLocalAddress()
-                    ? Optional.of("'" + text + "' cannot be the address of one node")
+                    ? Optional.of("'" + text + "' is not a unicast address")
                     : Optional.empty();
         }
         if (!isAddress(text)) {
-            return Optional.of("'" + text + "' is no IPv4 address; write the address itself, not a name");
+            return Optional.of("'" + text + "' is not an IPv4 address; specify an address, not a host name");
         }
         if (first(text) >= FIRST_MULTICAST || first(text) == 0) {
-            return Optional.of("'" + text + "' cannot be the address of one node");
+            return Optional.of("'" + text + "' is not a unicast address");
         }
         return Optional.empty();
     }

@@ -59,12 +59,13 @@ public final class AuthKeys {
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(path);
             if (mode.stream().anyMatch(OTHERS::contains)) {
                 throw new BadSettings(path + " has mode " + PosixFilePermissions.toString(mode)
-                        + ", so others could read the cluster's key; type: chmod 600 " + path);
+                        + ", so other users could read the cluster key; run: chmod 600 " + path);
             }
             return parse(path.toString(), text(path).lines().toList(), inUse);
         } catch (NoSuchFileException e) {
-            throw new BadSettings(path + " is not there; copy it from another node, with mode 600, or make it with:"
-                    + " systole configure");
+            throw new BadSettings(
+                    path
+                            + " does not exist; copy it from another node, with mode 600, or create it with: systole configure");
         } catch (AccessDeniedException e) {
             throw new BadSettings("no permission to read " + path + "; run this as root");
         } catch (IOException e) {
@@ -101,7 +102,7 @@ public final class AuthKeys {
     private void line(String[] words) {
         if (words[0].equalsIgnoreCase("auth")) {
             if (active > 0) {
-                problem("a second auth line; keep one");
+                problem("duplicate auth line; keep only one");
             } else if (words.length < 2 || number(words[1]) == 0) {
                 problem("auth takes the number of the key to send with, 1 to " + MOST_KEYS);
             } else {
@@ -115,12 +116,12 @@ public final class AuthKeys {
     private void key(String[] words) {
         int number = number(words[0]);
         if (number == 0) {
-            problem("a line is 'auth N' or 'N METHOD KEY' with N from 1 to " + MOST_KEYS);
+            problem("expected 'auth N' or 'N METHOD KEY' with N from 1 to " + MOST_KEYS);
         } else if (keys.containsKey(number)) {
-            problem("key " + number + " is given twice; give each key a number of its own");
+            problem("key " + number + " is defined twice; give each key its own number");
         } else if (words.length > 1 && words[1].equalsIgnoreCase("crc")) {
-            problem("crc is no protection: anyone could take over the cluster; write: " + number
-                    + " sha1 KEY, with a key of 20 random letters or more");
+            problem("crc provides no authentication: anyone could take over the cluster; write: " + number
+                    + " sha1 KEY, with a key of at least 20 random characters");
         } else if (words.length < 2 || !words[1].matches("(?i)md5|sha1")) {
             problem("key " + number + " has an unknown method; use sha1 or md5");
         } else if (words.length < 3) {
@@ -128,8 +129,8 @@ public final class AuthKeys {
         } else {
             byte[] key = words[2].getBytes(StandardCharsets.ISO_8859_1);
             if (!Arrays.equals(key, inUse.getOrDefault(number, key))) {
-                problem("key " + number + " is another one than the key " + number
-                        + " in use, so nodes would not understand each other; give the new key a number of its own");
+                problem("key " + number + " differs from the key " + number
+                        + " in use, so the nodes could not communicate; give the new key its own number");
             }
             keys.put(number, key);
         }
@@ -147,10 +148,10 @@ public final class AuthKeys {
     private KeyRing end() throws BadSettings {
         where = file + ": ";
         if (problems.isEmpty() && active == 0) {
-            problem("no auth line says which key to send with; add: auth 1");
+            problem("no auth line selects the key to send with; add: auth 1");
         }
         if (problems.isEmpty() && !keys.containsKey(active)) {
-            problem("auth " + active + " names a key that is not there; keys in the file: " + keys.keySet()
+            problem("auth " + active + " refers to an undefined key; keys in the file: " + keys.keySet()
                     + "; add a line '" + active + " sha1 KEY' or change the auth line");
         }
         if (!problems.isEmpty()) {

@@ -93,7 +93,7 @@ public final class Configure {
         for (String name : List.of("ha.cf", "authkeys")) {
             Path file = asked.directory().resolve(name);
             if (Files.exists(file) && !asked.force()) {
-                throw new Stop(CANNOT_WRITE, file + " exists already; to replace it add --force");
+                throw new Stop(CANNOT_WRITE, file + " already exists; add --force to replace it");
             }
         }
     }
@@ -128,18 +128,18 @@ public final class Configure {
                         List.of("500ms", "3", "30")),
                 "auth 1\n1 sha1 " + key + "\n");
         if (key.length() < SHORT_KEY) {
-            note("the key has only " + key.length() + " characters; take 20 random ones: openssl rand -hex 20");
+            note("the key has only " + key.length() + " characters; use at least 20 random ones: openssl rand -hex 20");
         }
         if (!asked.key().equals("-") && !asked.key().startsWith("@")) {
-            note(
-                    "the key stood among the arguments, where everyone on this machine could read it; better is @FILE or -");
+            note("the key was passed as an argument, which all users of this machine can read; use @FILE or - instead");
         }
         report(asked.directory(), names);
     }
 
     private static String haCf(String origin, String medium, List<String> nodes, List<String> times) {
-        return "# Written by " + origin + ". The same on every node.\n"
-                + "# Times: '2' is seconds, '500ms' milliseconds. Who is silent for deadtime is held dead and fenced.\n"
+        return "# Written by " + origin + ". Keep this file identical on all nodes.\n"
+                + "# Times: '2' is seconds, '500ms' is milliseconds. A node that is silent for deadtime is"
+                + " considered lost and is fenced.\n"
                 + medium
                 + "keepalive " + times.get(0) + "\n"
                 + "deadtime " + times.get(1) + "\n"
@@ -165,11 +165,12 @@ public final class Configure {
             key = word.strip();
         }
         if (key.isEmpty()) {
-            throw new Stop(USAGE, "the key is empty; make one with: openssl rand -hex 20");
+            throw new Stop(USAGE, "the key is empty; generate one with: openssl rand -hex 20");
         }
         if (!key.matches("[\\x21-\\x7e]+")) {
             throw new Stop(
-                    USAGE, "the key holds blanks or letters that are not ASCII; make one with: openssl rand -hex 20");
+                    USAGE,
+                    "the key contains whitespace or non-ASCII characters; generate one with: openssl rand -hex 20");
         }
         return key;
     }
@@ -185,7 +186,7 @@ public final class Configure {
                     .orElse("")
                     .strip();
         } catch (IOException e) {
-            throw new Stop(CANNOT_READ, "no key can be read from standard input: " + why(e));
+            throw new Stop(CANNOT_READ, "cannot read the key from standard input: " + why(e));
         }
     }
 
@@ -193,7 +194,7 @@ public final class Configure {
         if (!network.addresses().containsKey(device)) {
             throw new Stop(
                     USAGE,
-                    "there is no network device " + device + " that is up; there are "
+                    "network device " + device + " does not exist or is down; available devices: "
                             + String.join(", ", network.addresses().keySet()));
         }
         return device;
@@ -214,8 +215,8 @@ public final class Configure {
             throw new Stop(
                     USAGE,
                     usable.isEmpty()
-                            ? "no network device has an address of the kind of " + group
-                            : "there are several network devices; choose the cluster's with --interface, one of "
+                            ? "no network device has an address of the same family as " + group
+                            : "there are several network devices; select the cluster's device with --interface, one of "
                                     + usable.stream()
                                             .map(d -> d + " " + addresses.get(d))
                                             .collect(Collectors.joining(", ")));
@@ -229,7 +230,7 @@ public final class Configure {
                 .findFirst()
                 .orElseThrow(() -> new Stop(
                         USAGE,
-                        "none of the addresses is one of this machine's, which are "
+                        "none of the addresses belongs to this machine, whose addresses are "
                                 + Stream.of(network.addresses(), network.addresses6())
                                         .flatMap(all -> all.values().stream())
                                         .flatMap(List::stream)
@@ -297,10 +298,10 @@ public final class Configure {
 
     private static String why(IOException e) {
         if (e instanceof AccessDeniedException denied) {
-            return "no permission for " + denied.getFile() + " (are you root?)";
+            return "permission denied for " + denied.getFile() + " (are you root?)";
         }
         if (e instanceof NoSuchFileException missing) {
-            return missing.getFile() + " is not there";
+            return missing.getFile() + " does not exist";
         }
         if (e instanceof FileSystemException system && system.getReason() != null) {
             return system.getFile() + ": " + system.getReason();
@@ -314,11 +315,11 @@ public final class Configure {
 
     private void report(Path directory, List<String> names) {
         self().filter(self -> !names.contains(self))
-                .ifPresent(self -> note("this machine is called " + self
-                        + ", which is none of the nodes; a node here has to" + " be started with --node NAME"));
+                .ifPresent(self -> note("this machine's name is " + self
+                        + ", which is not one of the nodes; start the node on this machine with --node NAME"));
         out.println(directory + " is ready for one of " + names.size() + " nodes: " + String.join(" ", names));
-        out.println(
-                "Next: put the configuration there as cib.xml (check it: crm_verify -x " + directory + "/cib.xml),");
+        out.println("Next: save the configuration there as cib.xml (check it with: crm_verify -x " + directory
+                + "/cib.xml),");
         out.println("then start the node: systole node --base " + directory);
     }
 }

@@ -38,24 +38,24 @@ record ConfigureWords(
             systole configure DIR MCAST-ADDRESS KEY NODE...
             systole configure DIR --unicast KEY NODE=ADDRESS...
             systole configure DIR --import OLD-DIR
-            Prepares DIR for one node of a cluster: writes ha.cf and authkeys, makes deploy, var and run. Type the same
-            on every node, or copy ha.cf and authkeys (mode 600).
+            Prepares DIR for one node of a cluster: writes ha.cf and authkeys, and creates deploy, var and run. Run the same
+            command on every node, or copy ha.cf and authkeys (mode 600).
 
-              MCAST-ADDRESS     a multicast group all nodes can reach, such as 239.192.0.1 or ff15::77
-              KEY               the cluster's secret, the same on every node; better not in the open, because arguments
-                                are public: - reads it from standard input, @FILE from a file
-              NODE              what 'uname -n' prints on each node, this one included
-              --unicast         no multicast: each node with its address
-              --import OLD-DIR  take over Heartbeat's ha.cf and authkeys; what is not kept is listed
-              --port N          UDP port for multicast, TCP port for unicast (default 3335)
-              --interface DEV   network device (default: the one that has this node's address); for multicast given again for
-                                each further network, which stands in for the first
-              --physical        all nodes are machines of their own, none is virtual: with two networks one that loses its
-                                power is replaced without waiting for deadtime
+              MCAST-ADDRESS     a multicast group that all nodes can reach, such as 239.192.0.1 or ff15::77
+              KEY               the cluster key, the same on every node. All users can read arguments, so prefer - to read
+                                it from standard input, or @FILE to read it from a file
+              NODE              the output of 'uname -n' on each node, including this one
+              --unicast         use unicast instead of multicast; specify each node with its address
+              --import OLD-DIR  import Heartbeat's ha.cf and authkeys, and list the settings that are dropped
+              --port N          UDP port for multicast, TCP port for unicast (default: 3335)
+              --interface DEV   network device (default: the one that has this node's address); with multicast, repeat the
+                                option for each additional network, which is a fallback for the first
+              --physical        all nodes are physical machines, none is virtual: with two networks, a node that loses
+                                power fails over without waiting for deadtime
               --force           replace existing files
             Example: openssl rand -hex 20 > key && systole configure /var/lib/systole 239.192.0.1 @key node1 node2 node3
-            Exit codes: 0 done; 64 wrong words; 66 KEY or OLD-DIR cannot be read; 73 DIR cannot be written or is in use;
-                        78 OLD-DIR holds settings that cannot be used
+            Exit codes: 0 success; 64 invalid arguments; 66 KEY or OLD-DIR cannot be read; 73 DIR cannot be written or is
+                        in use; 78 OLD-DIR contains unusable settings
             """;
 
     /** Words that make no sense; the message is one sentence. */
@@ -99,7 +99,7 @@ record ConfigureWords(
 
         private void positional(String word) throws Wrong {
             if (word.startsWith("--")) {
-                throw new Wrong("'" + word + "' is no option");
+                throw new Wrong("'" + word + "' is not a valid option");
             }
             positional.add(word);
         }
@@ -113,7 +113,7 @@ record ConfigureWords(
 
         private static int port(String text) throws Wrong {
             if (!text.matches("\\d{1,5}") || Integer.parseInt(text) < 1 || Integer.parseInt(text) > 65535) {
-                throw new Wrong("--port " + text + " is no number from 1 to 65535");
+                throw new Wrong("--port " + text + " is not a number from 1 to 65535");
             }
             return Integer.parseInt(text);
         }
@@ -122,15 +122,15 @@ record ConfigureWords(
             Path directory = Path.of(next("DIR")).toAbsolutePath().normalize();
             if (from.isPresent()) {
                 if (!positional.isEmpty() || unicast) {
-                    throw new Wrong("--import takes everything from the old files; '"
-                            + (unicast ? "--unicast" : positional.peek()) + "' has no place beside it");
+                    throw new Wrong("--import takes all settings from the old files; '"
+                            + (unicast ? "--unicast" : positional.peek()) + "' cannot be combined with it");
                 }
                 return new ConfigureWords(
                         directory, Optional.empty(), "", Map.of(), port, devices, physical, from, force);
             }
             if (unicast && devices.size() > 1) {
-                throw new Wrong("with --unicast further networks have ucast lines of their own in ha.cf;"
-                        + " give --interface once");
+                throw new Wrong(
+                        "with --unicast, specify --interface only once; add ucast lines to ha.cf for additional networks");
             }
             Optional<String> group = unicast ? Optional.empty() : Optional.of(group(next("MCAST-ADDRESS")));
             String key = next("KEY");
@@ -155,20 +155,20 @@ record ConfigureWords(
         private Map<String, String> nodes() throws Wrong {
             Map<String, String> nodes = new LinkedHashMap<>();
             if (positional.isEmpty()) {
-                throw new Wrong("no node is named");
+                throw new Wrong("no node is specified");
             }
             List<String> addresses = new ArrayList<>();
             for (String word : positional) {
                 String name = unicast ? word.replaceFirst("=.*", "") : word;
                 String address = unicast ? address(word) : "";
                 if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
-                    throw new Wrong("'" + name + "' is no host name");
+                    throw new Wrong("'" + name + "' is not a valid host name");
                 }
                 if (nodes.putIfAbsent(name, address) != null) {
-                    throw new Wrong("node " + name + " is named twice");
+                    throw new Wrong("node " + name + " is listed twice");
                 }
                 if (unicast && addresses.contains(address)) {
-                    throw new Wrong("address " + address + " is given to two nodes");
+                    throw new Wrong("address " + address + " is assigned to two nodes");
                 }
                 addresses.add(address);
             }
@@ -179,7 +179,7 @@ record ConfigureWords(
             int equals = word.indexOf('=');
             if (equals < 0) {
                 throw new Wrong(
-                        "with --unicast every node has its address: '" + word + "' should be " + word + "=ADDRESS");
+                        "with --unicast, every node needs an address: '" + word + "' should be " + word + "=ADDRESS");
             }
             String address = word.substring(equals + 1);
             Optional<String> problem = Addresses.unicastProblem(address);

@@ -28,29 +28,29 @@ final class HaCfDirectives {
     private static final Set<String> MEDIA = Set.of("mcast6", "ucast6", "serial", "baud");
 
     private static final String LOG =
-            "the log goes to standard error, hence to the journal, and to var/log/systole.log";
-    private static final String WIRE = "messages have a format of their own, encrypted and authenticated";
-    private static final String PARTS = "there are no separate daemons here";
+            "messages go to standard error, and so to the journal, and to var/log/systole.log";
+    private static final String WIRE = "Systole uses its own encrypted and authenticated message format";
+    private static final String PARTS = "Systole has no separate daemons";
     private static final String FENCING =
             "FENCING IS NOT CONFIGURED HERE; define the device in the CIB as a primitive of" + " class stonith";
-    private static final String PING = "connectivity is judged by a ping resource in the CIB";
+    private static final String PING = "connectivity is monitored by a ping resource in the CIB";
 
     private static final SortedMap<String, String> IGNORED = new TreeMap<>(Map.ofEntries(
             Map.entry("mcast6", "IPv6 is not supported; use mcast"),
             Map.entry("ucast6", "IPv6 is not supported; use ucast"),
             Map.entry("serial", "serial lines are not supported; use mcast or ucast"),
             Map.entry("baud", "serial lines are not supported"),
-            Map.entry("warntime", "late heartbeats are counted, not warned of"),
+            Map.entry("warntime", "late heartbeats are counted, but cause no warning"),
             Map.entry("deadping", PING),
             Map.entry("ping", PING),
             Map.entry("ping_group", PING),
             Map.entry("hbaping", "fibre channel pings are not supported"),
-            Map.entry("auto_failback", "whether a resource goes back is decided by resource-stickiness in the CIB"),
-            Map.entry("nice_failback", "whether a resource goes back is decided by resource-stickiness in the CIB"),
+            Map.entry("auto_failback", "failback is controlled by resource-stickiness in the CIB"),
+            Map.entry("nice_failback", "failback is controlled by resource-stickiness in the CIB"),
             Map.entry("stonith", FENCING),
             Map.entry("stonith_host", FENCING),
-            Map.entry("respawn", "programs beside the node are started by systemd"),
-            Map.entry("apiauth", "who may use the node's socket is decided by its file mode"),
+            Map.entry("respawn", "use systemd to start additional programs"),
+            Map.entry("apiauth", "access to the node's socket is controlled by its file mode"),
             Map.entry("use_logd", LOG),
             Map.entry("logfile", LOG),
             Map.entry("debugfile", LOG),
@@ -65,9 +65,9 @@ final class HaCfDirectives {
             Map.entry("rtprio", "the scheduling class is set in the systemd unit"),
             Map.entry("crm_daemon_dir", PARTS),
             Map.entry("crmd_spawns_pengine", PARTS),
-            Map.entry("hbgenmethod", "a node's generation is kept in var"),
-            Map.entry("uuidfrom", "a node's uuid is kept in var"),
-            Map.entry("coredumps", "the JVM writes its own report"),
+            Map.entry("hbgenmethod", "a node's generation is stored in var"),
+            Map.entry("uuidfrom", "a node's UUID is stored in var"),
+            Map.entry("coredumps", "the JVM writes its own crash report"),
             Map.entry("hopfudge", "there is no ring of serial lines"),
             Map.entry("env", "the environment is set in the systemd unit")));
 

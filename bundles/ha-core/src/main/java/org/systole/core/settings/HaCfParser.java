@@ -62,13 +62,13 @@ final class HaCfParser {
 
     private void node(List<String> names) {
         if (names.isEmpty()) {
-            problem("node names no node; write: node NAME [NAME...]");
+            problem("node needs at least one name; write: node NAME [NAME...]");
         }
         for (String name : names) {
             if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
-                problem("'" + name + "' is no host name; write what 'uname -n' prints on that node");
+                problem("'" + name + "' is not a valid host name; use the name that 'uname -n' prints on that node");
             } else if (nodes.contains(new NodeId(name))) {
-                problem("node " + name + " is named twice; remove one");
+                problem("node " + name + " is listed twice; remove one");
             } else {
                 nodes.add(new NodeId(name));
             }
@@ -77,8 +77,8 @@ final class HaCfParser {
 
     private void multicast(List<String> values) {
         if (values.size() != 5) {
-            problem("mcast takes DEVICE GROUP PORT TTL LOOP, as in 'mcast eth0 239.192.0.1 3335 1 0', but "
-                    + values.size() + " words stand here");
+            problem("mcast takes DEVICE GROUP PORT TTL LOOP, as in 'mcast eth0 239.192.0.1 3335 1 0', but has "
+                    + values.size() + " arguments");
             return;
         }
         Optional<Integer> groupPort = number("mcast", values, 2, 1, 65535);
@@ -92,8 +92,7 @@ final class HaCfParser {
 
     private void unicast(List<String> values) {
         if (values.size() != 2) {
-            problem("ucast takes DEVICE ADDRESS, as in 'ucast eth0 10.0.0.2', but " + values.size()
-                    + " words stand here");
+            problem("ucast takes DEVICE ADDRESS, as in 'ucast eth0 10.0.0.2', but has " + values.size() + " arguments");
             return;
         }
         Optional<String> wrong = Addresses.unicastProblem(values.get(1));
@@ -105,7 +104,7 @@ final class HaCfParser {
 
     private void broadcast(List<String> devices) {
         if (devices.isEmpty()) {
-            problem("bcast takes DEVICE, as in 'bcast eth0', and none stands here");
+            problem("bcast takes DEVICE, as in 'bcast eth0', but has no argument");
             return;
         }
         media.broadcast(where, devices, port);
@@ -119,7 +118,7 @@ final class HaCfParser {
                 return Optional.of(value);
             }
         }
-        problem(name + ": '" + text + "' is no number from " + min + " to " + max);
+        problem(name + ": '" + text + "' is not a number from " + min + " to " + max);
         return Optional.empty();
     }
 
@@ -127,16 +126,18 @@ final class HaCfParser {
         String text = values.size() == 1 ? values.get(0) : String.join(" ", values);
         Optional<Duration> time = Times.parse(text);
         if (time.isEmpty() || time.get().isZero()) {
-            problem(name + " '" + text + "' is no time; write seconds as in '2' or '1.5', or '1500ms'");
+            problem(
+                    name + " '" + text
+                            + "' is not a valid duration; use seconds, such as '2' or '1.5', or milliseconds, such as '1500ms'");
         } else if (times.put(name, time.get()) != null) {
-            notes.add(where + name + " is given more than once; the last counts");
+            notes.add(where + name + " is specified more than once; the last value is used");
         }
     }
 
     private void watchdog(List<String> values) {
         if (values.isEmpty() || values.size() > 2 || !values.get(0).startsWith("/")) {
-            problem("watchdog takes DEVICE [SECONDS], as in 'watchdog /dev/watchdog 10', but '"
-                    + String.join(" ", values) + "' stands here");
+            problem("watchdog takes DEVICE [SECONDS], as in 'watchdog /dev/watchdog 10', but has '"
+                    + String.join(" ", values) + "'");
             return;
         }
         Optional<Integer> seconds = values.size() == 2 ? number("watchdog", values, 1, 1, 3600) : Optional.empty();
@@ -156,7 +157,7 @@ final class HaCfParser {
                     nodes.stream().filter(n -> n.value().equals(name)).findFirst();
             node.ifPresent(machines::add);
             if (node.isEmpty()) {
-                problem("physical names " + name + ", which is none of the nodes " + nodes);
+                problem("physical lists " + name + ", which is not one of the nodes " + nodes);
             }
         }
         return machines;
@@ -164,8 +165,9 @@ final class HaCfParser {
 
     private void autojoin(List<String> values) {
         if (!values.equals(List.of("none"))) {
-            problem("autojoin " + String.join(" ", values) + " is not supported, because nodes that come unasked make"
-                    + " majorities meaningless; remove the line and list every node with: node NAME");
+            problem("autojoin " + String.join(" ", values)
+                    + " is not supported, because quorum needs a known set of nodes; remove the line and list every"
+                    + " node with: node NAME");
         }
     }
 
@@ -198,13 +200,13 @@ final class HaCfParser {
     HaCf end() throws BadSettings {
         where = file + ": ";
         if (nodes.isEmpty() && problems.isEmpty()) {
-            problem("no node is named; add a line: node NAME [NAME...]");
+            problem("no node is listed; add a line: node NAME [NAME...]");
         }
         List<Medium> all = media.media(nodes.size());
         if (all.isEmpty() && problems.isEmpty()) {
             problem((unsupported.isEmpty()
-                            ? "nothing says how nodes reach each other"
-                            : "no medium in it is supported (" + String.join(", ", unsupported) + ")")
+                            ? "no cluster network is configured"
+                            : "none of the configured media is supported (" + String.join(", ", unsupported) + ")")
                     + "; add a line such as: mcast eth0 239.192.0.1 3335 1 0");
         }
         Set<NodeId> machines = machines();
@@ -221,11 +223,12 @@ final class HaCfParser {
     private void judge(Duration keepalive, Duration deadtime, Duration initdead) {
         if (deadtime.compareTo(keepalive) <= 0) {
             problem("deadtime " + Times.format(deadtime) + " is not longer than keepalive " + Times.format(keepalive)
-                    + ", so every node would be held dead at once; set deadtime to "
+                    + ", so every node would be considered lost immediately; set deadtime to "
                     + Times.format(keepalive.multipliedBy(4)) + " or more");
         } else if (deadtime.compareTo(keepalive.multipliedBy(2)) < 0) {
             notes.add(where + "deadtime " + Times.format(deadtime) + " is less than twice keepalive "
-                    + Times.format(keepalive) + ": one lost packet gets a healthy node fenced; better are four times");
+                    + Times.format(keepalive)
+                    + ": one lost packet can get a healthy node fenced; four times keepalive is recommended");
         }
         if (initdead.compareTo(deadtime.multipliedBy(2)) < 0) {
             notes.add(where + "initdead " + Times.format(initdead) + " is less than twice deadtime "

@@ -28,9 +28,8 @@ public final class KeyRing {
      */
     public KeyRing(int active, SortedMap<Integer, byte[]> keys) {
         if (!keys.containsKey(active)) {
-            throw new IllegalArgumentException(
-                    "auth " + active + " names a key that is not there; numbers in the file: " + keys.keySet()
-                            + "; add a line '" + active + " sha1 KEY' or change the auth line");
+            throw new IllegalArgumentException("auth " + active + " refers to an undefined key; keys in the file: "
+                    + keys.keySet() + "; add a line '" + active + " sha1 KEY' or change the auth line");
         }
         this.active = active;
         SortedMap<Integer, byte[]> copy = new TreeMap<>();
@@ -76,7 +75,7 @@ public final class KeyRing {
             byte[] whole = mac.doFinal("systole fingerprint".getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(Arrays.copyOf(whole, FINGERPRINT));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no HmacSHA256, which every Java must have", e);
+            throw new IllegalStateException("this Java runtime lacks the required algorithm HmacSHA256", e);
         }
     }
 

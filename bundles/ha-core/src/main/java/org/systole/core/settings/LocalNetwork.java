@@ -72,7 +72,7 @@ public interface LocalNetwork {
                     }
                 }
             } catch (SocketException e) {
-                throw new IllegalStateException("the kernel does not tell the network devices", e);
+                throw new IllegalStateException("cannot list the network devices", e);
             }
             return found;
         }

@@ -43,7 +43,7 @@ final class MediaLines {
     /** A line {@code ucast}. */
     void unicast(String device, String address, int port) {
         if (peers.putIfAbsent(address, new Peer(device, port)) != null) {
-            problems.accept("address " + address + " is given twice; remove one");
+            problems.accept("address " + address + " is listed twice; remove one");
         }
     }
 
@@ -66,7 +66,7 @@ final class MediaLines {
             boolean again = !devices.add(medium.device());
             if (again) {
                 notes.accept("a second medium on " + medium.device()
-                        + " is ignored: a second path between the nodes needs a network of its own");
+                        + " is ignored: a redundant path between the nodes needs its own network");
             }
             return again;
         });
@@ -94,8 +94,7 @@ final class MediaLines {
                     .distinct()
                     .toList();
             if (ports.size() > 1) {
-                problems.accept(
-                        "the ucast lines stand below different udpport lines " + ports + "; use one port for all");
+                problems.accept("the ucast lines follow different udpport lines " + ports + "; use one port for all");
             }
             lists.add(new Medium.Unicast(device, addresses, ports.get(0)));
         });
@@ -110,14 +109,15 @@ final class MediaLines {
             return;
         }
         Medium.Multicast one = instead.get(0);
-        notes.accept(broadcastAt + said + "instead counts 'mcast " + one.device() + " " + one.group() + " " + one.port()
-                + " 1 0'"
-                + String.join(
-                        "",
-                        instead.stream()
-                                .skip(1)
-                                .map(other -> ", and the same on " + other.device())
-                                .toList())
-                + ", which reaches the same nodes; another cluster on that network needs a group of its own");
+        notes.accept(
+                broadcastAt + said + "using 'mcast " + one.device() + " " + one.group() + " " + one.port()
+                        + " 1 0'"
+                        + String.join(
+                                "",
+                                instead.stream()
+                                        .skip(1)
+                                        .map(other -> ", and the same on " + other.device())
+                                        .toList())
+                        + " instead, which reaches the same nodes; another cluster on that network needs its own multicast group");
     }
 }

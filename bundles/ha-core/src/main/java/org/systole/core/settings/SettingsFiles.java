@@ -40,7 +40,7 @@ public final class SettingsFiles {
             return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
         } catch (IOException e) {
             throw new BadSettings(
-                    "the kernel does not tell this machine's name; give it with --node: " + e.getMessage());
+                    "cannot determine this machine's host name; specify it with --node: " + e.getMessage());
         }
     }
 
@@ -55,12 +55,12 @@ public final class SettingsFiles {
         KeyRing keys = AuthKeys.read(base.resolve("authkeys"));
         NodeId name = new NodeId(self.isPresent() ? self.get() : hostName());
         if (!haCf.nodes().contains(name)) {
-            throw new BadSettings(path + " does not name this node, " + name + " ("
-                    + (self.isPresent() ? "as given at the start" : "uname -n") + "); it names "
+            throw new BadSettings(path + " does not list this node, " + name + " ("
+                    + (self.isPresent() ? "as specified at startup" : "uname -n") + "); it lists "
                     + String.join(", ", haCf.nodes().stream().map(NodeId::value).toList())
-                    + ". If this machine is one of them and its name has changed, as DHCP may do, give it back: hostnamectl"
-                    + " set-hostname NAME, or start with --node NAME. If the new name is to stay, have it take the place of"
-                    + " the old one: systole replace OLD " + name + " on another node");
+                    + ". If this machine is one of them and its name has changed, for example through DHCP, restore"
+                    + " it with hostnamectl set-hostname NAME, or start with --node NAME. To keep the new name, run"
+                    + " systole replace OLD " + name + " on another node");
         }
         Transport transport = transport(path, haCf, name);
         NodeSettings settings = new NodeSettings(
@@ -78,7 +78,7 @@ public final class SettingsFiles {
         try {
             return FileText.lines(Files.readAllBytes(path));
         } catch (NoSuchFileException e) {
-            throw new BadSettings(path + " is not there; make it with: systole configure " + path.getParent()
+            throw new BadSettings(path + " does not exist; create it with: systole configure " + path.getParent()
                     + " MCAST-ADDRESS KEY NODE...");
         } catch (AccessDeniedException e) {
             throw new BadSettings("no permission to read " + path + "; run this as root");
@@ -101,8 +101,9 @@ public final class SettingsFiles {
         peers.remove(own);
         // One more may be that of a node which was removed: its address is not known by name, and does no harm.
         if (peers.size() < haCf.nodes().size() - 1) {
-            throw new BadSettings(path + " has ucast lines for " + peers.size() + " nodes besides this one, but names "
-                    + (haCf.nodes().size() - 1) + "; write one ucast line per node, the same on every node");
+            throw new BadSettings(
+                    path + " has ucast lines for " + peers.size() + " nodes other than this one, but lists "
+                            + (haCf.nodes().size() - 1) + "; write one ucast line per node, the same on every node");
         }
         peers.add(haCf.nodes().indexOf(self), own);
         return new Transport.Unicast(own, peers, medium.port());
@@ -125,14 +126,14 @@ public final class SettingsFiles {
     private String addressOf(Path path, String device, String like, NodeId self) throws BadSettings {
         List<String> addresses = network.addressesLike(like).get(device);
         if (addresses == null) {
-            throw new BadSettings(
-                    path + " names network device " + device + ", which is not there or not up; there are "
-                            + String.join(", ", network.addresses().keySet()) + "; see: ip -br addr");
+            throw new BadSettings(path + " specifies network device " + device
+                    + ", which does not exist or is down; available devices: "
+                    + String.join(", ", network.addresses().keySet()) + "; see: ip -br addr");
         }
         if (addresses.isEmpty()) {
-            throw new BadSettings("network device " + device + ", named in " + path
+            throw new BadSettings("network device " + device + ", specified in " + path
                     + ", has no " + (Addresses.isIpv6(like) ? "IPv6" : "IPv4")
-                    + " address; give it one, or name another");
+                    + " address; assign one, or specify another device");
         }
         return addresses.size() == 1 || Addresses.isIpv6(like) // then no name server has to be asked
                 ? addresses.get(0)

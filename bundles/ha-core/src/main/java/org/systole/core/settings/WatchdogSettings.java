@@ -39,17 +39,17 @@ public record WatchdogSettings(Path device, Duration timeout, boolean nowayout) 
     static WatchdogSettings of(String where, Path device, Optional<Duration> given, Path kernel) throws BadSettings {
         if (!Files.exists(device)) {
             throw new BadSettings(where + "watchdog " + device
-                    + " is not there; load its driver, softdog where there is" + " no hardware: modprobe softdog");
+                    + " does not exist; load its driver or, if there is no hardware watchdog, run: modprobe softdog");
         }
         Optional<Duration> told = told(device, kernel);
         if (told.isEmpty() && given.isEmpty()) {
-            throw new BadSettings(where + "the kernel does not tell after how many seconds watchdog " + device
-                    + " resets the machine; write them behind it: watchdog " + device + " SECONDS");
+            throw new BadSettings(where + "the kernel does not report the timeout of watchdog " + device
+                    + "; specify it: watchdog " + device + " SECONDS");
         }
         if (told.isPresent() && given.isPresent() && !told.get().equals(given.get())) {
-            throw new BadSettings(where + "watchdog " + device + " is said to wait "
+            throw new BadSettings(where + "watchdog " + device + " is configured with a timeout of "
                     + given.get().toSeconds()
-                    + " s, but the kernel says " + told.get().toSeconds()
+                    + " s, but the kernel reports " + told.get().toSeconds()
                     + " s; set the driver's timeout, or remove the seconds");
         }
         return new WatchdogSettings(

@@ -88,7 +88,7 @@ public final class ClusterChannel implements AutoCloseable {
         try {
             this.channel = new JChannel(design.protocols(seal, admission, above));
         } catch (Exception e) {
-            throw new IOException("the cluster channel could not be made: " + e.getMessage(), e);
+            throw new IOException("cannot create the cluster channel: " + e.getMessage(), e);
         }
         channel.setName(self.node().value());
         channel.addAddressGenerator(self::generate);
@@ -295,6 +295,6 @@ public final class ClusterChannel implements AutoCloseable {
         if (cause instanceof SecurityException) {
             return cause.getMessage();
         }
-        return "the cluster could not be joined on " + bind.getHostAddress() + ": " + cause;
+        return "cannot join the cluster on " + bind.getHostAddress() + ": " + cause;
     }
 }

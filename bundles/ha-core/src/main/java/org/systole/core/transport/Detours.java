@@ -78,7 +78,8 @@ final class Detours implements AutoCloseable {
             thread.start();
             use(present);
         } catch (IOException e) {
-            Heartbeats.log.warn("SY-1105 {} cannot stand in for the first network: {}", own, e.getMessage());
+            Heartbeats.log.warn(
+                    "SY-1105 {} cannot be used as a fallback for the first network: {}", own, e.getMessage());
         }
     }
 
@@ -93,7 +94,7 @@ final class Detours implements AutoCloseable {
                     deliver(to, new IpAddress(packet.getAddress(), packet.getPort()), packet);
                 }
             } catch (IOException e) {
-                Heartbeats.log.trace("{} was closed, or refused somewhere", socket, e);
+                Heartbeats.log.trace("{} was closed or refused", socket, e);
             }
         }
     }
@@ -123,7 +124,7 @@ final class Detours implements AutoCloseable {
                                     over,
                                     new InetSocketAddress(detour.address(), over.getLocalPort())));
                 } catch (IOException e) {
-                    Heartbeats.log.debug("'{}' is no address", home, e);
+                    Heartbeats.log.debug("'{}' is not an address", home, e);
                 }
             }
         });
@@ -170,7 +171,7 @@ final class Detours implements AutoCloseable {
             }
             return true;
         } catch (IOException e) {
-            Heartbeats.log.trace("{} is not reached either", way.to(), e);
+            Heartbeats.log.trace("{} is also unreachable", way.to(), e);
             return false;
         }
     }

@@ -167,7 +167,9 @@ final class Heartbeats implements AutoCloseable {
                 }
             }
         } catch (IOException | RuntimeException e) {
-            log.error("SY-1102 Heartbeats have ended; silent nodes are given up after deadtime.", e);
+            log.error(
+                    "SY-1102 Heartbeat processing has stopped; silent nodes are now only declared lost after deadtime.",
+                    e);
         } finally {
             release();
         }
@@ -204,7 +206,7 @@ final class Heartbeats implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            log.trace("nothing can be heard on {}", end.own(), e);
+            log.trace("cannot receive on {}", end.own(), e);
         }
     }
 
@@ -236,7 +238,7 @@ final class Heartbeats implements AutoCloseable {
         for (NodeId node : now.condemned()) {
             if (!last.condemned().contains(node)) {
                 log.warn(
-                        "SY-1101 A majority holds {} gone: {}; its kernel does not answer",
+                        "SY-1101 A majority considers {} lost: {}; its kernel does not respond",
                         node,
                         detector.evidence(node, listened));
             }

@@ -29,7 +29,7 @@ public final class JGroupsMessenger implements Messenger {
     private final AtomicLong numbers = new AtomicLong(System.nanoTime());
     private final ConcurrentMap<Long, Pending> pending = new ConcurrentHashMap<>();
     private volatile BiFunction<NodeId, byte[], CompletableFuture<byte[]>> answerer = (node, question) ->
-            CompletableFuture.failedFuture(new IOException("this node is starting and does not answer yet"));
+            CompletableFuture.failedFuture(new IOException("this node is starting and cannot respond yet"));
     private volatile ClusterChannel channel;
 
     private record Pending(Address to, CompletableFuture<byte[]> answer) {}
@@ -37,7 +37,7 @@ public final class JGroupsMessenger implements Messenger {
     /** Uses this channel from now on; questions that wait for answers over the former one fail. */
     public void attach(ClusterChannel next) {
         channel = next;
-        failAll(question -> true, "this node left the cluster for a moment");
+        failAll(question -> true, "this node temporarily left the cluster");
         next.onMessage((from, bytes) -> receive(next, from, bytes));
         next.onView(view -> failAll(question -> !view.containsMember(question.to()), "it left the view"));
     }
@@ -53,7 +53,7 @@ public final class JGroupsMessenger implements Messenger {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         pending.put(number, new Pending(to.get(), answer));
         TimeLimit.of(
-                answer, timeout, () -> fail(number, node + " did not answer within " + timeout.toMillis() + " ms"));
+                answer, timeout, () -> fail(number, node + " did not respond within " + timeout.toMillis() + " ms"));
         try {
             over.send(to.get(), message(QUESTION, number, question));
         } catch (IOException e) {
@@ -70,7 +70,7 @@ public final class JGroupsMessenger implements Messenger {
     private void receive(ClusterChannel over, Address from, byte[] bytes) {
         ByteBuffer message = ByteBuffer.wrap(bytes);
         if (message.remaining() < 1 + Long.BYTES) {
-            log.warn("SY-1113 A message of {} is too short to be a question or an answer; ignored", from);
+            log.warn("SY-1113 Ignoring a message from {} that is too short to be a request or a response", from);
             return;
         }
         byte kind = message.get();
@@ -82,7 +82,7 @@ public final class JGroupsMessenger implements Messenger {
             case ANSWER -> Optional.ofNullable(pending.remove(number))
                     .ifPresent(question -> question.answer().complete(content));
             case FAILURE -> fail(number, new String(content, StandardCharsets.UTF_8));
-            default -> log.warn("SY-1114 A message of {} is of unknown kind {}; ignored", from, kind);
+            default -> log.warn("SY-1114 Ignoring a message from {} of unknown type {}", from, kind);
         }
     }
 
@@ -95,7 +95,7 @@ public final class JGroupsMessenger implements Messenger {
         try {
             answer = answerer.apply(node, question);
         } catch (RuntimeException e) {
-            log.error("SY-1115 Answering a question of {} failed", node, e);
+            log.error("SY-1115 Failed to handle a request from {}", node, e);
             answer = CompletableFuture.failedFuture(e);
         }
         answer.whenComplete((bytes, failure) -> {
@@ -108,7 +108,7 @@ public final class JGroupsMessenger implements Messenger {
             try {
                 over.send(from, reply);
             } catch (IOException e) {
-                log.debug("An answer to {} could not be sent: {}", node, e.getMessage());
+                log.debug("Cannot send a response to {}: {}", node, e.getMessage());
             }
         });
     }
@@ -116,7 +116,7 @@ public final class JGroupsMessenger implements Messenger {
     private void failAll(java.util.function.Predicate<Pending> which, String why) {
         pending.forEach((number, question) -> {
             if (which.test(question)) {
-                fail(number, MemberAddress.nameOf(question.to()) + " did not answer: " + why);
+                fail(number, MemberAddress.nameOf(question.to()) + " did not respond: " + why);
             }
         });
     }

@@ -39,7 +39,7 @@ final class KernelLooks implements AutoCloseable {
         try {
             lookers.execute(() -> end(look, answers(look.address())));
         } catch (RejectedExecutionException e) {
-            Heartbeats.log.debug("too many looks at once; {} is taken for answered", look, e);
+            Heartbeats.log.debug("too many concurrent reachability checks; treating {} as answered", look, e);
             end(look, true);
         }
     }
@@ -49,7 +49,7 @@ final class KernelLooks implements AutoCloseable {
             return InetAddress.getByName(address).isReachable(PATIENCE_MILLIS);
         } catch (IOException e) {
             // This node cannot ask, which says nothing about the other one: the ordinary limit counts.
-            Heartbeats.log.trace("{} cannot be asked", address, e);
+            Heartbeats.log.trace("cannot check whether {} is reachable", address, e);
             return true;
         }
     }

@@ -117,8 +117,8 @@ public final class KeyRotation {
         String who = nodes.entrySet().stream()
                 .map(group -> String.join(", ", group.getValue()) + ": " + group.getKey())
                 .collect(Collectors.joining("; "));
-        return Optional.of("authkeys is not the same on all nodes (" + who + "). " + self + " sends with key "
-                + used.active() + " meanwhile. Make the file the same everywhere; it is read within seconds");
+        return Optional.of("authkeys differs between the nodes (" + who + "). " + self + " sends with key "
+                + used.active() + " for now. Make the file identical on all nodes; it is reloaded within seconds");
     }
 
     private String words(KeyReport report) {
@@ -126,15 +126,17 @@ public final class KeyRotation {
         SortedMap<Integer, String> own = listed.fingerprints();
         report.listed()
                 .forEach((number, print) -> keys.add(number
-                        + (print.equals(own.getOrDefault(number, print)) ? "" : " with another text than on " + self)));
-        return "auth " + report.auth() + " of keys " + String.join(", ", keys);
+                        + (print.equals(own.getOrDefault(number, print))
+                                ? ""
+                                : " with a different value than on " + self)));
+        return "auth " + report.auth() + " with keys " + String.join(", ", keys);
     }
 
     private Optional<String> waiting(Set<NodeId> silent) {
         return done() || silent.isEmpty()
                 ? Optional.empty()
-                : Optional.of(self + " goes on with " + used + ", because "
+                : Optional.of(self + " continues with " + used + ", because "
                         + silent.stream().map(NodeId::value).collect(Collectors.joining(", "))
-                        + " cannot say which keys are there; if that lasts, update systole there");
+                        + " cannot report the installed keys; if this persists, upgrade Systole there");
     }
 }

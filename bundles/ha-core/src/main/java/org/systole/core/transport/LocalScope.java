@@ -25,7 +25,7 @@ final class LocalScope {
             return new IpAddress(
                     Inet6Address.getByAddress(null, theirs.getAddress(), here.getScopeId()), address.getPort());
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("an address of 16 bytes was refused: " + theirs, e);
+            throw new IllegalStateException("a 16-byte address was rejected: " + theirs, e);
         }
     }
 }

@@ -22,13 +22,13 @@ public record LostNetwork(NodeId self, String name, boolean first, SortedSet<Nod
 
     /** What an operator has to know. */
     public String sentence() {
-        String loss = name + " does not connect " + self + " with "
+        String loss = name + " has lost the connection between " + self + " and "
                 + nodes.stream().map(NodeId::value).collect(Collectors.joining(", "));
         if (!covered) {
             return loss + ". Check its cables and its switch";
         }
         return loss
-                + (first ? "; messages go over another network" : "; another network does")
-                + ". See to its cables and its switch, because nothing stands in when that one fails as well";
+                + (first ? "; messages use another network" : "; another network still connects them")
+                + ". Check its cables and its switch: if the other network also fails, no fallback is left";
     }
 }

@@ -50,14 +50,14 @@ final class LostNetworks {
     void sized(int network, SortedMap<NodeId, Integer> lost) {
         if (lost.isEmpty()) {
             if (narrow.remove(network) != null) {
-                log.info("{} passes large packets to {} again", names.get(network), self);
+                log.info("{} delivers large packets to {} again", names.get(network), self);
             }
             return;
         }
-        String sentence = names.get(network) + " loses packets of " + Collections.max(lost.values()) + " bytes from "
+        String sentence = names.get(network) + " drops packets of " + Collections.max(lost.values()) + " bytes from "
                 + lost.keySet().stream().map(NodeId::value).collect(Collectors.joining(", ")) + " to " + self
-                + ", which its devices let pass; messages go in smaller ones. Have its switches pass them, or set a"
-                + " smaller MTU on all nodes: ip link set DEVICE mtu N";
+                + ", although the MTU of its devices allows them; using smaller packets. Configure its switches"
+                + " for that size, or lower the MTU on all nodes: ip link set DEVICE mtu N";
         if (!sentence.equals(narrow.put(network, sentence))) {
             log.warn("SY-1103 {}", sentence);
         }

@@ -68,7 +68,7 @@ final class NetworkEnd implements Closeable {
                         .getOrDefault(((Transport.Multicast) network).device(), List.of())
                         .stream()
                         .findFirst();
-        return found.orElseThrow(() -> new IOException("this machine has no address there"));
+        return found.orElseThrow(() -> new IOException("this machine has no address on that network"));
     }
 
     private void open(Selector selector) throws IOException {
@@ -114,7 +114,7 @@ final class NetworkEnd implements Closeable {
             NetworkInterface device = NetworkInterface.getByInetAddress(own);
             return device == null ? 0 : Math.min(LARGEST_PACKET, device.getMTU());
         } catch (SocketException e) {
-            Heartbeats.log.trace("the device of {} does not say how large packets may be", own, e);
+            Heartbeats.log.trace("cannot determine the MTU of the device of {}", own, e);
             return 0;
         }
     }
@@ -136,7 +136,7 @@ final class NetworkEnd implements Closeable {
                     channels.get(0).send(ByteBuffer.wrap(bytes), target);
                 }
             } catch (IOException e) {
-                Heartbeats.log.trace("no heartbeat to {}", target, e);
+                Heartbeats.log.trace("cannot send a heartbeat to {}", target, e);
             }
         }
     }

@@ -97,7 +97,7 @@ final class QueueingTcp extends TCP {
                 connection.close(false);
             }
         } catch (IOException e) {
-            log.trace("cutting %s failed: %s", connection, e);
+            log.trace("closing %s failed: %s", connection, e);
         }
     }
 

@@ -62,7 +62,7 @@ final class Seal extends Protocol {
         try {
             plain = Util.messageToBuffer(message);
         } catch (Exception e) {
-            throw new IllegalStateException("a message could not be written: " + message.printHeaders(), e);
+            throw new IllegalStateException("cannot serialize a message: " + message.printHeaders(), e);
         }
         byte[] sealed = box.seal(plain.array(), plain.offset(), plain.length());
         Message outer = new BytesMessage(message.getDest(), sealed).setSrc(message.getSrc());
@@ -116,7 +116,7 @@ final class Seal extends Protocol {
                     Objects.equals(inner.getSrc(), outer.getSrc()) && Objects.equals(inner.getDest(), outer.getDest());
             return agree ? inner : null;
         } catch (Exception e) {
-            log.warn("SY-1116 %s: a sealed message of %s could not be read: %s", local_addr, outer.getSrc(), e);
+            log.warn("SY-1116 %s: cannot read an encrypted message from %s: %s", local_addr, outer.getSrc(), e);
             return null;
         }
     }

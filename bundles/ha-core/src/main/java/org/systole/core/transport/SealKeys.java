@@ -83,7 +83,7 @@ final class SealKeys {
             }
             return mac.doFinal();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no HmacSHA256, which every Java must have", e);
+            throw new IllegalStateException("this Java runtime lacks the required algorithm HmacSHA256", e);
         }
     }
 }

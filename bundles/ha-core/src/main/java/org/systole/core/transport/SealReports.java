@@ -62,16 +62,18 @@ final class SealReports {
 
     private static String sentence(SealedBox.Opened.Refused refused, String sender, String ownKeys) {
         return switch (refused.reason()) {
-            case NO_KEY -> "Messages of " + sender + " carry no seal: it has no key of this cluster and stays out."
-                    + " Copy authkeys of a member to it, or give it another multicast address or port.";
-            case KEY_NUMBER_UNKNOWN -> "Messages of " + sender + " are sealed with key number " + refused.key()
-                    + ", which this node does not have (it has " + ownKeys + "); the two cannot be in one cluster."
-                    + " Make authkeys the same on both.";
-            case WRONG_KEY -> "Messages of " + sender + " do not open with this node's key number " + refused.key()
-                    + ": one of the two has a wrong key and stays out. Make authkeys the same on both.";
-            case REPLAY -> "Messages of " + sender + " came a second time or are older than its newest life; they are"
-                    + " ignored. Somebody repeats recorded traffic, or the clock of a node whose disk was replaced is"
-                    + " behind.";
+            case NO_KEY -> "Messages from " + sender
+                    + " are not encrypted: it has no key of this cluster and cannot join. Copy authkeys from a"
+                    + " member to it, or give it another multicast address or port.";
+            case KEY_NUMBER_UNKNOWN -> "Messages from " + sender + " are encrypted with key number " + refused.key()
+                    + ", which this node does not have (it has " + ownKeys
+                    + "); the two nodes cannot be in one cluster. Make authkeys identical on both.";
+            case WRONG_KEY -> "Messages from " + sender + " cannot be decrypted with this node's key number "
+                    + refused.key()
+                    + ": one of the two nodes has the wrong key and cannot join. Make authkeys identical on both.";
+            case REPLAY -> "Messages from " + sender
+                    + " are duplicates or predate its latest incarnation; they are ignored. Either recorded traffic"
+                    + " is being replayed, or the clock of a node whose disk was replaced is behind.";
         };
     }
 

@@ -102,7 +102,7 @@ final class SealedBox {
             key.takeBack(cipher);
             return box.array();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a message could not be sealed with AES-256-GCM", e);
+            throw new IllegalStateException("cannot encrypt a message with AES-256-GCM", e);
         }
     }
 
@@ -126,7 +126,7 @@ final class SealedBox {
         } catch (AEADBadTagException e) {
             return new Opened.Refused(header.printable(), Reason.WRONG_KEY, header.key);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a message could not be opened with AES-256-GCM", e);
+            throw new IllegalStateException("cannot decrypt a message with AES-256-GCM", e);
         }
         now.keep(header.key, header.life, key.get());
         if (!guard.isNew(header.sender(), header.epoch(), header.life, header.counter)) {
@@ -139,7 +139,7 @@ final class SealedBox {
         try {
             return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no SHA-256, which every Java must have", e);
+            throw new IllegalStateException("this Java runtime lacks the required algorithm SHA-256", e);
         }
     }
 

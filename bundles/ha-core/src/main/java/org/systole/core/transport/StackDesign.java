@@ -220,11 +220,11 @@ final class StackDesign {
         NetworkInterface found = NetworkInterface.getByName(device);
         if (found == null) {
             throw new IOException(
-                    "there is no network device '" + device + "'; see 'ip link' and the mcast line of" + " ha.cf");
+                    "network device '" + device + "' does not exist; see 'ip link' and the mcast line of ha.cf");
         }
         return Collections.list(found.getInetAddresses()).stream()
                 .filter(address -> address.getAddress().length == 4)
                 .findFirst()
-                .orElseThrow(() -> new IOException("network device '" + device + "' has no IPv4 address; give it one"));
+                .orElseThrow(() -> new IOException("network device '" + device + "' has no IPv4 address; assign one"));
     }
 }

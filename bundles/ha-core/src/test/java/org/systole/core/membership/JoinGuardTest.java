@@ -16,7 +16,7 @@ class JoinGuardTest {
 
     @Test
     void theSameRefusalIsToldOnceAMinuteAndAnotherOneAtOnce() {
-        assertThat(told("n1 still sees an earlier life of n2", 0)).isTrue();
+        assertThat(told("n1 still sees a previous incarnation of n2", 0)).isTrue();
         assertThat(told("n1 refuses n2: too old", 5)).isTrue();
         assertThat(told("n1 refuses n2: too old", 64)).isFalse();
         assertThat(told("n1 refuses n2: too old", 65)).isTrue();

@@ -27,7 +27,7 @@ class StallWatchdogTest {
         checks(20, Duration.ofMillis(500));
         assertThat(said).isEmpty();
         checks(60, Duration.ofMillis(500));
-        assertThat(said).containsExactly("stalled: the loop has not finished one step for more than 10000 ms");
+        assertThat(said).containsExactly("stalled: the loop has been blocked in one step for more than 10000 ms");
         progress.end();
         progress.begin();
         checks(2, Duration.ofMillis(500));

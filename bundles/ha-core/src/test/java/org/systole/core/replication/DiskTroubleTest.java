@@ -171,9 +171,9 @@ class DiskTroubleTest {
         }
         flip(2, LogWriter::isSegment);
         assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> cluster.start(2)))
-                .hasMessageContaining("4th time")
+                .hasMessageContaining("corrupt 4 times")
                 .hasMessageContaining("check the disk")
-                .hasMessageContaining("the header is damaged");
+                .hasMessageContaining("the header is corrupt");
         assertThat(raft(2)).exists();
     }
 
@@ -209,7 +209,7 @@ class DiskTroubleTest {
         disks.get(follower).failForceOf(DISK_THREAD);
         writeMany(5, "");
         await().atMost(LONG).until(() -> !cluster.member(follower).failures.isEmpty());
-        assertThat(cluster.member(follower).failures.get(0)).contains("Input/output error", "stops taking part");
+        assertThat(cluster.member(follower).failures.get(0)).contains("Input/output error", "stops participating");
         writeMany(5, "");
         List<String> heard = cluster.member(follower).machine.entries();
         writeMany(5, "");

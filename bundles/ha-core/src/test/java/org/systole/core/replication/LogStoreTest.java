@@ -380,6 +380,6 @@ class LogStoreTest {
         Files.write(own, Files.readAllBytes(segment));
         assertThatThrownBy(() -> open(FileOperations.REAL))
                 .isInstanceOf(LogDamaged.class)
-                .hasMessageContaining("another disk");
+                .hasMessageContaining("a different Raft log");
     }
 }

@@ -76,9 +76,9 @@ class VotersTest {
             cluster.write("voters n1 n2 n3");
             assertThatThrownBy(() -> propose(cluster, "voters n1 n2 n3 n4"))
                     .hasRootCauseInstanceOf(ReplicatedLog.NotAccepted.class)
-                    .hasMessageContaining("the log on n4 is not admitted yet");
+                    .hasMessageContaining("the Raft log on n4 is not admitted yet");
             assertThatThrownBy(() -> propose(cluster, "voters n3"))
-                    .hasMessageContaining("voters come and go one at a time");
+                    .hasMessageContaining("voters can only be added or removed one at a time");
             cluster.write("goes on");
         }
     }

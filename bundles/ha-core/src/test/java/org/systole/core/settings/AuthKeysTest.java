@@ -37,16 +37,16 @@ class AuthKeysTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "auth 1;1 crc|authkeys:2: crc is no protection",
+                "auth 1;1 crc|authkeys:2: crc provides no authentication",
                 "auth 1;1 rot13 s3cr3t-of-the-cluster|authkeys:2: key 1 has an unknown method; use sha1 or md5",
                 "auth 1;1 sha1|authkeys:2: key 1 is empty; write: 1 sha1 KEY",
                 "auth 1;1|authkeys:2: key 1 has an unknown method",
                 "auth 16;1 sha1 s3cr3t-of-the-cluster|authkeys:1: auth takes the number",
-                "auth 2;1 sha1 s3cr3t-of-the-cluster|authkeys: auth 2 names a key that is not there; keys in the file: [1]",
-                "1 sha1 s3cr3t-of-the-cluster|authkeys: no auth line says which key to send with",
-                "auth 1;auth 2;1 sha1 s3cr3t-of-the-cluster|authkeys:2: a second auth line",
-                "auth 1;1 sha1 a;1 sha1 s3cr3t-of-the-cluster|authkeys:3: key 1 is given twice",
-                "auth 1;s3cr3t-of-the-cluster|authkeys:2: a line is 'auth N' or 'N METHOD KEY'",
+                "auth 2;1 sha1 s3cr3t-of-the-cluster|authkeys: auth 2 refers to an undefined key; keys in the file: [1]",
+                "1 sha1 s3cr3t-of-the-cluster|authkeys: no auth line selects the key to send with",
+                "auth 1;auth 2;1 sha1 s3cr3t-of-the-cluster|authkeys:2: duplicate auth line",
+                "auth 1;1 sha1 a;1 sha1 s3cr3t-of-the-cluster|authkeys:3: key 1 is defined twice",
+                "auth 1;s3cr3t-of-the-cluster|authkeys:2: expected 'auth N' or 'N METHOD KEY'",
             })
     void refusesWhatMakesNoSenseWithoutShowingTheKey(String lines, String problem) {
         assertThatThrownBy(() -> parse(lines.replace(';', '\n')))
@@ -62,8 +62,8 @@ class AuthKeysTest {
 
         assertThat(catchThrowableOfType(BadSettings.class, () -> AuthKeys.read(file))
                         .problems())
-                .containsExactly(
-                        file + " has mode rw-r-----, so others could read the cluster's key; type: chmod 600 " + file);
+                .containsExactly(file
+                        + " has mode rw-r-----, so other users could read the cluster key; run: chmod 600 " + file);
     }
 
     @Test
@@ -77,6 +77,6 @@ class AuthKeysTest {
     @Test
     void saysHowToGetAMissingFile() {
         assertThatThrownBy(() -> AuthKeys.read(directory.resolve("authkeys")))
-                .hasMessageContaining("is not there; copy it from another node");
+                .hasMessageContaining("does not exist; copy it from another node");
     }
 }

@@ -102,7 +102,7 @@ class ConfigureTest {
 
         assertThat(err)
                 .contains("has only 7 characters")
-                .contains("stood among the arguments")
+                .contains("was passed as an argument")
                 .doesNotContain("hunter2");
     }
 
@@ -122,7 +122,7 @@ class ConfigureTest {
         configure(base.toString(), "239.192.0.1", "-", "node1");
 
         assertThat(configure(base.toString(), "239.192.0.2", "-", "node1")).isEqualTo(73);
-        assertThat(err).contains("exists already; to replace it add --force");
+        assertThat(err).contains("already exists; add --force to replace it");
         assertThat(Files.readString(base.resolve("ha.cf"))).contains("239.192.0.1");
 
         assertThat(configure(base.toString(), "239.192.0.2", "-", "node1", "--force"))
@@ -137,19 +137,19 @@ class ConfigureTest {
                 "|DIR is missing",
                 "BASE|MCAST-ADDRESS is missing",
                 "BASE 239.192.0.1|KEY is missing",
-                "BASE 239.192.0.1 -|no node is named",
-                "BASE 10.0.0.1 - a|'10.0.0.1' is no multicast group",
-                "BASE 239.192.0 - a|'239.192.0' is no IPv4 address",
-                "BASE 239.192.0.1 - a b a|node a is named twice",
-                "BASE 239.192.0.1 - a/b|'a/b' is no host name",
-                "BASE 239.192.0.1 - a --port 0|--port 0 is no number",
-                "BASE 239.192.0.1 - a --interface eth9|there is no network device eth9 that is up; there are eth0, lo",
-                "BASE 239.192.0.1 - a --frob|'--frob' is no option",
+                "BASE 239.192.0.1 -|no node is specified",
+                "BASE 10.0.0.1 - a|'10.0.0.1' is not a multicast group",
+                "BASE 239.192.0 - a|'239.192.0' is not an IPv4 address",
+                "BASE 239.192.0.1 - a b a|node a is listed twice",
+                "BASE 239.192.0.1 - a/b|'a/b' is not a valid host name",
+                "BASE 239.192.0.1 - a --port 0|--port 0 is not a number",
+                "BASE 239.192.0.1 - a --interface eth9|network device eth9 does not exist or is down; available devices: eth0, lo",
+                "BASE 239.192.0.1 - a --frob|'--frob' is not a valid option",
                 "BASE 239.192.0.1 - a --port|--port needs a value",
                 "BASE --unicast - a|'a' should be a=ADDRESS",
-                "BASE --unicast - a=10.0.0.1 b=10.0.0.1|address 10.0.0.1 is given to two nodes",
-                "BASE --unicast - a=10.9.9.9|none of the addresses is one of this machine's",
-                "BASE --import /x a|'a' has no place beside it",
+                "BASE --unicast - a=10.0.0.1 b=10.0.0.1|address 10.0.0.1 is assigned to two nodes",
+                "BASE --unicast - a=10.9.9.9|none of the addresses belongs to this machine",
+                "BASE --import /x a|'a' cannot be combined with it",
             })
     void refusesWrongWordsAndWritesNothing(String words, String problem) {
         String[] all = words == null
@@ -173,7 +173,7 @@ class ConfigureTest {
     void refusesAKeyFileThatIsNotThere() {
         assertThat(configure(base.toString(), "239.192.0.1", "@/no/such/key", "a"))
                 .isEqualTo(66);
-        assertThat(err).contains("the key file /no/such/key cannot be read: /no/such/key is not there");
+        assertThat(err).contains("the key file /no/such/key cannot be read: /no/such/key does not exist");
         assertThat(base).doesNotExist();
     }
 
@@ -197,7 +197,8 @@ class ConfigureTest {
 
         assertThat(configure(two, KEY, base.toString(), "239.192.0.1", "-", "a"))
                 .isEqualTo(64);
-        assertThat(err).contains("choose the cluster's with --interface, one of eth0 [10.0.0.1], eth1 [10.1.0.1]");
+        assertThat(err)
+                .contains("select the cluster's device with --interface, one of eth0 [10.0.0.1], eth1 [10.1.0.1]");
 
         assertThat(configure(two, KEY, base.toString(), "239.192.0.1", "-", "a", "--interface", "eth1"))
                 .isZero();

@@ -126,7 +126,7 @@ class HaCfTest {
         assertThat(problems(all.replace("physical", "physical c")))
                 .singleElement()
                 .asString()
-                .contains("physical names c, which is none of the nodes [a, b]");
+                .contains("physical lists c, which is not one of the nodes [a, b]");
     }
 
     @ParameterizedTest
@@ -135,24 +135,24 @@ class HaCfTest {
             value = {
                 "deadtme 10|unknown directive 'deadtme'; did you mean 'deadtime'?",
                 "frobnicate yes|unknown directive 'frobnicate'; remove the line",
-                "keepalive soon|keepalive 'soon' is no time; write seconds as in '2' or '1.5', or '1500ms'",
-                "keepalive 0|keepalive '0' is no time",
-                "keepalive -1|keepalive '-1' is no time",
-                "keepalive|keepalive '' is no time",
-                "node node1|node node1 is named twice; remove one",
-                "node a/b|'a/b' is no host name",
-                "node|node names no node",
-                "mcast eth0 10.0.0.1 3335 1 0|'10.0.0.1' is no multicast group",
-                "mcast eth0 239.0.0.256 3335 1 0|'239.0.0.256' is no IPv4 address",
-                "mcast eth0 239.0.0.1 70000 1 0|mcast: '70000' is no number from 1 to 65535",
+                "keepalive soon|keepalive 'soon' is not a valid duration; use seconds, such as '2' or '1.5', or milliseconds, such as '1500ms'",
+                "keepalive 0|keepalive '0' is not a valid duration",
+                "keepalive -1|keepalive '-1' is not a valid duration",
+                "keepalive|keepalive '' is not a valid duration",
+                "node node1|node node1 is listed twice; remove one",
+                "node a/b|'a/b' is not a valid host name",
+                "node|node needs at least one name",
+                "mcast eth0 10.0.0.1 3335 1 0|'10.0.0.1' is not a multicast group",
+                "mcast eth0 239.0.0.256 3335 1 0|'239.0.0.256' is not an IPv4 address",
+                "mcast eth0 239.0.0.1 70000 1 0|mcast: '70000' is not a number from 1 to 65535",
                 "mcast eth0 239.0.0.1|mcast takes DEVICE GROUP PORT TTL LOOP",
-                "ucast eth0 there|'there' is no IPv4 address; write the address itself, not a name",
-                "ucast eth0 fe80::1::2|'fe80::1::2' is no IPv6 address",
-                "ucast eth0 ff15::77|'ff15::77' cannot be the address of one node",
-                "mcast eth0 fd77::1 3335 1 0|'fd77::1' is no multicast group that reaches other nodes",
-                "mcast eth0 ff11::1 3335 1 0|'ff11::1' is no multicast group that reaches other nodes",
+                "ucast eth0 there|'there' is not an IPv4 address; specify an address, not a host name",
+                "ucast eth0 fe80::1::2|'fe80::1::2' is not an IPv6 address",
+                "ucast eth0 ff15::77|'ff15::77' is not a unicast address",
+                "mcast eth0 fd77::1 3335 1 0|'fd77::1' is not a multicast group that reaches other nodes",
+                "mcast eth0 ff11::1 3335 1 0|'ff11::1' is not a multicast group that reaches other nodes",
                 "ucast eth0|ucast takes DEVICE ADDRESS",
-                "udpport x|udpport: 'x' is no number",
+                "udpport x|udpport: 'x' is not a number",
                 "autojoin any|autojoin any is not supported",
             })
     void refusesALineThatMakesNoSenseWithItsNumber(String line, String problem) {
@@ -170,16 +170,16 @@ class HaCfTest {
     @Test
     void refusesAFileWithoutNodes() {
         assertThat(problems("mcast eth0 239.192.0.1 3335 1 0\n"))
-                .containsExactly("ha.cf: no node is named; add a line: node NAME [NAME...]");
+                .containsExactly("ha.cf: no node is listed; add a line: node NAME [NAME...]");
     }
 
     @Test
     void refusesAFileWithoutMedium() {
-        assertThat(problems("node a\n")).singleElement().asString().contains("nothing says how nodes reach each other");
+        assertThat(problems("node a\n")).singleElement().asString().contains("no cluster network is configured");
         assertThat(problems("node a\nserial /dev/ttyS0\n"))
                 .singleElement()
                 .asString()
-                .contains("no medium in it is supported (ha.cf:2: serial /dev/ttyS0)");
+                .contains("none of the configured media is supported (ha.cf:2: serial /dev/ttyS0)");
     }
 
     @Test

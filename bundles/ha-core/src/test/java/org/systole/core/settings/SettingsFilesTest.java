@@ -81,7 +81,7 @@ class SettingsFilesTest {
     void refusesAListThatLacksANode() {
         assertThatThrownBy(() -> load("node a b c\nucast eth0 10.0.0.1\n", MACHINE, "b"))
                 .isInstanceOf(BadSettings.class)
-                .hasMessageContaining("ucast lines for 1 nodes besides this one, but names 2");
+                .hasMessageContaining("ucast lines for 1 nodes other than this one, but lists 2");
     }
 
     @Test
@@ -96,22 +96,23 @@ class SettingsFilesTest {
     void refusesToRunAsANodeThatIsNotListed() {
         assertThatThrownBy(() -> load("node a b\nmcast eth0 239.192.0.1 3335 1 0\n", MACHINE, "x"))
                 .isInstanceOf(BadSettings.class)
-                .hasMessageContaining("does not name this node, x")
-                .hasMessageContaining("it names a, b");
+                .hasMessageContaining("does not list this node, x")
+                .hasMessageContaining("it lists a, b");
     }
 
     @Test
     void namesTheDevicesThereAreWhereTheWantedOneIsMissing() {
         assertThatThrownBy(() -> load("node a\nmcast eth7 239.192.0.1 3335 1 0\n", MACHINE, "a"))
                 .isInstanceOf(BadSettings.class)
-                .hasMessageContaining("names network device eth7, which is not there or not up; there are eth0, lo");
+                .hasMessageContaining(
+                        "specifies network device eth7, which does not exist or is down; available devices: eth0, lo");
     }
 
     @Test
     void saysHowToMakeAMissingFile() {
         assertThatThrownBy(() -> new SettingsFiles(base, MACHINE).load(Optional.of("a")))
                 .isInstanceOf(BadSettings.class)
-                .hasMessageContaining("ha.cf is not there; make it with: systole configure " + base);
+                .hasMessageContaining("ha.cf does not exist; create it with: systole configure " + base);
     }
 
     @Test

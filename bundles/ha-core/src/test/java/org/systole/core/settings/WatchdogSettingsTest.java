@@ -53,12 +53,13 @@ class WatchdogSettingsTest {
     void twoDifferentTimesAreRefused() throws Exception {
         kernelTells("60\n");
 
-        assertThat(problem(Optional.of(10))).contains("is said to wait 10 s, but the kernel says 60 s");
+        assertThat(problem(Optional.of(10)))
+                .contains("is configured with a timeout of 10 s, but the kernel reports 60 s");
     }
 
     @Test
     void asksForTheSecondsWhereNobodyTellsThem() throws Exception {
-        assertThat(problem(Optional.empty())).contains("write them behind it: watchdog " + device + " SECONDS");
+        assertThat(problem(Optional.empty())).contains("specify it: watchdog " + device + " SECONDS");
         assertThat(of(Optional.of(10)).certainlyOff(Duration.ofSeconds(3))).isEqualTo(Duration.ofSeconds(21));
     }
 
@@ -66,7 +67,7 @@ class WatchdogSettingsTest {
     void saysThatTheDeviceIsMissing() throws IOException {
         Files.delete(device);
 
-        assertThat(problem(Optional.of(10))).contains("is not there", "modprobe softdog");
+        assertThat(problem(Optional.of(10))).contains("does not exist", "modprobe softdog");
     }
 
     @Test
@@ -83,7 +84,7 @@ class WatchdogSettingsTest {
                                 () -> HaCf.parse(
                                         "ha.cf", List.of("node n1", "mcast eth0 239.192.0.1 3335 1 0", "watchdog on")))
                         .problems())
-                .containsExactly("ha.cf:3: watchdog takes DEVICE [SECONDS], as in 'watchdog /dev/watchdog 10', but 'on'"
-                        + " stands here");
+                .containsExactly(
+                        "ha.cf:3: watchdog takes DEVICE [SECONDS], as in 'watchdog /dev/watchdog 10', but has 'on'");
     }
 }

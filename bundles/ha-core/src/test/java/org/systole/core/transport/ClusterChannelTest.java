@@ -51,7 +51,7 @@ class ClusterChannelTest {
         End stranger = connect(channels, 3, TestChannels.keys(1, "guess"));
         await().atMost(LONG)
                 .until(() -> !first.refused().isEmpty() && !stranger.refused().isEmpty());
-        assertThat(first.refused().get(0)).contains("n3@127.0.3.3", "wrong key", "stays out", "authkeys");
+        assertThat(first.refused().get(0)).contains("n3@127.0.3.3", "wrong key", "cannot join", "authkeys");
         assertThat(stranger.refused().get(0)).contains("@127.0.3.", "wrong key", "authkeys");
         // Refused more than once by now, and told once.
         await().atMost(LONG).until(() -> first.channel().refusedMessages() > 5);

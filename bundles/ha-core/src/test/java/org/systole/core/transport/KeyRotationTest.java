@@ -75,7 +75,7 @@ class KeyRotationTest {
 
         assertThat(node(1).used().active()).isEqualTo(1);
         assertThat(node(1).problem()).hasValueSatisfying(text -> assertThat(text)
-                .contains("(n1, n2: auth 2 of keys 1, 2; n3: auth 1 of keys 1)", "n1 sends with key 1"));
+                .contains("(n1, n2: auth 2 with keys 1, 2; n3: auth 1 with keys 1)", "n1 sends with key 1"));
         assertThat(node(3).problem()).isPresent();
 
         node(3).list(keys(2, "old", "new"));
@@ -111,7 +111,7 @@ class KeyRotationTest {
 
         assertThat(node(1).used().active()).isEqualTo(1);
         assertThat(node(1).problem().orElseThrow())
-                .contains("n3: auth 2 of keys 1, 2 with another text than on n1")
+                .contains("n3: auth 2 with keys 1, 2 with a different value than on n1")
                 .doesNotContain("typo", "new");
     }
 
@@ -124,7 +124,7 @@ class KeyRotationTest {
         node(1).heard(answers);
 
         assertThat(node(1).used().active()).isEqualTo(1);
-        assertThat(node(1).problem().orElseThrow()).contains("n3 cannot say which keys are there");
+        assertThat(node(1).problem().orElseThrow()).contains("n3 cannot report the installed keys");
     }
 
     /** Whatever is done to the files, in whatever order: nobody gets what he cannot open. */

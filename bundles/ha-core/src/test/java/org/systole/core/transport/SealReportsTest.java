@@ -40,8 +40,8 @@ class SealReportsTest {
         refused("n3@10.0.0.3", Reason.KEY_NUMBER_UNKNOWN, 4);
         refused("n3@10.0.0.3", Reason.REPLAY, 1);
         assertThat(lines.get(0)).contains("10.0.0.9", "no key of this cluster", "Copy authkeys");
-        assertThat(lines.get(1)).contains("key number 4", "it has [1], sending with 1", "Make authkeys the same");
-        assertThat(lines.get(2)).contains("a second time", "recorded traffic");
+        assertThat(lines.get(1)).contains("key number 4", "it has [1], sending with 1", "Make authkeys identical");
+        assertThat(lines.get(2)).contains("are duplicates", "recorded traffic");
         assertThat(lines).noneMatch(line -> line.contains("\n"));
     }
 }

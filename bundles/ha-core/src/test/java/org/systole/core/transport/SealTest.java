@@ -103,7 +103,7 @@ class SealTest {
         assertThat(opened(join())).isEmpty();
         assertThat(opened(sealed("guess", join()))).isEmpty();
         assertThat(reported).hasSize(2);
-        assertThat(reported).anyMatch(line -> line.contains("carry no seal"));
+        assertThat(reported).anyMatch(line -> line.contains("are not encrypted"));
         assertThat(reported).anyMatch(line -> line.contains("wrong key"));
     }
 
