@@ -352,7 +352,7 @@ public final class Simulation {
     }
 
     void announced(ClusterEvent event) {
-        if (event.title().contains("safety brake")) {
+        if (event.title().contains("circuit breaker")) {
             coverage.brakes++;
         }
         if (event.kind() == ClusterEvent.Kind.RESOURCE_STARTED) {

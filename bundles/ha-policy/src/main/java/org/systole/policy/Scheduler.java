@@ -135,11 +135,11 @@ public final class Scheduler {
         List<String> warnings = new ArrayList<>(snapshot.warnings());
         warnings.addAll(Circles.warnings(steps));
         if (!snapshot.configuration().options().fencingEnabled()) {
-            warnings.add("fencing is disabled: a node that vanishes is believed to run nothing, which costs data when"
-                    + " it does; set stonith-enabled=true");
+            warnings.add("fencing is disabled: a lost node is assumed to run no resources, which can corrupt data if"
+                    + " it still does; set stonith-enabled=true");
         }
         if (snapshot.deviceless()) {
-            warnings.add("nothing is started, stopped or fenced: nodes are to be fenced and no fencing device is"
+            warnings.add("nothing is started, stopped or fenced: fencing is enabled, but no fence device is"
                     + " configured; configure one, or set stonith-enabled=false");
         }
         return warnings;

@@ -55,7 +55,7 @@ class BadInputTest {
         assertThat(begun(plan)).containsExactly("start d on n1");
         assertThat(plan.warnings())
                 .anySatisfy(w ->
-                        assertThat(w).contains("circle", "a, b, c", "remove").doesNotContain("a, b, c, e"));
+                        assertThat(w).contains("cycle", "a, b, c", "remove").doesNotContain("a, b, c, e"));
     }
 
     @Test
@@ -164,7 +164,7 @@ class BadInputTest {
         cluster.resources.addAll(resources);
         Plan plan = Assertions.assertTimeoutPreemptively(HANGS, cluster::plan);
         assertThat(plan.placement()).hasSize(count);
-        assertThat(plan.warnings()).noneMatch(w -> w.contains("circle"));
+        assertThat(plan.warnings()).noneMatch(w -> w.contains("cycle"));
     }
 
     /**
@@ -199,7 +199,7 @@ class BadInputTest {
                 HANGS, () -> chain(count, backwards).plan());
         assertThat(place(plan, "r0")).hasSize(1);
         assertThat(place(plan, "r" + (count - 1))).isEqualTo(place(plan, "r0"));
-        assertThat(plan.warnings()).noneMatch(w -> w.contains("circle"));
+        assertThat(plan.warnings()).noneMatch(w -> w.contains("cycle"));
     }
 
     /** Clones of one primitive each, every one of which must be where the one before it is, and after it. */
@@ -221,7 +221,7 @@ class BadInputTest {
                 HANGS, () -> clones(count, backwards).plan());
         assertThat(place(plan, "r0:0")).hasSize(1);
         assertThat(place(plan, "r" + (count - 1) + ":0")).hasSize(1);
-        assertThat(plan.warnings()).noneMatch(w -> w.contains("circle"));
+        assertThat(plan.warnings()).noneMatch(w -> w.contains("cycle"));
     }
 
     @Test

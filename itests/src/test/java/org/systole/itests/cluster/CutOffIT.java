@@ -127,11 +127,11 @@ class CutOffIT {
         fed.countOnWatchdogs();
 
         await().atMost(SOON)
-                .until(() -> said().contains("not counted on")
+                .until(() -> said().contains("Watchdog fencing cannot be used")
                         || !cluster.status("node1").contains("UNCLEAN"));
         fed.feeds("node3");
         assertThat(cluster.status("node1")).as("node3 feeds on, and is not off").contains("node3: UNCLEAN");
-        assertThat(said()).contains("node3 was lost before it knew of stonith-watchdog-timeout");
+        assertThat(said()).contains("node3 was lost before it received stonith-watchdog-timeout");
         bed.plug("node3");
         fed.allFeed();
     }

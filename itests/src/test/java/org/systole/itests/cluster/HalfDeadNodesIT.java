@@ -70,7 +70,7 @@ class HalfDeadNodesIT {
                 await("the lost address is recovered").atMost(LIMIT).until(() -> cluster.serving(other.getKey())
                         .isPresent());
                 await().atMost(LIMIT).untilAsserted(() -> assertThat(status(bed, other.getValue()))
-                        .contains("a write to the replicated log on " + victim + " has not finished")
+                        .contains("a write to the Raft log on " + victim + " has not finished")
                         .doesNotContain("HEALTHY", "coordinator " + victim + " "));
                 await().atMost(LIMIT)
                         .until(() -> status(bed, other.getValue()).contains("node " + victim + " is UNCLEAN"));

@@ -173,7 +173,7 @@ final class OtherScreens {
                 "alerts",
                 "<alert id='tell' path='command'><instance_attributes id='t'>"
                         + "<nvpair id='t-p' name='program' value='/etc/systole/tell'/></instance_attributes></alert>");
-        press("test-message", "would be told");
+        press("test-message", "would be notified");
         assertThat(cluster.ask("node1", "cat /var/tmp/told")).containsOnlyOnce("This is a test message");
         close();
     }

@@ -120,7 +120,7 @@ class RecoveryIT {
                         "node1", "grep 'cluster: view ' /var/lib/systole/var/log/systole.log | tail -1")
                 .contains(": [node1]"));
         Programs.Ended half = bed.exec("node1", "systole", "give-up", "node2", "--confirm");
-        assertThat(half.text()).contains("[node3] are not here either");
+        assertThat(half.text()).contains("[node3] are also unreachable");
         type("node1", command("give-up"));
         awaitService("node1");
 

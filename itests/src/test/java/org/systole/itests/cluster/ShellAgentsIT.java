@@ -94,7 +94,7 @@ class ShellAgentsIT {
             assertThat(cluster.bed().nodeProcess(node).orElseThrow().console())
                     .as("the controller of %s got on all the time", node)
                     .content()
-                    .doesNotContain("this node did not run for");
+                    .doesNotContain("this node was paused for");
         }
     }
 

@@ -67,7 +67,7 @@ class BadInputIT {
             refuses("crm_verify -x " + file, 78, words);
             ends(78, words);
             assertThat(node.printed())
-                    .contains("The node does not start with this configuration", "crm_verify -x " + file);
+                    .contains("The node cannot start with this configuration", "crm_verify -x " + file);
         }
 
         @Test

@@ -115,7 +115,7 @@ class ScriptsOfANodeIT {
                                     words.get(0), words.subList(1, words.size()).toArray(new String[0]))
                             .text())
                     .as(command)
-                    .contains("no answer from agent ocf:test:Slow within 3000 ms")
+                    .contains("no response from agent ocf:test:Slow within 3000 ms")
                     .contains("load ", "Slow", "sleep", "looking for the disk"));
         }
     }

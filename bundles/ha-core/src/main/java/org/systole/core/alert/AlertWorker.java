@@ -208,7 +208,7 @@ public final class AlertWorker implements AutoCloseable {
                         outbox.add(new Outbox.Item(PlainText.of(event), key, mark, System.nanoTime(), number));
                 if (mark.isEmpty() || coordinating.getAsBoolean()) {
                     dropped.ifPresent(lost ->
-                            log.warn("SY-1601 Alert {} is too slow; event {} is not delivered.", alert(), lost.id()));
+                            log.warn("SY-1601 Alert {} is too slow; event {} was dropped.", alert(), lost.id()));
                     wake();
                 }
             }
@@ -261,7 +261,7 @@ public final class AlertWorker implements AutoCloseable {
                     return false;
                 }
                 if (delivery instanceof Delivery.Refused refused) {
-                    log.warn("SY-1602 Alert {} refused event {}: {}", alert(), event.id(), refused.reason());
+                    log.warn("SY-1602 Alert {} rejected event {}: {}", alert(), event.id(), refused.reason());
                     return true;
                 }
                 Delivery.TryAgain again = (Delivery.TryAgain) delivery;
@@ -270,10 +270,14 @@ public final class AlertWorker implements AutoCloseable {
                     return false;
                 }
                 String reason = again.reason();
-                log.debug("Alert {} failed for event {}, try {}: {}", alert(), event.id(), attempt, reason);
+                log.debug("Alert {} failed for event {}, attempt {}: {}", alert(), event.id(), attempt, reason);
                 if (attempt == TRIES) {
                     log.warn(
-                            "SY-1603 Alert {} gave event {} up after {} tries: {}", alert(), event.id(), TRIES, reason);
+                            "SY-1603 Alert {} dropped event {} after {} failed attempts: {}",
+                            alert(),
+                            event.id(),
+                            TRIES,
+                            reason);
                 } else if (!rest(pause) || !ours.getAsBoolean()) {
                     return false;
                 }
@@ -287,7 +291,7 @@ public final class AlertWorker implements AutoCloseable {
             long seconds = requested.begin(again.after(), System.nanoTime()).toSeconds();
             if (repeated || seconds >= NOTABLE_PAUSE_SECONDS) {
                 log.warn(
-                        "SY-1610 Alert {} delays event {} by {} s, as the receiver asks: {}",
+                        "SY-1610 Alert {} delays event {} by {} s at the recipient's request: {}",
                         alert(),
                         event.id(),
                         seconds,
@@ -305,8 +309,8 @@ public final class AlertWorker implements AutoCloseable {
                 ClusterEvent.Kind.CONFIGURATION_CHANGED, // a kind that every notifier knows
                 "",
                 "",
-                "This is a test message of the cluster",
-                "Nothing has happened. Somebody wanted to see whether messages come.",
+                "This is a test message from the cluster",
+                "No action is needed. An operator sent this message to test alert delivery.",
                 Map.of("test", "yes"));
         List<CompletableFuture<Told>> all = destinations(configuration, now).stream()
                 .filter(d -> whom.isEmpty()
@@ -318,12 +322,13 @@ public final class AlertWorker implements AutoCloseable {
                                                 d.isAgent() ? forAgent(event) : event, d, sequence.incrementAndGet()),
                                         courier(d).thread)
                                 .completeOnTimeout(
-                                        new Delivery.TryAgain("others still wait to be told"),
+                                        new Delivery.TryAgain(
+                                                "timed out waiting for the notifier, which is still busy"),
                                         LONGEST,
                                         TimeUnit.SECONDS)
                                 .thenApply(delivery -> told(d, delivery))
                         : CompletableFuture.completedFuture(
-                                new Told(d.alert().id(), d.recipient().value(), true, "would be told")))
+                                new Told(d.alert().id(), d.recipient().value(), true, "would be notified")))
                 .toList();
         return all.stream().map(CompletableFuture::join).toList();
     }
@@ -347,7 +352,7 @@ public final class AlertWorker implements AutoCloseable {
                 ? "delivered"
                 : delivery instanceof Delivery.Refused refused
                         ? "refused: " + refused.reason()
-                        : "not delivered, and would be tried again: " + ((Delivery.TryAgain) delivery).reason();
+                        : "not delivered (a real alert would be retried): " + ((Delivery.TryAgain) delivery).reason();
         return new Told(destination.alert().id(), destination.recipient().value(), delivered, outcome);
     }
 
@@ -382,15 +387,15 @@ public final class AlertWorker implements AutoCloseable {
             return AlertAgents.run(destination.alert().path(), destination.recipient(), event, number);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Delivery.Refused("the node is being stopped");
+            return new Delivery.Refused("the node is stopping");
         }
     }
 
     private Delivery callNotifier(ClusterEvent event, String type, Alert.Recipient recipient) {
         Optional<Lease<Notifier>> lease = notifiers.lease(type, recipient.timeout());
         if (lease.isEmpty()) {
-            return new Delivery.Refused("no notifier '" + type + "' is deployed; there are " + notifiers.types()
-                    + "; drop its bundle into the deploy directory");
+            return new Delivery.Refused("no notifier '" + type + "' is deployed; available notifiers: "
+                    + notifiers.types() + "; copy its bundle to the deploy directory");
         }
         try (Lease<Notifier> held = lease.get()) {
             Map<String, String> parameters = new TreeMap<>();
@@ -403,14 +408,14 @@ public final class AlertWorker implements AutoCloseable {
             return held.service().deliver(new Request(event, recipient.value(), parameters, recipient.timeout()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Delivery.Refused("the node is being stopped");
+            return new Delivery.Refused("the node is stopping");
         } catch (IncompatibleClassChangeError e) {
-            return new Delivery.Refused(
-                    "the notifier is older than events of kind " + event.kind().key());
+            return new Delivery.Refused("the notifier is too old to support events of kind "
+                    + event.kind().key());
         } catch (RuntimeException e) {
-            log.error("SY-1604 Notifier {} failed; this is a mistake in it.", type, e);
+            log.error("SY-1604 Notifier {} failed; this is a bug in the notifier.", type, e);
             return new Delivery.Refused(
-                    "the notifier ended with " + e.getClass().getName());
+                    "the notifier failed with " + e.getClass().getName());
         }
     }
 

@@ -36,19 +36,20 @@ public record Order(Kind kind, String object, String verb, String node) {
         Objects.requireNonNull(node);
         if (!kind.verbs().contains(verb)) {
             throw new IllegalArgumentException(
-                    "'" + verb + "' is nothing to order here; there is: " + String.join(", ", kind.verbs()));
+                    "'" + verb + "' is not a valid action here; valid actions: " + String.join(", ", kind.verbs()));
         }
         if (kind != Kind.CLUSTER && object.isBlank()) {
-            throw new IllegalArgumentException("'" + verb + "' needs the name of what it is for");
+            throw new IllegalArgumentException("'" + verb + "' requires the name of an object");
         }
         if (verb.equals("move") && node.isBlank()) {
-            throw new IllegalArgumentException("say to which node " + object + " is to be moved");
+            throw new IllegalArgumentException("specify the node to move " + object + " to");
         }
         if (verb.matches("ban|fail") && node.isBlank()) {
-            throw new IllegalArgumentException("say for which node '" + verb + "' of " + object + " is meant");
+            throw new IllegalArgumentException("specify the node for '" + verb + "' of " + object);
         }
         if (object.startsWith("-") || node.startsWith("-")) {
-            throw new IllegalArgumentException("no name begins with '-'; " + object + node + " would be an option");
+            throw new IllegalArgumentException(
+                    "a name cannot start with '-'; " + object + node + " would be parsed as an option");
         }
     }
 

@@ -108,13 +108,15 @@ final class Alone {
 
     void decide() {
         if (away) {
-            beginAnew("this node gets on again; it left the view, so it begins a new life and is probed");
+            beginAnew("this node is responding again after it left the cluster; it will rejoin and its resources"
+                    + " will be probed");
         } else if (isGivenUp()) {
-            beginAnew("the others took this node for dead; it begins a new life and is probed");
+            beginAnew("the other nodes declared this node lost; it will rejoin and its resources will be probed");
         } else if (isRestored() && isDone()) {
             newLifeAsked = true;
-            known.warn("SY-1018 the log knows a later incarnation of this node, so it was restored from a snapshot or"
-                    + " a backup; it rejoins in a new incarnation and is probed");
+            known.warn("SY-1018 the Raft log records a later incarnation of this node, so the node was restored"
+                    + " from a snapshot or a backup; it will rejoin as a new incarnation and its resources will be"
+                    + " probed");
             sayThatItIsBackSoon(known.me().incarnation().orElseThrow());
         }
         if (known.inMajority()) {
@@ -130,8 +132,8 @@ final class Alone {
         resetAsked = false;
         if (acted && known.quorate() && isDone()) {
             newLifeAsked = true;
-            known.info(
-                    "SY-1015 there is a majority again; this node acted alone, so it begins a new life and is probed");
+            known.info("SY-1015 quorum regained; this node changed resources without quorum, so it will rejoin and"
+                    + " its resources will be probed");
             sayThatItIsBackSoon(known.incarnation);
         }
         if (!acted) {
@@ -218,7 +220,7 @@ final class Alone {
         });
         String why = known.logUsable
                 ? known.present() + " of " + known.voters() + " are present"
-                : "this node cannot write the log";
+                : "this node cannot write the Raft log";
         known.warn("SY-1014 no quorum: " + why + "; no-quorum-policy=" + policy());
     }
 
@@ -318,7 +320,7 @@ final class Alone {
         boolean canStop = leaves() && !known.inMajority() && running.isEmpty();
         boolean idle = fork == null || fork.node(known.self()).idle();
         return canStop && idle
-                ? Optional.of("drained without quorum: the others will take this node for lost")
+                ? Optional.of("drained without quorum: the other nodes will consider this node lost")
                 : Optional.empty();
     }
 }

@@ -41,7 +41,7 @@ final class AttributeChanges {
         String sentence() {
             return verb.name() + " of " + verb.node()
                     + verb.increment()
-                            .map(i -> " is changed by " + i.amount())
+                            .map(i -> " was changed by " + i.amount())
                             .or(() -> verb.value().map(x -> " is now " + x))
                             .orElse(" is no longer set");
         }
@@ -97,7 +97,7 @@ final class AttributeChanges {
             List<Change> changes = new ArrayList<>(gathering.changes().values());
             if (!mayWrite) {
                 changes.forEach(c -> known.effect(NodeController.refuse(
-                        c.ticket(), Requests.NOT_NOW, known.self() + " does not coordinate the cluster any more")));
+                        c.ticket(), Requests.NOT_NOW, known.self() + " is no longer the coordinator")));
             } else if (known.nowMillis >= gathering.due()) {
                 write(changes);
             }

@@ -138,7 +138,8 @@ final class ClusterClock {
         List<String> all = new ArrayList<>();
         told.forEach((node, seconds) -> all.add("the clock of " + node + " is " + Math.abs(seconds) + " s "
                 + (seconds > 0 ? "ahead" : "behind")
-                + "; cluster time follows the median of the nodes' clocks. Set it right, and keep it so with NTP"));
+                + "; cluster time follows the median of the nodes' clocks. Correct the clock and synchronize"
+                + " it with NTP"));
         return all;
     }
 
@@ -150,8 +151,9 @@ final class ClusterClock {
                     .filter(n -> !told.containsKey(n))
                     .findFirst()
                     .ifPresent(other -> all.add("the clock of " + one.getKey() + " is " + one.getValue()
-                            + " s ahead of that of " + other + ", and no majority says which is right; cluster time"
-                            + " follows neither. Set them right, and keep them so with NTP"));
+                            + " s ahead of that of " + other
+                            + ", and there is no majority to decide which is correct; cluster time follows neither."
+                            + " Correct the clocks and synchronize them with NTP"));
         }
         return all;
     }

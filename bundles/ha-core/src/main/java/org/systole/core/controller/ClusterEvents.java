@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
+import org.systole.cib.report.OperationLine;
 import org.systole.core.replication.ReplicatedLog.Position;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
@@ -153,11 +154,17 @@ public final class ClusterEvents {
         }
     }
 
+    private static String resultText(OperationRecord line) {
+        return line.status() == OperationRecord.Ended.DONE
+                ? OperationLine.rcText(line.rc())
+                : OperationLine.statusText(line.status().code());
+    }
+
     private void failed(String node, String resource, ResourceRecord after) {
         OperationRecord line = after.history().get(resource + "_last_failure_0");
         String what = line == null
                 ? "failed"
-                : line.operation() + " returned " + line.rc() + " (" + line.status() + ") after " + line.tookMillis()
+                : line.operation() + " returned " + line.rc() + " (" + resultText(line) + ") after " + line.tookMillis()
                         + " ms" + (line.reason().isEmpty() ? "" : ": " + line.reason());
         add(
                 ClusterEvent.Kind.RESOURCE_FAILED,

@@ -54,9 +54,7 @@ final class ConfigurationChangeQueue {
         while (!waiting.isEmpty()) {
             if (!known.coordinating() || !known.quorate()) {
                 known.effect(NodeController.refuse(
-                        waiting.remove().ticket(),
-                        Requests.NOT_NOW,
-                        known.self() + " does not coordinate the cluster any more"));
+                        waiting.remove().ticket(), Requests.NOT_NOW, known.self() + " is no longer the coordinator"));
             } else if (busyTerm == known.leadership.term()) {
                 return;
             } else {

@@ -88,8 +88,9 @@ final class Coordinator {
         known.state.nodes().values().stream()
                 .filter(absences::isWaitedFor)
                 .map(record -> record.node()
-                        + " is away. During maintenance it is not fenced, and nothing it may run starts"
-                        + " elsewhere; it is given up when that ends: crm_attribute -n maintenance-mode -v false")
+                        + " is absent. During maintenance it is not fenced, and resources that it may run are not"
+                        + " started elsewhere; it will be declared lost when maintenance ends: crm_attribute -n"
+                        + " maintenance-mode -v false")
                 .forEach(all::add);
         all.addAll(deadlines.problems());
         all.addAll(leftovers());
@@ -187,7 +188,7 @@ final class Coordinator {
         OptionalLong right = known.clock.setBackTo();
         if (right.isPresent() && !setBackUnderWay && known.state.level() >= LogLevel.TIME) {
             setBackUnderWay = true;
-            known.warn("SY-1305 the time of the log is " + (known.state.time() - right.getAsLong())
+            known.warn("SY-1305 the cluster time in the Raft log is " + (known.state.time() - right.getAsLong())
                     + " s ahead of the nodes' clocks and is set back");
             known.submit(
                     new Entry.Barrier(term(), known.self(), right.getAsLong(), true), s -> setBackUnderWay = false);
@@ -221,7 +222,8 @@ final class Coordinator {
         for (NodeRecord record : known.state.nodes().values()) {
             if (!known.view.members().containsKey(record.node()) && giveUp(record)) {
                 String why = record.life() == Life.UNSEEN
-                        ? "was never seen, and " + known.settings.initdead().toSeconds() + " s of waiting are over"
+                        ? "was not seen within the startup timeout of "
+                                + known.settings.initdead().toSeconds() + " s"
                         : Return.ABSENT;
                 membership(record.node(), new Entry.Lost(term(), record.node(), record.incarnation(), why, known.at()));
             }
@@ -302,7 +304,7 @@ final class Coordinator {
             known.submit(entry, s -> {
                 membershipUnderWay.remove(node);
                 if (s.how() == Event.Submission.How.REFUSED) {
-                    known.warn("SY-1121 " + node + " cannot be taken in or out: " + s.text());
+                    known.warn("SY-1121 " + node + " cannot be added or removed: " + s.text());
                 }
             });
         }

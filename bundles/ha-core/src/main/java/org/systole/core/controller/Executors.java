@@ -61,27 +61,29 @@ final class Executors {
     /** Why nobody can fence the target, and what to do. */
     String nobody(NodeId target, Levels levels, Kind kind) {
         if (kind == Kind.ON) {
-            return target + " is to be switched on by its fencing devices, but nobody here can have "
+            return target + " must be unfenced, but no available node can do that with the devices "
                     + levels.levels().stream()
                             .flatMap(l -> l.devices().stream())
-                            .toList() + " do that";
+                            .toList();
         }
         String byHand = "make sure that it is off and run: stonith_admin --confirm " + target;
         String left = levels.unusable().isEmpty() ? "" : " (" + String.join("; ", levels.unusable()) + ")";
         if (levels.levels().isEmpty()) {
             return target + " must be fenced, but no device covers it" + left
-                    + "; what it ran stays where it is. Configure a stonith resource for it, or " + byHand;
+                    + "; its resources are not recovered. Configure a stonith resource for it, or " + byHand;
         }
         List<Device> devices =
                 levels.levels().stream().flatMap(l -> l.devices().stream()).toList();
         List<NodeId> others = others(target).stream().map(NodeRecord::node).toList();
         if (others.isEmpty()) {
-            return target + " must be fenced, but no other node is here to drive " + devices
-                    + ", and no node is trusted to report its own end; start another node, or " + byHand;
+            return target + " must be fenced, but no other node is available to operate " + devices
+                    + ", and a node cannot confirm its own fencing; start another node, or " + byHand;
         }
-        return target + " must be fenced, but of the other nodes here " + others + " none has the driver for " + devices
+        return target + " must be fenced, but none of the other available nodes " + others + " has the driver for "
+                + devices
                 + left
-                + ", or a constraint bans the device from it; drop the driver's bundle into the deploy directory, or "
+                + ", or a constraint bans the device from them; copy the driver's bundle to the deploy"
+                + " directory, or "
                 + byHand;
     }
 }

@@ -40,7 +40,7 @@ final class FailureReport {
                 false,
                 Ended.DONE,
                 RC_ERROR,
-                "taken for failed, as " + verb.origin() + " says",
+                "marked as failed by " + verb.origin(),
                 "",
                 0);
         return Optional.of(new Entry.Results(node.node(), node.incarnation().get(), List.of(failed), at));

@@ -100,7 +100,7 @@ final class FencingDecisions {
         if (kind == Kind.ON && isGivenUp(target, round)) {
             problems.put(
                     target,
-                    target + " was not switched on by its devices; once more: stonith_admin --unfence " + target);
+                    target + " could not be unfenced by its devices; to retry, run: stonith_admin --unfence " + target);
             return;
         }
         pauseAfterARound(target, round);
@@ -174,7 +174,7 @@ final class FencingDecisions {
                     ClusterEvent.Kind.FENCING_FAILED,
                     target.value(),
                     "",
-                    "fencing waits: the safety brake holds",
+                    "fencing is suspended by the circuit breaker",
                     why,
                     Map.of())));
         }

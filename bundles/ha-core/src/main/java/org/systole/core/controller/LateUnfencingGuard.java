@@ -41,7 +41,7 @@ final class LateUnfencingGuard {
         List<String> reasons = new ArrayList<>(levels.unusable());
         if (usable.size() < levels.levels().size()) {
             reasons.add("fabric devices are not used, because " + open.get().executor()
-                    + " may still send an earlier order to unfence " + target);
+                    + " may still send an earlier command to unfence " + target);
         }
         return new Levels(usable, reasons);
     }

@@ -44,8 +44,7 @@ final class LockLimit {
     private void end(NodeId node, ResourceId resource, ResourceRecord record) {
         String one = node + " " + resource;
         if (record.pending().isEmpty() && underWay.add(one)) {
-            known.info("SY-1016 " + resource + " does not wait for " + node
-                    + " any longer: shutdown-lock-limit has passed");
+            known.info("SY-1016 " + resource + " no longer waits for " + node + ": shutdown-lock-limit has expired");
             known.submit(new Entry.CleanUp(resource, Optional.of(node), known.at()), s -> underWay.remove(one));
         }
     }

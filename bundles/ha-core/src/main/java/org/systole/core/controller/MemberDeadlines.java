@@ -80,14 +80,12 @@ final class MemberDeadlines {
 
     private Optional<String> inactivity(NodeRecord record, Incarnation present) {
         if (!record.isLiving(present)) {
-            return Optional.of("runs with an older incarnation than the log has recorded");
+            return Optional.of("runs with an older incarnation than the Raft log has recorded");
         }
         if (record.agents().isEmpty()) {
             return Optional.of("has not reported its agents");
         }
-        return behind.contains(record.node())
-                ? Optional.of("does not keep up with the replicated log")
-                : Optional.empty();
+        return behind.contains(record.node()) ? Optional.of("does not keep up with the Raft log") : Optional.empty();
     }
 
     private boolean isLost(NodeRecord record, MemberWait wait) {
@@ -135,7 +133,7 @@ final class MemberDeadlines {
                 .map(wait -> wait.getKey() + " " + wait.getValue().reason() + "; "
                         + (canFence(known.state.node(wait.getKey()))
                                 ? "it will be fenced if that lasts for cluster-delay"
-                                : "check its log and its disk, or restart Systole there"))
+                                : "check its log file and its disk, or restart Systole there"))
                 .toList();
     }
 }

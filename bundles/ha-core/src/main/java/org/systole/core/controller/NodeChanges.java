@@ -28,7 +28,8 @@ import org.systole.core.state.NodesChanges;
  */
 final class NodeChanges {
     private static final String EARLIER =
-            "a node of an earlier version knows nothing of nodes that come and go; update all nodes first";
+            "a node runs an earlier version that does not support adding or removing nodes; update all"
+                    + " nodes first";
 
     private final Knowledge known;
     private long changesIn = -1;
@@ -58,7 +59,7 @@ final class NodeChanges {
     /** Only on the coordinator. */
     void remove(long ticket, Verb.RemoveNode verb) {
         Optional<String> refusal = known.view.members().containsKey(verb.node())
-                ? Optional.of(verb.node() + " is present; let it leave first: systole drain " + verb.node())
+                ? Optional.of(verb.node() + " is still a member; drain it first: systole drain " + verb.node())
                 : Belonging.mustStay(known.state, verb.node());
         if (refusal.isPresent()) {
             known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, refusal.get()));
@@ -69,7 +70,7 @@ final class NodeChanges {
                 () -> put(
                         ticket,
                         new Entry.RemoveNode(verb.node(), verb.user(), verb.client(), known.at()),
-                        verb.node() + " is no node of this cluster any more"));
+                        verb.node() + " was removed from the cluster"));
     }
 
     /** Only on the coordinator. */
@@ -80,7 +81,7 @@ final class NodeChanges {
         }
         Optional<String> refusal = leaving(verb.change())
                 .filter(known.view.members()::containsKey)
-                .map(node -> node + " is present; let it leave first: systole drain " + node)
+                .map(node -> node + " is still a member; drain it first: systole drain " + node)
                 .or(() -> NodesChanges.refusal(known.state, verb.change()));
         if (refusal.isPresent()) {
             known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, refusal.get()));
@@ -106,8 +107,8 @@ final class NodeChanges {
                 .filter(needed -> SelfFencing.isCountedOn(next)
                         && SelfFencing.waited(next, needed).compareTo(needed) < 0)
                 .max(Duration::compareTo)
-                .map(needed -> "; until stonith-watchdog-timeout is " + needed.toSeconds()
-                        + " s or more, nobody counts on a watchdog")
+                .map(needed -> "; watchdog fencing is not used until stonith-watchdog-timeout is " + needed.toSeconds()
+                        + " s or more")
                 .orElse("");
         put(ticket, entry(verb, pace), pace.sentence() + tooShort);
     }
@@ -134,7 +135,7 @@ final class NodeChanges {
     }
 
     private static String uncovered(NodeId node) {
-        return "; it runs nothing until a fencing device covers it and 'systole online " + node + "' is said";
+        return "; it runs no resources until a fence device covers it and you run 'systole online " + node + "'";
     }
 
     /** The first time, the log is told whose votes count: until then the settings of each node say it. */
@@ -188,7 +189,7 @@ final class NodeChanges {
         }
         count(next, said -> {
             if (said.how() != How.ACCEPTED) {
-                known.info("SY-1017 the voters are not " + next + " yet: " + said.text());
+                known.info("SY-1017 cannot change the voters to " + next + " yet: " + said.text());
             }
         });
     }

@@ -33,7 +33,7 @@ final class Participant {
     static final long GATHER_MILLIS = 300;
 
     private static final Event.Execution NOT_RUN =
-            new Event.Execution(true, OperationRecord.Ended.CANCELLED, 0, "not begun: no quorum", 0);
+            new Event.Execution(true, OperationRecord.Ended.CANCELLED, 0, "not started: no quorum", 0);
 
     private final Knowledge known;
     private final Proofs proofs;
@@ -86,8 +86,8 @@ final class Participant {
     /** Everything about to be begun is dropped until a commit after the pause proves that this node still counts. */
     void paused(long millis) {
         proofNeeded = true;
-        known.warn("SY-1106 this node did not run for " + millis
-                + " ms; it begins nothing before the cluster answers again");
+        known.warn("SY-1106 this node was paused for " + millis
+                + " ms; it starts no operations until the cluster responds again");
     }
 
     /** Whether the log took an entry of this node as a clean member since it last slept, or had no majority. */
@@ -394,7 +394,7 @@ final class Participant {
                 && unsettled.isEmpty()
                 && isCalm(me)
                 && me.certainlyOffMillis().isEmpty()) {
-            return Optional.of("left for the time of the maintenance; what runs here runs on");
+            return Optional.of("shut down in maintenance mode; its resources keep running");
         }
         return me.drained(known.incarnation) && !isNeeded() ? Optional.of("drained") : Optional.empty();
     }

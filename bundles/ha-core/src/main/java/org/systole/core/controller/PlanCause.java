@@ -26,7 +26,7 @@ public final class PlanCause {
                 .forEach(causes::add);
         after.nodes().values().forEach(node -> attributes(before.node(node.node()), node, causes));
         if (causes.isEmpty()) {
-            return before.seeded() ? "time has passed" : "the cluster begins";
+            return before.seeded() ? "time has passed" : "cluster startup";
         }
         int more = causes.size() - MOST;
         return String.join("; ", causes.subList(0, Math.min(MOST, causes.size())))

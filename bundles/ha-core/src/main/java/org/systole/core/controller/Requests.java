@@ -61,14 +61,18 @@ final class Requests {
         } else if (verb instanceof Verb.Fence v) {
             fence(ticket, v);
         } else if (verb instanceof Verb.ConfirmDown v) {
-            put(ticket, new Entry.ConfirmDown(v.node(), v.origin(), known.at()), v.node() + " is taken for down");
+            put(ticket, new Entry.ConfirmDown(v.node(), v.origin(), known.at()), v.node() + " is confirmed to be down");
         } else if (verb instanceof Verb.ReleaseBrake v) {
-            put(ticket, new Entry.ReleaseBrake(v.origin(), v.reason(), known.at()), "fencing goes on");
+            put(
+                    ticket,
+                    new Entry.ReleaseBrake(v.origin(), v.reason(), known.at()),
+                    "the circuit breaker is reset; fencing resumes");
         } else if (verb instanceof Verb.ForgetFencings v) {
             put(
                     ticket,
                     new Entry.ForgetFencings(v.node(), known.at()),
-                    "forgot the fencings of " + v.node().map(NodeId::value).orElse("all nodes"));
+                    "cleared the fencing history of "
+                            + v.node().map(NodeId::value).orElse("all nodes"));
         } else if (verb instanceof Verb.ChangeTicket v) {
             ticket(ticket, v);
         } else if (verb instanceof Verb.KeepSecret v) {
@@ -82,7 +86,7 @@ final class Requests {
         } else if (verb instanceof Verb.ChangeNodes v) {
             nodes.change(ticket, v);
         } else if (verb instanceof Verb.ProveDevices) {
-            put(ticket, new Entry.ProveDevices(known.at()), "every node looks at its fencing devices");
+            put(ticket, new Entry.ProveDevices(known.at()), "all nodes are checking their fence devices");
         } else if (verb instanceof Verb.Drain v) {
             put(
                     ticket,
@@ -108,7 +112,9 @@ final class Requests {
             put(ticket, new Entry.Ticket(v.change(), known.at()), v.change().sentence());
         } else {
             known.effect(NodeController.refuse(
-                    ticket, NOT_NOW, "a node of an earlier version knows nothing of tickets; update all nodes first"));
+                    ticket,
+                    NOT_NOW,
+                    "a node runs an earlier version that does not support tickets; update all nodes first"));
         }
     }
 
@@ -117,11 +123,13 @@ final class Requests {
             put(
                     ticket,
                     new Entry.Secret(v.resource(), v.name(), v.value(), known.at()),
-                    "every node " + (v.value().isPresent() ? "knows" : "forgets") + " the secret " + v.name() + " of "
-                            + v.resource());
+                    "secret " + v.name() + " of " + v.resource()
+                            + (v.value().isPresent() ? " is stored on" : " is deleted from") + " all nodes");
         } else {
             known.effect(NodeController.refuse(
-                    ticket, NOT_NOW, "a node of an earlier version cannot keep secrets; update all nodes first"));
+                    ticket,
+                    NOT_NOW,
+                    "a node runs an earlier version that does not support secrets; update all nodes first"));
         }
     }
 
@@ -131,12 +139,14 @@ final class Requests {
         boolean isNew = v.role().isPresent() && v.digest().isPresent();
         if (known.state.level() < LogLevel.USERS) {
             known.effect(NodeController.refuse(
-                    ticket, NOT_NOW, "a node of an earlier version knows no users; update all nodes first"));
+                    ticket,
+                    NOT_NOW,
+                    "a node runs an earlier version that does not support users; update all nodes first"));
         } else if (before.isPresent() == isNew) {
             known.effect(NodeController.refuse(
                     ticket,
                     isNew ? EXISTS : NO_SUCH_OBJECT,
-                    "there is " + (isNew ? "a user " + v.name() + " already" : "no user " + v.name())));
+                    isNew ? "user " + v.name() + " already exists" : "there is no user " + v.name()));
         } else {
             boolean stays = v.role().isPresent() || v.digest().isPresent();
             Optional<ClusterUsers.User> after = stays
@@ -151,9 +161,9 @@ final class Requests {
             put(
                     ticket,
                     new Entry.User(v.name(), after, known.at()),
-                    "every node " + (stays ? "knows " : "has forgotten ") + v.name()
-                            + after.map(u -> ", " + u.role().word()
-                                            + (v.digest().isPresent() ? ", with this password" : ""))
+                    "user " + v.name() + (stays ? " is stored on" : " is deleted from") + " all nodes"
+                            + after.map(u -> ", with role " + u.role().word()
+                                            + (v.digest().isPresent() ? " and the given password" : ""))
                                     .orElse(""));
         }
     }
@@ -173,8 +183,8 @@ final class Requests {
         put(
                 ticket,
                 new Entry.FenceRequest(v.node(), v.how(), v.origin(), v.reason(), known.at(), v.delay()),
-                v.node() + (merged ? " is to be fenced already; the requests are one now" : " will be fenced") + " ("
-                        + v.how() + ")" + brake);
+                v.node() + (merged ? " already has a fencing request; the requests were merged" : " will be fenced")
+                        + " (" + v.how() + ")" + brake);
     }
 
     private void cleanUp(long ticket, Verb.CleanUp v) {
@@ -188,7 +198,7 @@ final class Requests {
             put(
                     ticket,
                     new Entry.CleanUp(v.resource(), v.node(), known.at()),
-                    "forgot failures of " + v.resource()
+                    "cleared the failures of " + v.resource()
                             + v.node().map(NodeId::value).map(n -> " on " + n).orElse(""));
         } else {
             known.effect(NodeController.refuse(ticket, NO_SUCH_OBJECT, "there is no resource " + v.resource()));
@@ -207,7 +217,7 @@ final class Requests {
     private void fail(long ticket, Verb.Fail v) {
         FailureReport.of(known.state, v, known.at())
                 .ifPresentOrElse(
-                        entry -> put(ticket, entry, v.resource() + " is taken for failed on " + v.node()),
+                        entry -> put(ticket, entry, v.resource() + " is marked as failed on " + v.node()),
                         () -> known.effect(NodeController.refuse(
                                 ticket, NO_SUCH_OBJECT, v.resource() + " is not active on " + v.node())));
     }

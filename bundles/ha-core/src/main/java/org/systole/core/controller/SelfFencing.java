@@ -81,8 +81,8 @@ final class SelfFencing {
             told = true;
             known.effect(new Effect.Say(
                     Effect.Say.Level.ERROR,
-                    "SY-1508 the watchdog is not fed any more, because this node is in no majority: the others count on it that"
-                            + " it is off soon"));
+                    "SY-1508 quorum lost: no longer feeding the watchdog; this node will be reset when the"
+                            + " watchdog expires"));
         }
     }
 }

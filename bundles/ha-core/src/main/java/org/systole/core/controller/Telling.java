@@ -17,7 +17,7 @@ final class Telling {
     static Say of(ClusterEvent event, ResourceFacts facts, long index) {
         Element group = facts.group(event.details().getOrDefault("group", "")).orElseGet(() -> Element.of("none"));
         boolean part = !group.id().isEmpty() && !isLast(event, group);
-        String all = group.id().isEmpty() || part ? "" : ", and with it all of " + group.id();
+        String all = group.id().isEmpty() || part ? "" : ", together with the rest of " + group.id();
         String text = event.title() + all + " (" + index + ")";
         return switch (event.kind()) {
             case NODE_JOINED -> Say.info((isAttempt(event) ? "SY-1004 " : "SY-1001 ") + text);

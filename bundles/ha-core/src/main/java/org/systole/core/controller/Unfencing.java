@@ -71,8 +71,8 @@ final class Unfencing {
 
     private static String reason(NodeRecord node) {
         return node.attributes().containsKey(NodeRecord.UNFENCED)
-                ? "its fencing devices were changed, and have to switch it on again"
-                : "it joined, and its fencing devices have to switch it on";
+                ? "its fence devices were changed and must unfence it again"
+                : "it joined, and its fence devices must unfence it";
     }
 
     /**

@@ -44,20 +44,22 @@ final class Watchdogs {
             return "";
         }
         if (needed.isEmpty()) {
-            return ". No watchdog ran on " + target + " when it was last heard of, so waiting proves nothing";
+            return ". No watchdog was running on " + target
+                    + " when it was last seen, so watchdog fencing is not possible";
         }
         if (known.state.node(target).agents().contains(NodeRecord.FEEDS_ALONE)
                 || !OptionCompatibility.readsWatchdogTimeout(known.state, target)) {
-            return ". Its watchdog is not counted on: " + target
-                    + " was lost before it knew of stonith-watchdog-timeout, and may go on feeding it. Bring the"
-                    + " node back, or make sure that it is off and run: stonith_admin --confirm " + target;
+            return ". Watchdog fencing cannot be used: " + target
+                    + " was lost before it received stonith-watchdog-timeout, and may still be feeding its"
+                    + " watchdog. Bring the node back, or make sure that it is off and run: stonith_admin --confirm "
+                    + target;
         }
         Optional<ResourceId> brought = known.state.node(target).resources().entrySet().stream()
                 .filter(r -> r.getValue().known().brought())
                 .map(Map.Entry::getKey)
                 .findFirst();
         if (brought.isPresent()) {
-            return ". Its watchdog is not counted on: " + brought.get() + " was being sent to " + target
+            return ". Watchdog fencing cannot be used: " + brought.get() + " was being migrated to " + target
                     + " and may have arrived after the reset, when no watchdog runs yet. Start the node, or make sure"
                     + " that it is off and run: stonith_admin --confirm " + target;
         }
@@ -65,7 +67,7 @@ final class Watchdogs {
         Duration waited = SelfFencing.waited(known.state, enough);
         return waited.compareTo(enough) >= 0
                 ? ""
-                : ". Its watchdog is not counted on: stonith-watchdog-timeout " + waited.toSeconds() + " s < "
+                : ". Watchdog fencing cannot be used: stonith-watchdog-timeout " + waited.toSeconds() + " s < "
                         + enough.toSeconds() + " s, which is the watchdog's own timeout + 2 deadtime + 5 s of "
                         + target;
     }

@@ -72,7 +72,7 @@ final class KernelEvents implements AutoCloseable {
                     heard.accept(Kind.PROCESS_ENDED);
                 }
             }
-            giveUp("its program has ended");
+            giveUp("the helper process exited");
         } catch (IOException | RuntimeException e) {
             giveUp(e.toString());
         }
@@ -102,7 +102,7 @@ final class KernelEvents implements AutoCloseable {
 
     private synchronized void giveUp(String why) {
         if (!over) {
-            log.debug("The kernel's events are not heard, so the node looks instead: {}", why);
+            log.debug("Cannot receive kernel events; polling instead: {}", why);
             close();
         }
     }

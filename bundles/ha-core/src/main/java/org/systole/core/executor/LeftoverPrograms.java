@@ -55,16 +55,19 @@ public final class LeftoverPrograms {
         List<ProcessId> left = marked(mark);
         if (!left.isEmpty()) {
             log.warn(
-                    "SY-1401 The {} was cut off when this node's last process was killed; ending what is left of it: {}",
+                    "SY-1401 The {} was interrupted when the previous process of this node was killed;"
+                            + " terminating its leftover processes: {}",
                     what,
                     named(left));
         }
         while (!left.isEmpty()) {
             left.forEach(processes::kill);
             if (System.nanoTime() > deadline) {
-                throw new IOException("the " + what + " was cut off when this node's last process was killed, and what"
-                        + " is left of it does not end: " + named(left) + ". It may wait in the kernel for a device"
-                        + " that does not answer. This node takes part again when it is gone");
+                throw new IOException("the " + what
+                        + " was interrupted when the previous process of this node was killed, and its leftover"
+                        + " processes cannot be terminated: " + named(left)
+                        + ". They may be blocked in the kernel on an unresponsive device. This node can rejoin when"
+                        + " they have exited");
             }
             pause();
             left = marked(mark);
@@ -76,7 +79,7 @@ public final class LeftoverPrograms {
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while leftover programs were being ended", e);
+            throw new IOException("interrupted while terminating leftover processes", e);
         }
     }
 

@@ -78,8 +78,8 @@ public final class OperationLedger {
                 Files.writeString(d.resolve(line.mark), what + "\n");
             } catch (IOException e) {
                 log.warn(
-                        "SY-1402 {} cannot be written down in {}, so if this process is killed meanwhile the next one will not"
-                                + " end what is left of it: {}",
+                        "SY-1402 Cannot record {} in {}; if this process is killed during the operation, the next"
+                                + " one will not terminate its leftover processes: {}",
                         what,
                         d,
                         e.toString());
@@ -126,7 +126,7 @@ public final class OperationLedger {
             try {
                 Files.deleteIfExists(d.resolve(mark));
             } catch (IOException e) {
-                log.warn("SY-1403 {} cannot be removed; remove it: {}", d.resolve(mark), e.toString());
+                log.warn("SY-1403 Cannot remove {}; remove it manually: {}", d.resolve(mark), e.toString());
             }
         });
     }

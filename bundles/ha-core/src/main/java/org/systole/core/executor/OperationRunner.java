@@ -213,7 +213,7 @@ public final class OperationRunner implements AutoCloseable {
                 call,
                 Duration.ZERO,
                 End.TIMED_OUT,
-                "not begun: the " + hanging + ", given up at its time limit, still hangs in agent " + hanging.agent);
+                "not started: the " + hanging + ", which timed out, still hangs in agent " + hanging.agent);
         beginWhatCan();
     }
 
@@ -226,7 +226,7 @@ public final class OperationRunner implements AutoCloseable {
                     call,
                     Duration.ZERO,
                     End.AGENT_MISSING,
-                    "agent " + call.agent + " is missing on this node; drop its bundle into the deploy directory"));
+                    "agent " + call.agent + " is missing on this node; copy its bundle to the deploy directory"));
             return;
         }
         running.add(call);
@@ -254,7 +254,7 @@ public final class OperationRunner implements AutoCloseable {
                 call,
                 call.took,
                 End.TIMED_OUT,
-                "no answer from agent " + call.agent + " within "
+                "no response from agent " + call.agent + " within "
                         + call.request.timeout().toMillis() + " ms" + (seen.isEmpty() ? "" : "; " + seen));
     }
 
@@ -269,7 +269,7 @@ public final class OperationRunner implements AutoCloseable {
     }
 
     private void work(Call call, Lease<ResourceAgent> lease) {
-        Said said = Said.failed("the call was given up before it began");
+        Said said = Said.failed("the call was cancelled before it started");
         try (lease) {
             if (enter(call)) {
                 said = ask(call, lease.service());
@@ -278,7 +278,7 @@ public final class OperationRunner implements AutoCloseable {
         boolean late = leave(call);
         if (late) {
             log.info(
-                    "The {} that was given up has ended: {} {}",
+                    "The {} that was abandoned has finished: {} {}",
                     call,
                     said.result().status(),
                     said.result().reason());
@@ -338,8 +338,8 @@ public final class OperationRunner implements AutoCloseable {
             return new Said(End.AGENT_MISSING, new Result(Status.NOT_INSTALLED, e.getMessage()));
         } catch (Exception | Error e) {
             log.error("SY-1404 Agent {} failed in {}.", call.agent, call, e);
-            return Said.failed("agent " + call.agent + " ended with "
-                    + e.getClass().getName() + ", which is a mistake in it; see this node's log");
+            return Said.failed("agent " + call.agent + " failed with "
+                    + e.getClass().getName() + ", which is a bug in the agent; see this node's log file");
         }
     }
 

@@ -185,7 +185,7 @@ public final class RecurringMonitors<K, R> implements AutoCloseable {
         if (failure == null) {
             ended.accept(key, result);
         } else {
-            log.error("SY-1405 Monitor {} could not be run; it is tried again after its interval.", key, failure);
+            log.error("SY-1405 Cannot run monitor {}; it will be retried after its interval.", key, failure);
         }
     }
 

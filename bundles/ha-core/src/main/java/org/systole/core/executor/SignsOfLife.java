@@ -231,10 +231,7 @@ public final class SignsOfLife implements AutoCloseable {
         try {
             return signs.all.stream().anyMatch(Sign::hasGone);
         } catch (RuntimeException | LinkageError e) {
-            log.warn(
-                    "SY-1406 The agent of {} cannot tell at a glance whether it is there; its monitor does.",
-                    resource,
-                    e);
+            log.warn("SY-1406 The liveness check of {} failed; relying on its recurring monitor.", resource, e);
             signs.all.removeIf(sign -> sign.ofAgent);
             return false;
         }

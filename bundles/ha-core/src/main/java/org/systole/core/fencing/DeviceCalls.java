@@ -100,7 +100,7 @@ final class DeviceCalls implements AutoCloseable {
             return new Outcome.Failed(unwanted, List.of());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Outcome.Failed("not begun: the node is being stopped", List.of());
+            return new Outcome.Failed("not started: the node is stopping", List.of());
         }
     }
 
@@ -122,7 +122,7 @@ final class DeviceCalls implements AutoCloseable {
                 free.release();
             }
         } catch (CancellationException e) {
-            log.info("{} was not looked at to the end: a node is fenced with it.", call.device());
+            log.info("The device check of {} was cancelled: the device is needed to fence a node.", call.device());
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -139,7 +139,7 @@ final class DeviceCalls implements AutoCloseable {
             return Optional.of(held.service().metadata());
         } catch (LinkageError | AssertionError | StackOverflowError e) {
             // As an Error, the fault of a plug-in would end an essential thread, and with it the process.
-            throw new IllegalStateException("the fencing driver " + type + " cannot describe itself: " + e, e);
+            throw new IllegalStateException("the fencing driver " + type + " cannot provide its metadata: " + e, e);
         }
     }
 
@@ -218,28 +218,28 @@ final class DeviceCalls implements AutoCloseable {
                 } catch (TimeoutException e) {
                     if (!wanted.getAsBoolean()) {
                         answer.cancel(true);
-                        return new Outcome.Unknown("stopped: it was no longer wanted", List.of());
+                        return new Outcome.Unknown("cancelled: no longer needed", List.of());
                     }
                 }
             }
             answer.cancel(true);
-            return new Outcome.Unknown("no answer within " + timeout.toMillis() + " ms", List.of());
+            return new Outcome.Unknown("no response within " + timeout.toMillis() + " ms", List.of());
         } catch (ExecutionException e) {
-            log.error("SY-1502 A fencing driver failed; this is a mistake in it.", e.getCause());
+            log.error("SY-1502 A fencing driver failed; this is a bug in the driver.", e.getCause());
             return new Outcome.Unknown(
-                    "the driver ended with " + e.getCause().getClass().getName(), List.of());
+                    "the driver failed with " + e.getCause().getClass().getName(), List.of());
         } catch (InterruptedException e) {
             answer.cancel(true);
             Thread.currentThread().interrupt();
-            return new Outcome.Unknown("the node is being stopped", List.of());
+            return new Outcome.Unknown("the node is stopping", List.of());
         }
     }
 
     /** A parameter that nobody reads may be the one that says which outlet is meant. */
     private static String notAsked(List<Problem> unknown) {
-        return "the device was not asked, because "
+        return "the device was not contacted, because "
                 + unknown.stream().map(Problem::sentence).collect(Collectors.joining(", and "))
-                + "; crm_verify -L says what was probably meant";
+                + "; run crm_verify -L for suggested corrections";
     }
 
     @Override

@@ -58,7 +58,8 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
             TreeSet<NodeId> nodes = new TreeSet<>();
             boolean ok = m instanceof Outcome.Confirmed;
             cluster.stream().filter(n -> ok && device.names(n)).forEach(nodes::add);
-            return new DeviceProof(ok, nodes, "unverified, it cannot be read: " + FencingWorker.describe(m));
+            return new DeviceProof(
+                    ok, nodes, "unverified, the device's state cannot be read: " + FencingWorker.describe(m));
         });
     }
 

@@ -42,7 +42,7 @@ public final class FencingParameterRule {
                 problem.unknown() ? "fencing-parameter-unknown" : "fencing-parameter-missing",
                 location,
                 device.id(),
-                "fencing device " + device.id() + ": " + problem.sentence(),
+                "fence device " + device.id() + ": " + problem.sentence(),
                 problem.fix());
     }
 }

@@ -159,7 +159,8 @@ public final class FencingParameters {
                     .map(near -> new Problem(
                             name,
                             true,
-                            "parameter " + name + "=" + value + " is unknown to the cluster, which reads all pcmk_*",
+                            "parameter " + name + "=" + value
+                                    + " is unknown to the cluster, which handles all pcmk_* parameters",
                             "did you mean '" + near + "'?"));
         }
         if (known.isEmpty()
@@ -177,6 +178,7 @@ public final class FencingParameters {
                 name,
                 true,
                 "parameter " + name + (secret ? "" : "=" + value) + " is unknown to " + type,
-                near.map(n -> "did you mean '" + n + "'? ").orElse("") + "It knows " + String.join(", ", known)));
+                near.map(n -> "did you mean '" + n + "'? ").orElse("") + "Valid parameters: "
+                        + String.join(", ", known)));
     }
 }

@@ -131,7 +131,7 @@ public final class FencingTopology {
             if (found.size() == names.stream().distinct().count() && !found.isEmpty()) {
                 levels.add(new Level(found));
             } else {
-                unusable.add("level " + index + " of " + node + " is left out: of its devices " + names + " only "
+                unusable.add("level " + index + " of " + node + " is skipped: of its devices " + names + " only "
                         + found + " are configured, enabled and cover the node");
             }
         });

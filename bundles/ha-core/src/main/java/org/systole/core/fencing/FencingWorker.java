@@ -100,8 +100,8 @@ public final class FencingWorker implements AutoCloseable {
 
         private String unwanted() {
             return orders.overtaken()
-                    ? "not begun: a later attempt has the say"
-                    : "not begun: it is no longer wanted, or this node is in no majority any more";
+                    ? "not started: superseded by a later attempt"
+                    : "not started: no longer needed, or this node has lost quorum";
         }
     }
 
@@ -133,9 +133,10 @@ public final class FencingWorker implements AutoCloseable {
             if (awaitOrElse(time, () -> !orders.mayCut()) && orders.mayCut()) {
                 then.accept(
                         Fencing.Outcome.CONFIRMED,
-                        "its watchdog has reset it: " + time.toSeconds() + " s without the cluster are over");
+                        "reset by its watchdog: " + time.toSeconds()
+                                + " s have passed without contact with the cluster");
             } else {
-                then.accept(Fencing.Outcome.FAILED, "not waited for to the end: this node lost its majority");
+                then.accept(Fencing.Outcome.FAILED, "the wait for the watchdog was aborted: this node lost quorum");
             }
         });
     }
@@ -170,7 +171,7 @@ public final class FencingWorker implements AutoCloseable {
         NodeId target = job.attempt().target();
         return device.anyNode() || device.names(target)
                 ? calls.command(job.call(device, kind), job.orders()::mayCut, job.unwanted())
-                : new Outcome.Failed("not begun: " + device + " has no plug for " + target, List.of());
+                : new Outcome.Failed("not started: " + device + " has no plug for " + target, List.of());
     }
 
     /** Half done is neither done nor certainly not done. */
@@ -251,23 +252,23 @@ public final class FencingWorker implements AutoCloseable {
     /** Asked again at each device: waiting for it may have taken longer than others need to decide anew. */
     private void switchOn(Job job, Device device) {
         Orders orders = job.orders();
-        Outcome on = new Outcome.Failed("not begun", List.of());
+        Outcome on = new Outcome.Failed("not started", List.of());
         boolean stands = false;
         while (!stands && !orders.overtaken() && !Thread.currentThread().isInterrupted()) {
             awaitOrElse(null, () -> orders.overtaken() || orders.maySwitchOn());
             on = calls.command(
                     job.call(device, Kind.ON),
                     () -> !orders.overtaken() && orders.maySwitchOn(),
-                    "not begun: this node is in no majority any more");
+                    "not started: this node has lost quorum");
             stands = orders.maySwitchOn();
         }
         if (orders.overtaken()) {
             log.info(
-                    "{} is not switched on again by this node: a later attempt has the say.",
+                    "This node does not switch {} on again: a later attempt supersedes this one.",
                     job.attempt().target());
         } else if (judge(on, PowerState.ON) != Fencing.Outcome.CONFIRMED) {
             log.warn(
-                    "SY-1503 {} was fenced, but was not switched on again with {}: {}. Switch it on by hand.",
+                    "SY-1503 {} was fenced, but could not be switched on again with {}: {}. Switch it on manually.",
                     job.attempt().target(),
                     device,
                     describe(on));
@@ -317,9 +318,25 @@ public final class FencingWorker implements AutoCloseable {
 
     static String describe(Outcome outcome) {
         if (outcome instanceof Outcome.Confirmed c) {
-            return (c.verified() ? "read back: " : "unverified, an exit code was accepted: ") + c.observed();
+            if (c.observed().isEmpty()) {
+                return c.verified() ? "the device responded" : "unverified, an exit code was accepted";
+            }
+            return (c.verified() ? "read back: " : "unverified, an exit code was accepted: ")
+                    + String.join(
+                            ", ",
+                            c.observed().entrySet().stream()
+                                    .map(plug -> "plug " + plug.getKey() + " is " + stateText(plug.getValue()))
+                                    .toList());
         }
         return outcome instanceof Outcome.Failed f ? f.reason() : ((Outcome.Unknown) outcome).reason();
+    }
+
+    private static String stateText(PowerState state) {
+        return switch (state) {
+            case ON -> "on";
+            case OFF -> "off";
+            case OTHER -> "in an unknown state";
+        };
     }
 
     @Override

@@ -32,10 +32,10 @@ public final class MachineReset {
      * @return why the machine still runs, in a sentence
      */
     public String now(String why) {
-        log.error("SY-1504 This machine is reset now: {}.", why);
+        log.error("SY-1504 Resetting this machine now: {}.", why);
         try {
             Files.write(trigger, "b".getBytes(StandardCharsets.US_ASCII), StandardOpenOption.WRITE);
-            return trigger + " was written, but this machine still runs";
+            return trigger + " was written, but this machine is still running";
         } catch (IOException e) {
             return "this machine cannot be reset: " + e.getMessage();
         }

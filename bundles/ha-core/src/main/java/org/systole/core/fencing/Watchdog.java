@@ -64,7 +64,7 @@ public final class Watchdog {
             }
             write('F');
             if (!guards) {
-                log.info("{} watches this machine from now on.", settings.device());
+                log.info("Watchdog {} is armed.", settings.device());
                 if (settings.nowayout()) {
                     log.warn("SY-1506 {}", noWayOut());
                 }
@@ -73,8 +73,8 @@ public final class Watchdog {
         } catch (IOException e) {
             String why = "watchdog " + settings.device()
                     + (open == null
-                            ? " cannot be opened, so nobody counts on it: " + e.getMessage() + "; fuser -v "
-                                    + settings.device() + " says who has it"
+                            ? " cannot be opened, so it is not used for fencing: " + e.getMessage() + "; fuser -v "
+                                    + settings.device() + " shows which process has it open"
                             : " cannot be fed: " + e.getMessage() + "; if it runs, it will reset this machine");
             if (guards || problem.isEmpty()) {
                 became(false, Optional.of(why));
@@ -94,8 +94,9 @@ public final class Watchdog {
 
     String noWayOut() {
         return "watchdog " + settings.device() + " cannot be stopped (nowayout): it resets this machine "
-                + settings.timeout().toSeconds() + " s after this node has left, also when it leaves in order;"
-                + " load its driver with nowayout=0 if that is not wanted";
+                + settings.timeout().toSeconds()
+                + " s after this node has stopped, even after a clean shutdown; to avoid that, load its driver"
+                + " with nowayout=0";
     }
 
     /** Stops it: what this machine runs is in order, or is nothing. */
@@ -111,7 +112,7 @@ public final class Watchdog {
             if (settings.nowayout()) {
                 log.warn("SY-1506 {}", noWayOut());
             } else {
-                log.info("{} no longer watches this machine.", settings.device());
+                log.info("Watchdog {} is disarmed.", settings.device());
             }
         } catch (IOException e) {
             log.error(

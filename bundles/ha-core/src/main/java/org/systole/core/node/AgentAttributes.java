@@ -59,8 +59,8 @@ final class AgentAttributes implements AutoCloseable {
     synchronized CompletableFuture<Answer> take(Verb.TakeAttribute verb) {
         if (!maySpeakOf(verb.node())) {
             return CompletableFuture.completedFuture(new Answer.Done(
-                    "nothing is written",
-                    List.of("this node hears no majority, so what it says of " + verb.node() + " does not count")));
+                    "nothing was written",
+                    List.of("this node has no quorum, so its attribute update for " + verb.node() + " is ignored")));
         }
         verb.delay().ifPresent(delay -> delays.put(verb.name(), delay));
         Duration delay = delays.getOrDefault(verb.name(), Duration.ZERO);
@@ -84,7 +84,7 @@ final class AgentAttributes implements AutoCloseable {
         if (!one.underWay) {
             send(one);
         }
-        Answer taken = new Answer.Done(verb.name() + " of " + verb.node() + " is taken in and will be written");
+        Answer taken = new Answer.Done(verb.name() + " of " + verb.node() + " was accepted and will be written");
         boolean wait = delay.isZero() && now.get().quorate();
         return wait
                 ? written.copy().completeOnTimeout(taken, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)

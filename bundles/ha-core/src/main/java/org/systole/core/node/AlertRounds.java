@@ -166,7 +166,7 @@ final class AlertRounds implements AutoCloseable {
                             ClusterEvent.Kind.COORDINATOR_CHANGED,
                             node.value(),
                             "",
-                            node + " coordinates the cluster",
+                            node + " is now the coordinator",
                             "",
                             Map.of())));
         }
@@ -231,7 +231,7 @@ final class AlertRounds implements AutoCloseable {
                     if (failure == null) {
                         worker.takeMarks(new String(answer, StandardCharsets.UTF_8));
                     } else {
-                        log.debug("{} does not say which alerts were sent: {}", node, failure.toString());
+                        log.debug("{} did not report which alerts were sent: {}", node, failure.toString());
                     }
                     return failure == null;
                 });
@@ -267,7 +267,7 @@ final class AlertRounds implements AutoCloseable {
 
     private synchronized void trouble(IOException e) {
         if (!warned) {
-            log.warn("SY-1607 Which alerts were sent cannot be kept ({}); some may come twice.", e.toString());
+            log.warn("SY-1607 Cannot record which alerts were sent ({}); some may be sent twice.", e.toString());
         }
         warned = true;
     }

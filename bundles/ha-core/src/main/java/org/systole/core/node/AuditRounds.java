@@ -72,7 +72,7 @@ final class AuditRounds implements AuditTrail, AutoCloseable {
         try {
             thread.execute(work);
         } catch (RejectedExecutionException e) {
-            log.debug("This came while the node was leaving.");
+            log.debug("Ignored a task because the node is stopping.");
         }
     }
 
@@ -118,7 +118,7 @@ final class AuditRounds implements AuditTrail, AutoCloseable {
     private void answered(NodeId node, byte[] answer, Throwable failure) {
         asking = false;
         if (failure != null) {
-            log.debug("{} does not say who asked for which change: {}", node, failure.toString());
+            log.debug("{} did not send its audit log: {}", node, failure.toString());
         } else if (answer.length > 0) {
             try {
                 if (files.take(new String(answer, StandardCharsets.UTF_8))) {
@@ -170,9 +170,7 @@ final class AuditRounds implements AuditTrail, AutoCloseable {
 
     private void trouble(IOException e) {
         if (!told) {
-            log.warn(
-                    "SY-1709 Who asks for which change cannot be kept ({}); the cluster does not depend on it.",
-                    e.toString());
+            log.warn("SY-1709 Cannot write the audit log ({}). Cluster operation is not affected.", e.toString());
         }
         told = true;
     }
@@ -205,7 +203,7 @@ final class AuditRounds implements AuditTrail, AutoCloseable {
         try {
             return files.all();
         } catch (IOException e) {
-            log.warn("SY-1710 Who asked for which change cannot be read: {}", e.toString());
+            log.warn("SY-1710 Cannot read the audit log: {}", e.toString());
             return List.of();
         }
     }

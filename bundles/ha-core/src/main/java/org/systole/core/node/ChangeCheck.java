@@ -102,7 +102,7 @@ final class ChangeCheck {
             if (!verdict.refusals().isEmpty() && !change.force()) {
                 return CompletableFuture.completedFuture(new Answer.Refused(
                         INVALID,
-                        "Nothing was changed, as a value can never be right. "
+                        "Nothing was changed, because a value is invalid. "
                                 + String.join(". ", verdict.refusals())
                                 + ". Correct it, or repeat the command with --force."));
             }
@@ -115,7 +115,7 @@ final class ChangeCheck {
             return answer;
         }
         List<String> warnings = new ArrayList<>(done.warnings());
-        verdict.refusals().forEach(r -> warnings.add("changed because of --force, although it is refused. " + r));
+        verdict.refusals().forEach(r -> warnings.add("changed because of --force, although it is invalid. " + r));
         warnings.addAll(verdict.warnings());
         return new Answer.Done(done.sentence(), warnings);
     }
@@ -128,8 +128,7 @@ final class ChangeCheck {
         return CompletableFuture.supplyAsync(() -> sheets(now, request), threads)
                 .thenCompose(this::ask)
                 .exceptionally(e -> new Verdict(
-                        List.of(),
-                        List.of("the agents could not be asked about this change: " + Dispatch.messageOf(e))));
+                        List.of(), List.of("the agents could not validate this change: " + Dispatch.messageOf(e))));
     }
 
     private synchronized Element cib(NodeSnapshot now) {
@@ -256,7 +255,7 @@ final class ChangeCheck {
     }
 
     private static String sentence(Finding finding) {
-        String text = finding.text().isBlank() ? "validate-all ended with " + finding.rc() : finding.text();
+        String text = finding.text().isBlank() ? "validate-all returned " + finding.rc() : finding.text();
         return text.contains(finding.resource().value()) ? text : finding.resource() + ": " + text;
     }
 

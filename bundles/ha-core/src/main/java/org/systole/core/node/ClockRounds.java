@@ -88,7 +88,7 @@ final class ClockRounds implements AutoCloseable {
         try {
             thread.execute(work);
         } catch (RejectedExecutionException e) {
-            log.debug("This came while the node was leaving.");
+            log.debug("Ignored a task because the node is stopping.");
         }
     }
 
@@ -125,7 +125,7 @@ final class ClockRounds implements AutoCloseable {
         long asked = monotonicMillis();
         dispatch.ask(node, Dispatch.CLOCK, new byte[0], TIMEOUT).whenComplete((answer, failure) -> {
             if (failure != null || answer.length != Long.BYTES) {
-                log.debug("{} does not say what its clock shows: {}", node, String.valueOf(failure));
+                log.debug("{} did not report its clock: {}", node, String.valueOf(failure));
                 return;
             }
             Event.ClockRead read =

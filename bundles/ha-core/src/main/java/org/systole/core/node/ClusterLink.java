@@ -39,7 +39,7 @@ interface ClusterLink extends AutoCloseable {
 
     /** Has only these vote until the log says who does: what is left after a majority was lost for ever. */
     default void outlive(Collection<NodeId> left) throws IOException {
-        throw new IOException("nobody votes here");
+        throw new IOException("this link has no voters");
     }
 
     /** What is wrong with the ways to the others, in sentences for an operator. */

@@ -62,7 +62,8 @@ final class Dispatch {
             return propose(bytes);
         }
         if (leader.isEmpty() || leader.get().equals(self)) {
-            return CompletableFuture.completedFuture(new Submission(How.REFUSED, "nobody leads at present"));
+            return CompletableFuture.completedFuture(
+                    new Submission(How.REFUSED, "the cluster currently has no leader"));
         }
         return messenger
                 .ask(leader.get(), prefixed(ENTRY, bytes), TIMEOUT)

@@ -39,10 +39,11 @@ final class Hosting implements Invitations, AutoCloseable {
     @Override
     public synchronized String invite(Duration valid, Optional<Replace> place) throws Refused {
         if (!now.get().quorate()) {
-            throw new Refused("this node has no quorum, so the cluster cannot take a new one");
+            throw new Refused("this node has no quorum, so the cluster cannot add a node");
         }
         if (now.get().state().level() < LogLevel.VOTERS) {
-            throw new Refused("a node of an earlier version knows nothing of nodes that come; update all nodes first");
+            throw new Refused(
+                    "a node runs an earlier version that does not support adding nodes; update all nodes first");
         }
         close();
         Transport transport = settings.transport();
@@ -65,7 +66,7 @@ final class Hosting implements Invitations, AutoCloseable {
             try {
                 reception.close();
             } catch (IOException e) {
-                log.debug("an invitation could not be ended", e);
+                log.debug("cannot close an invitation", e);
             }
         });
         open = Optional.empty();

@@ -110,7 +110,7 @@ final class JGroupsLink implements ClusterLink {
     public List<String> problems() {
         return Stream.of(
                         node.stalledMembers().stream()
-                                .map(name -> "a write to the replicated log on " + name
+                                .map(name -> "a write to the Raft log on " + name
                                         + " has not finished for several seconds; check the disk of its var/raft,"
                                         + " and its network"),
                         node.restoredMembers().stream()

@@ -120,7 +120,7 @@ final class KeyRounds implements AutoCloseable {
                 ask(members);
             }
         } catch (RuntimeException e) {
-            log.error("SY-1118 The keys could not be looked after; those in use stay.", e);
+            log.error("SY-1118 Cannot check the cluster keys for changes; the current keys stay in use.", e);
         }
     }
 
@@ -165,7 +165,7 @@ final class KeyRounds implements AutoCloseable {
             log.warn("SY-1119 {}", refused(reading));
             return;
         }
-        log.info("{} was changed and read again: {}", file, reading.ring().get());
+        log.info("{} has changed and was reloaded: {}", file, reading.ring().get());
         synchronized (rotation) {
             rotation.list(reading.ring().get());
             use.accept(rotation.used()); // before anybody is told that they are here
@@ -173,7 +173,7 @@ final class KeyRounds implements AutoCloseable {
     }
 
     private String refused(Reading reading) {
-        return reading.says() + ". Until that is mended " + self + " goes on with " + used();
+        return reading.says() + ". Until that is fixed, " + self + " continues to use " + used();
     }
 
     private void ask(Map<NodeId, Incarnation> members) {
@@ -209,7 +209,7 @@ final class KeyRounds implements AutoCloseable {
         return messenger
                 .ask(node, Dispatch.prefixed(Dispatch.KEYS, report), TIMEOUT)
                 .exceptionally(e -> {
-                    log.debug("{} does not say which keys it has: {}", node, Dispatch.messageOf(e));
+                    log.debug("{} did not report its keys: {}", node, Dispatch.messageOf(e));
                     return new byte[0];
                 });
     }

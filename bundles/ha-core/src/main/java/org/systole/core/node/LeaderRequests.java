@@ -78,7 +78,7 @@ final class LeaderRequests {
         private final long end;
         private boolean sent;
         private Optional<Answer> heldBack = Optional.empty();
-        private String why = "nobody leads the cluster";
+        private String why = "the cluster has no leader";
 
         Request(Verb verb, Duration timeout) {
             this.verb = verb;
@@ -89,7 +89,7 @@ final class LeaderRequests {
         void attempt() {
             Optional<NodeId> leader = now.get().leadership().leader();
             if (leader.isEmpty()) {
-                later("nobody leads the cluster");
+                later("the cluster has no leader");
             } else if (begin()) {
                 send(leader.get()).whenComplete((said, failure) -> {
                     if (failure != null && !(Dispatch.cause(failure) instanceof Messenger.NotSent)) {
@@ -149,11 +149,12 @@ final class LeaderRequests {
             String waited = " within " + timeout.toSeconds() + " s";
             answer.complete(
                     sent
-                            ? new Answer.Unknown(
-                                    "no answer" + waited + "; it may yet be done: look before you repeat it")
+                            ? new Answer.Unknown("no response" + waited
+                                    + "; the request may still take effect: check before you retry")
                             : new Answer.Refused(
                                     NOT_NOW,
-                                    "nothing was changed: no leader took it" + waited + "; " + why + "; present: "
+                                    "nothing was changed: no leader accepted the request" + waited + "; " + why
+                                            + "; present: "
                                             + now.get().view().members().keySet()));
         }
     }

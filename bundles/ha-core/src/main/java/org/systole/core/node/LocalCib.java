@@ -124,7 +124,7 @@ final class LocalCib implements AutoCloseable {
             }
             trouble = "";
         } catch (IOException e) {
-            tellOnce(copy + " could not be brought up to date (" + e + "); the cluster does not depend on it");
+            tellOnce(copy + " could not be updated (" + e + "); cluster operation is not affected");
         }
     }
 
@@ -147,8 +147,8 @@ final class LocalCib implements AutoCloseable {
                 .orElse("");
         if (said.lines().noneMatch(line -> line.replace(BEFORE, "").startsWith(digest(found.get()) + " "))) {
             report.accept(
-                    copy + " is not as this node wrote it: it was edited, or torn when the machine went down. It is"
-                            + " written again from the log; to change the configuration use cibadmin");
+                    copy + " differs from what this node wrote: it was edited, or only partly written when the machine"
+                            + " went down. It is rewritten from the Raft log; to change the configuration use cibadmin");
         }
     }
 
@@ -162,8 +162,9 @@ final class LocalCib implements AutoCloseable {
                 .filter(bytes -> new String(bytes, StandardCharsets.UTF_8).startsWith(digest(content) + " "))
                 .isPresent();
         if (!same || !digestSame) {
-            report.accept((same ? digest : copy) + (found.isEmpty() ? " was removed" : " was changed by somebody else")
-                    + "; it is written again from the log. To change the configuration use cibadmin");
+            report.accept(
+                    (same ? digest : copy) + (found.isEmpty() ? " was removed" : " was modified outside the cluster")
+                            + "; it is rewritten from the Raft log. To change the configuration use cibadmin");
             written = null;
         }
     }
@@ -193,9 +194,9 @@ final class LocalCib implements AutoCloseable {
         Optional<CibVersion> found = Seeds.read(placed.toString(), now).cib().map(CibVersion::of);
         Optional<String> told = found.filter(v -> v.compareTo(version) > 0)
                 .map(v -> placed + " has version " + v
-                        + ", higher than the cluster's; it is not used, because a cluster"
-                        + " that has begun is changed by commands only. To take it: cibadmin --replace -x " + placed
-                        + "; else remove it");
+                        + ", higher than the cluster's; it is ignored, because an existing cluster is changed only"
+                        + " with commands. To load it, run: cibadmin --replace -x " + placed
+                        + "; otherwise remove it");
         if (told.isPresent() && !Arrays.equals(now, placedSeen)) {
             report.accept(told.get());
         }
@@ -235,7 +236,7 @@ final class LocalCib implements AutoCloseable {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no SHA-256, which every Java must have", e);
+            throw new IllegalStateException("this Java runtime lacks the required SHA-256 algorithm", e);
         }
     }
 

@@ -139,7 +139,8 @@ final class LocalOperations {
                     false,
                     Ended.ERROR,
                     RC_NOT_INSTALLED,
-                    "the configuration has no " + call.resource() + ", and it is not known what it was started with",
+                    "the configuration has no " + call.resource()
+                            + ", and the parameters that it was started with are unknown",
                     0));
         }
         return definition.get().fencing()
@@ -180,7 +181,7 @@ final class LocalOperations {
 
     private ResourceAgent.Request request(Definition definition, Configuration configuration, Call call) {
         Operation kind = Operation.of(call.operation())
-                .orElseThrow(() -> new IllegalArgumentException(call.operation() + " is no operation of an agent"));
+                .orElseThrow(() -> new IllegalArgumentException(call.operation() + " is not an agent operation"));
         int checkLevel = call.settings(configuration).map(o -> o.checkLevel()).orElse(0);
         return new ResourceAgent.Request(
                 kind,

@@ -44,13 +44,16 @@ final class LogTrouble implements Listener {
     /** What runs here is stopped, because the others will start it once they have fenced this node. */
     @Override
     public void failed(String reason) {
-        log.error("SY-1201 The log of this node failed; what runs here is stopped, then the node leaves: {}", reason);
-        problem = Optional.of("the log of this node failed: " + reason);
+        log.error(
+                "SY-1201 The Raft log of this node failed; the node will stop its resources and leave the"
+                        + " cluster: {}",
+                reason);
+        problem = Optional.of("the Raft log of this node failed: " + reason);
         failed = true;
         controller.accept(new Event.LogUsable(false));
         controller.accept(new Event.DrainSelf());
         later.schedule(
-                () -> fail.accept("not everything could be stopped within " + STOP_LIMIT.toSeconds() + " s"),
+                () -> fail.accept("not all resources could be stopped within " + STOP_LIMIT.toSeconds() + " s"),
                 STOP_LIMIT.toSeconds(),
                 TimeUnit.SECONDS);
     }
@@ -61,7 +64,7 @@ final class LogTrouble implements Listener {
         if (full) {
             log.error("SY-1202 {}", noSpace());
         } else {
-            log.info("There is space for the log again.");
+            log.info("Disk space is available for the Raft log again.");
         }
         controller.accept(new Event.LogUsable(!full));
     }
@@ -71,11 +74,11 @@ final class LogTrouble implements Listener {
         blocked = now;
         if (now) {
             log.error(
-                    "SY-1218 A write to the replicated log hangs. This node has left the cluster, so that the others can"
-                            + " recover its resources; check the disk of {}.",
+                    "SY-1218 A write to the Raft log hangs. This node has left the cluster, so that the others"
+                            + " can recover its resources; check the disk of {}.",
                     settings.base());
         } else {
-            log.warn("SY-1219 The write to the replicated log has finished. This node rejoins the cluster.");
+            log.warn("SY-1219 The write to the Raft log has finished. This node rejoins the cluster.");
             controller.accept(new Event.WasAway());
         }
     }
@@ -86,8 +89,8 @@ final class LogTrouble implements Listener {
     }
 
     private String noSpace() {
-        return settings.self() + " has no quorum because no space is left for the log in "
-                + settings.base().resolve("var") + "; make space, and it takes part again by itself";
+        return settings.self() + " has no quorum because no space is left for the Raft log in "
+                + settings.base().resolve("var") + "; free some space, and the node will rejoin automatically";
     }
 
     /** What an operator should know now. */

@@ -62,8 +62,8 @@ final class NetworkNews {
                         "",
                         what,
                         kind == Kind.NETWORK_LOST
-                                ? "Another network connects them still. See to cables and switches, because nothing"
-                                        + " stands in when that one fails as well."
+                                ? "Another network still connects them. Check cables and switches: the nodes lose contact if"
+                                        + " that network fails as well."
                                 : "",
                         Map.of("network", network)),
                 present.state().configuration());

@@ -20,7 +20,7 @@ import org.systole.core.state.ResourceRecord;
 
 /** Calls agents for an operator, and has the cluster look at what it may not know of afterwards. */
 final class NodeAgents implements LocalAgents {
-    static final String ORIGIN = "an operator's call of an agent";
+    static final String ORIGIN = "a manual agent call by an operator";
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final OperationRunner runner;
@@ -67,7 +67,7 @@ final class NodeAgents implements LocalAgents {
             return new Outcome(End.TIMED_OUT, 0, "the node is stopping", "");
         } catch (TimeoutException e) {
             asked.cancel(false);
-            return new Outcome(End.TIMED_OUT, 0, "another operation of " + call.resource() + " is under way", "");
+            return new Outcome(End.TIMED_OUT, 0, "another operation of " + call.resource() + " is in progress", "");
         } catch (ExecutionException e) {
             return new Outcome(End.TIMED_OUT, 0, String.valueOf(e.getCause()), "");
         }
@@ -124,9 +124,9 @@ final class NodeAgents implements LocalAgents {
             return outcome;
         }
         String remark = cluster.refusal(forget(call))
-                .map(why -> "The cluster could not be told to look at " + call.resource() + " again (" + why
-                        + "); say it later: crm_resource --refresh -r " + call.resource())
-                .orElse("The cluster looks at " + call.resource() + " again, and goes by what it finds.");
+                .map(why -> "Cannot make the cluster probe " + call.resource() + " again (" + why
+                        + "); run this later: crm_resource --refresh -r " + call.resource())
+                .orElse("The cluster will probe " + call.resource() + " again and act on the result.");
         return new Outcome(outcome.end(), outcome.rc(), outcome.reason(), remark);
     }
 }

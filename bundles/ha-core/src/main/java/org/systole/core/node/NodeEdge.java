@@ -114,7 +114,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
 
     private void begin(Effect.Operate effect, ClusterState state) {
         var intent = effect.intent();
-        log.debug("{} {} begins as {}", intent.operation(), intent.resource(), effect.id());
+        log.debug("{} {} started as {}", intent.operation(), intent.resource(), effect.id());
         parts.operations()
                 .run(
                         state,
@@ -161,7 +161,10 @@ final class NodeEdge implements Effect.Visitor<Void> {
 
     /** Something of the resource seems to have gone: its monitors are to look now. */
     void look(ResourceId resource) {
-        log.info("SY-1409 {} has lost a process, or something else that its agent saw; it is monitored now.", resource);
+        log.info(
+                "SY-1409 The liveness check of {} found a process, address or mount missing; running its"
+                        + " monitor now.",
+                resource);
         monitors.hurry(key -> key.resource().equals(resource));
     }
 
@@ -231,7 +234,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
     @Override
     public Void proveDevice(Effect.ProveDevice effect) {
         Event.DeviceProved nothing =
-                new Event.DeviceProved(effect.device(), false, false, new TreeSet<>(), "not looked at");
+                new Event.DeviceProved(effect.device(), false, false, new TreeSet<>(), "not checked");
         devices()
                 .device(effect.device())
                 .ifPresentOrElse(
@@ -294,8 +297,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
     @Override
     public Void resetMachine(Effect.ResetMachine effect) {
         log.error(
-                "SY-1505 {}; everything on it is stopped instead.",
-                parts.reset().now(effect.why()));
+                "SY-1505 {}; stopping all its resources instead.", parts.reset().now(effect.why()));
         return null;
     }
 

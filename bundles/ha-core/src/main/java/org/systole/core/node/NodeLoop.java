@@ -92,7 +92,7 @@ final class NodeLoop implements AutoCloseable {
     void tell(Event event) {
         try {
             while (!closed && !queue.offer(event, 1, TimeUnit.SECONDS)) {
-                log.warn("SY-1301 The controller is behind: {} events wait.", queue.size());
+                log.warn("SY-1301 The controller is falling behind: {} events are queued.", queue.size());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -103,7 +103,7 @@ final class NodeLoop implements AutoCloseable {
     void tellState(Event.StateAdvanced state) {
         newest.set(state);
         if (!queue.offer(NEWS)) {
-            log.debug("The queue is full; the new state is seen with the next event.");
+            log.debug("The queue is full; the new state will be processed with the next event.");
         }
     }
 
@@ -122,11 +122,12 @@ final class NodeLoop implements AutoCloseable {
                 }
                 queueTick();
             } catch (InterruptedException e) {
-                log.debug("The controller's loop ends.");
+                log.debug("The controller's event loop is stopping.");
                 return;
             } catch (RuntimeException e) {
                 log.error(
-                        "SY-1302 A step of the controller failed; the next event is handled as if it had not come.", e);
+                        "SY-1302 The controller failed to process an event; skipping it and continuing with the next one.",
+                        e);
             }
         }
     }

@@ -57,11 +57,11 @@ final class Outliving implements LostMajority {
         refuseIfHere(lost);
         if (!isOutlived(lost)) {
             SortedSet<NodeId> left = tellAll(lost);
-            log.warn("SY-1122 {} says that {} are off for good; {} go on without them", who, lost, left);
-            settle("the nodes that are left have a leader", end, () -> voters(left));
+            log.warn("SY-1122 {} declared {} permanently lost; {} continue without them", who, lost, left);
+            settle("the remaining nodes have a leader", end, () -> voters(left));
         }
         for (NodeId node : lost) {
-            settle(node + " is taken out of the cluster", end, () -> takenOut(node, who));
+            settle(node + " is removed from the cluster", end, () -> takenOut(node, who));
         }
     }
 
@@ -69,7 +69,7 @@ final class Outliving implements LostMajority {
     private void refuseIfHere(Collection<NodeId> lost) throws Refused {
         for (NodeId node : lost) {
             if (now.get().view().members().containsKey(node)) {
-                throw new Refused(node + " is here");
+                throw new Refused(node + " is still reachable");
             }
         }
     }
@@ -97,8 +97,8 @@ final class Outliving implements LostMajority {
         for (NodeId other : left) {
             String said = other.equals(self) ? told(lost) : ask(other, question);
             if (!said.isEmpty()) {
-                throw new Refused(other + " does not go on without them: " + said + ". Type the command again when that"
-                        + " is mended");
+                throw new Refused(
+                        other + " cannot continue without them: " + said + ". Fix that and run the command again");
             }
         }
         return left;
@@ -154,21 +154,24 @@ final class Outliving implements LostMajority {
         Optional<NodeId> unknown =
                 lost.stream().filter(node -> !nodes.contains(node)).findFirst();
         if (nodes.isEmpty()) {
-            return Optional.of("the log of " + self + " holds no cluster; say it on a node whose disk has one");
+            return Optional.of(
+                    "the Raft log of " + self + " contains no cluster state; run the command on a node that has it");
         }
         if (unknown.isPresent()) {
             return Optional.of("there is no node " + unknown.get() + "; nodes are " + nodes);
         }
         if (present.isPresent()) {
-            return Optional.of(present.get() + " is here");
+            return Optional.of(present.get() + " is still reachable");
         }
         if (seen.votes().margin() >= 0) {
-            return Optional.of("there is a majority, " + here + ", so nodes are taken out one by one: systole remove");
+            return Optional.of(
+                    "the cluster has quorum with " + here + ", so remove nodes one at a time: systole remove");
         }
         return forgotten.isEmpty()
                 ? Optional.empty()
-                : Optional.of(forgotten + " are not here either; name them too if they are off for good, else bring"
-                        + " them back first");
+                : Optional.of(forgotten
+                        + " are also unreachable; name them too if they are permanently lost, otherwise bring them"
+                        + " back first");
     }
 
     // ---------------------------------------------------------------- what the log says
@@ -180,11 +183,11 @@ final class Outliving implements LostMajority {
 
     /** Proposes what is next until nothing is. */
     private void settle(String aim, long end, Way way) throws Refused {
-        String last = "nobody leads yet";
+        String last = "there is no leader yet";
         for (Optional<Entry> next = way.next(); next.isPresent(); next = way.next()) {
             if (System.nanoTime() - end >= 0) {
-                throw new Refused("after " + PATIENCE.toSeconds() + " s it is not yet so that " + aim + " (" + last
-                        + "). Type the command again: it goes on where it was");
+                throw new Refused("timed out after " + PATIENCE.toSeconds() + " s waiting until " + aim + " (" + last
+                        + "). Run the command again to resume");
             }
             if (now.get().leadership().leader().isPresent()) {
                 Submission said = dispatch.submit(next.get()).join();
@@ -215,7 +218,11 @@ final class Outliving implements LostMajority {
         return Optional.of(
                 switch (record.life()) {
                     case ONLINE -> new Entry.Lost(
-                            state.coordinatorTerm(), node, record.incarnation(), "was given up by " + who, at);
+                            state.coordinatorTerm(),
+                            node,
+                            record.incarnation(),
+                            "was declared permanently lost by " + who,
+                            at);
                     case UNSEEN, UNCLEAN -> new Entry.ConfirmDown(node, who, at);
                     case DOWN -> new Entry.RemoveNode(node, words[0], words[words.length - 1], at);
                 });
@@ -224,7 +231,7 @@ final class Outliving implements LostMajority {
     private static void pause() throws Refused {
         try {
             if (new CountDownLatch(1).await(AGAIN_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("nobody counts this latch down");
+                throw new IllegalStateException("unexpected release of a latch");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -139,7 +139,7 @@ final class PlanKeeper implements AutoCloseable {
             told = false;
         } catch (IOException e) {
             if (!told) {
-                log.warn("SY-1210 Plans cannot be kept ({}); the cluster does not depend on it.", e.toString());
+                log.warn("SY-1210 Cannot save plans ({}). Cluster operation is not affected.", e.toString());
             }
             told = true;
         }

@@ -46,12 +46,13 @@ final class Planner implements AutoCloseable {
             record.made(request, plan, maker.input());
             return new Event.Planned(request, Optional.of(plan), "");
         } catch (RuntimeException | StackOverflowError e) {
-            log.error("SY-1303 The policy failed, so nothing is begun before the cluster changes.", e);
+            log.error("SY-1303 The scheduler failed; no actions will be started until the cluster state changes.", e);
             return new Event.Planned(
                     request,
                     Optional.empty(),
-                    "the policy failed with " + e.getClass().getSimpleName() + ", see the log of this node; keep its"
-                            + " cibadmin -Q for a report. Nothing is begun until something changes");
+                    "the scheduler failed with " + e.getClass().getSimpleName()
+                            + "; see this node's log file, and save the output of cibadmin -Q for a bug report. No actions"
+                            + " will be started until the cluster state changes");
         }
     }
 

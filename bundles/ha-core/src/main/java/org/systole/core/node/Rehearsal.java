@@ -69,7 +69,7 @@ final class Rehearsal implements AutoCloseable {
             rehearse(snapshot);
         } catch (RuntimeException e) {
             // What fails here fails in the controller too when it comes to it, and is better known before.
-            log.warn("SY-1304 The loss of a node could not be rehearsed.", e);
+            log.warn("SY-1304 The warm-up simulation of a node loss failed.", e);
             plans = ENOUGH;
         }
         if (isEnough()) {

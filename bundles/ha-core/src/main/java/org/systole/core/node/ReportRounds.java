@@ -55,7 +55,9 @@ final class ReportRounds implements NodeReports {
                         .thenApply(ReportRounds::part)
                         .exceptionally(e -> new Part(List.of(), Dispatch.messageOf(e)))
                         .completeOnTimeout(
-                                new Part(List.of(), "it sent nothing whole within " + patience.toSeconds() + " s"),
+                                new Part(
+                                        List.of(),
+                                        "it did not send a complete response within " + patience.toSeconds() + " s"),
                                 patience.toMillis(),
                                 TimeUnit.MILLISECONDS)));
         SortedMap<NodeId, Part> all = new TreeMap<>();
@@ -78,7 +80,7 @@ final class ReportRounds implements NodeReports {
                         Ready ready = PreparedParts.ready(answer);
                         // Names and times come on top of what is packed.
                         if (ready.length() < 1 || ready.length() > 2L * wanted.largest() + PreparedParts.PIECE) {
-                            throw new IOException("it wants to send " + ready.length() + " bytes");
+                            throw new IOException("it announced an invalid size of " + ready.length() + " bytes");
                         }
                         return rest(node, ready, ByteBuffer.allocate(ready.length()));
                     } catch (IOException e) {
@@ -94,7 +96,8 @@ final class ReportRounds implements NodeReports {
         byte[] question = PreparedParts.fetch(ready, all.position());
         return dispatch.ask(node, Dispatch.REPORTS, question, PIECE_PATIENCE).thenCompose(piece -> {
             if (piece.length == 0 || piece.length > all.remaining()) {
-                return CompletableFuture.failedFuture(new IOException("it sent a piece of " + piece.length + " bytes"));
+                return CompletableFuture.failedFuture(
+                        new IOException("it sent an invalid chunk of " + piece.length + " bytes"));
             }
             return rest(node, ready, all.put(piece));
         });

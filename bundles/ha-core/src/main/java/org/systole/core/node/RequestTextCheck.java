@@ -23,7 +23,8 @@ final class RequestTextCheck {
                 && change.request().payload().filter(Secrets::hasStars).isPresent()) {
             return Optional.of(new Answer.Refused(
                     LeaderRequests.NOT_NOW,
-                    "a node of an earlier version would take the stars for the secret itself; update all nodes first"));
+                    "a node runs an earlier version that would store the asterisks as the secret; update all"
+                            + " nodes first"));
         }
         return illegalCharacter(asked);
     }

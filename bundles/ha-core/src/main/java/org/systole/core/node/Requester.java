@@ -35,7 +35,7 @@ record Requester(BiFunction<Verb, Duration, CompletableFuture<Answer>> cluster) 
             Thread.currentThread().interrupt();
             return Optional.of("the node is stopping");
         } catch (ExecutionException | TimeoutException e) {
-            return Optional.of("nobody answers for the cluster");
+            return Optional.of("no response from the cluster");
         }
     }
 }

@@ -292,7 +292,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
 
     private CompletableFuture<byte[]> answer(NodeId from, byte[] message) {
         if (message.length == 0) {
-            return CompletableFuture.failedFuture(new IOException("an empty question from " + from));
+            return CompletableFuture.failedFuture(new IOException("empty request from " + from));
         }
         byte[] body = java.util.Arrays.copyOfRange(message, 1, message.length);
         return switch (message[0]) {
@@ -310,7 +310,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
             case Dispatch.OUTLIVE -> CompletableFuture.completedFuture(outliving.answer(body));
             case Dispatch.CLOCK -> CompletableFuture.completedFuture(clocks.answer(body));
             default -> CompletableFuture.failedFuture(
-                    new IOException("a question of an unknown kind " + message[0] + " from " + from));
+                    new IOException("request of unknown kind " + message[0] + " from " + from));
         };
     }
 
@@ -337,7 +337,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
                 Incarnation life = link.newLife();
                 tell(new Event.LifeBegan(life));
             } catch (IOException e) {
-                fail("a new life of this node cannot be recorded: " + e.getMessage());
+                fail("cannot record a new incarnation of this node: " + e.getMessage());
             }
         });
     }

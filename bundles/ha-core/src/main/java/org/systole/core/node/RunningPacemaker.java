@@ -18,8 +18,8 @@ final class RunningPacemaker {
             boolean runs =
                     processes.stat(pid).filter(s -> s.name().equals(PACEMAKER)).isPresent();
             if (runs && processes.link(pid, NAMESPACE).equals(here)) {
-                throw new IOException("Pacemaker runs on this machine (" + PACEMAKER + ", process " + pid
-                        + ") and could start the same services a second time; end it first: systemctl disable --now"
+                throw new IOException("Pacemaker is running on this machine (" + PACEMAKER + ", process " + pid
+                        + ") and could start the same services a second time; stop it first: systemctl disable --now"
                         + " pacemaker corosync");
             }
         }

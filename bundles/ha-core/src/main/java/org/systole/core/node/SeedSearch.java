@@ -44,7 +44,7 @@ final class SeedSearch {
             return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
         } catch (IOException e) {
             log.warn(
-                    "SY-1215 {} cannot be read and is no candidate for the first configuration: {}",
+                    "SY-1215 {} cannot be read and is not considered for the initial configuration: {}",
                     file,
                     e.getMessage());
             return new byte[0];

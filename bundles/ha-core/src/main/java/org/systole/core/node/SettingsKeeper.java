@@ -112,9 +112,9 @@ final class SettingsKeeper implements AutoCloseable {
 
     private void keep(SortedSet<NodeId> nodes, Roll roll) {
         if (roll.called() && !nodes.contains(self)) {
-            problem =
-                    Optional.of(self + " was removed from the cluster; end the node here, or let the machine join anew:"
-                            + " systole invite on another node, then systole join here");
+            problem = Optional.of(
+                    self + " was removed from the cluster; stop this node, or add the machine again: run systole invite"
+                            + " on another node, then systole join here");
             return;
         }
         Path file = base.resolve("ha.cf");
@@ -132,18 +132,17 @@ final class SettingsKeeper implements AutoCloseable {
                     channel.force(true);
                 }
                 Files.move(made, file, StandardCopyOption.ATOMIC_MOVE);
-                log.info("{} is true again; it names the nodes {}", file, nodes);
+                log.info("{} was updated; it lists the nodes {}", file, nodes);
             }
             NodeNames.write(base, List.copyOf(nodes));
             problem = Optional.empty();
         } catch (IOException e) {
-            problem = Optional.of(
-                    file + " cannot be kept true (" + e + "); correct it by hand before this node is started"
-                            + " again: its nodes are " + nodes
-                            + roll.pace()
-                                    .map(pace -> ", keepalive " + pace.keepaliveMillis() + "ms, deadtime "
-                                            + pace.deadtimeMillis() + "ms")
-                                    .orElse(""));
+            problem = Optional.of(file + " cannot be updated (" + e
+                    + "); correct it manually before this node is restarted: its nodes are " + nodes
+                    + roll.pace()
+                            .map(pace -> ", keepalive " + pace.keepaliveMillis() + "ms, deadtime "
+                                    + pace.deadtimeMillis() + "ms")
+                            .orElse(""));
             log.warn("SY-1216 {}", problem.get());
         }
     }

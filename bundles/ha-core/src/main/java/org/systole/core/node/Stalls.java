@@ -36,17 +36,18 @@ final class Stalls {
 
     void begins(String what) {
         log.error(
-                "SY-1107 {}; this node leaves the view so that the others can act, and joins again when it gets on.",
+                "SY-1107 {}; leaving the cluster so that other nodes can take over. This node will rejoin"
+                        + " when it responds again.",
                 what);
         link.stayAway();
         end = timer.schedule(
-                () -> fail.accept(what + ", nor in " + LIMIT.toSeconds() + " s more"),
+                () -> fail.accept(what + ", and did not recover within another " + LIMIT.toSeconds() + " s"),
                 LIMIT.toSeconds(),
                 TimeUnit.SECONDS);
     }
 
     void ends(String who) {
-        log.warn("SY-1108 {} gets on again; this node joins in a new life.", who);
+        log.warn("SY-1108 {} is responding again; rejoining the cluster.", who);
         end.cancel(false);
         tell.accept(new Event.WasAway());
     }

@@ -56,7 +56,7 @@ final class StartByHand {
         Configuration configuration = now.get().state().view();
         Optional<Primitive> primitive = configuration.primitive(call.resource());
         if (primitive.isEmpty()) {
-            return Optional.of("the configuration has no " + call.resource() + ", so nobody would know that it runs");
+            return Optional.of("the configuration has no " + call.resource() + ", so the cluster could not track it");
         }
         Primitive p = primitive.get();
         boolean stays = p.targetRole() == TargetRole.STOPPED
@@ -67,9 +67,10 @@ final class StartByHand {
                 || configuration.options().maintenance();
         return alone
                 ? Optional.empty()
-                : Optional.of("the cluster looks after " + p.id() + " and may "
+                : Optional.of("the cluster manages " + p.id() + " and may "
                         + call.operation().key()
-                        + " it elsewhere meanwhile. Have it leave the resource alone first: crm_resource -r " + p.id()
+                        + " it elsewhere at the same time. Put the resource into maintenance mode first: crm_resource -r "
+                        + p.id()
                         + " --meta -p maintenance -v true");
     }
 
@@ -84,13 +85,13 @@ final class StartByHand {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!marked(now.get().state().node(self), call.resource())) {
             if (System.nanoTime() - end >= 0 || !pause()) {
-                return Optional.of("this node has heard nothing from the cluster for " + PATIENCE.toSeconds() + " s");
+                return Optional.of("this node has had no response from the cluster for " + PATIENCE.toSeconds() + " s");
             }
         }
         return now.get().state().nodes().values().stream()
                 .filter(n -> !n.node().equals(self) && marked(n, call.resource()))
                 .findFirst()
-                .map(n -> "somebody is doing the same on " + n.node());
+                .map(n -> "the same manual operation is in progress on " + n.node());
     }
 
     private static boolean marked(NodeRecord node, ResourceId resource) {
@@ -107,7 +108,7 @@ final class StartByHand {
         NodeRecord me = state.node(seen.self());
         Optional<Incarnation> life = me.incarnation();
         if (life.isEmpty()) {
-            return Optional.of("this node does not take part in the cluster yet");
+            return Optional.of("this node has not joined the cluster yet");
         }
         Optional<Known> here = Optional.ofNullable(me.resources().get(call.resource()))
                 .filter(record -> record.pending().isEmpty())
@@ -116,7 +117,7 @@ final class StartByHand {
         if (here.isPresent()) {
             return call.force()
                     ? Optional.empty()
-                    : Optional.of("it is " + here.get() + " here already; --force calls the agent all the same");
+                    : Optional.of("it is " + here.get() + " here already; use --force to call the agent anyway");
         }
         return Admission.refusal(
                 state,

@@ -92,7 +92,7 @@ final class StatusExchange implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             log.debug("The status exchange is closed.");
         } catch (RuntimeException e) {
-            log.error("SY-1306 The status could not be exchanged with the other nodes; it is tried again.", e);
+            log.error("SY-1306 Cannot exchange the status with the other nodes; retrying.", e);
         }
     }
 
@@ -227,8 +227,8 @@ final class StatusExchange implements AutoCloseable {
                 return all;
             }
             if (roundsWithoutAnswer >= MemberProgress.MAX_ROUNDS) {
-                all.add("the coordinator " + leadership.leader().orElseThrow() + " does not answer " + snapshot.self()
-                        + ", so this status may be out of date");
+                all.add("the coordinator " + leadership.leader().orElseThrow() + " does not respond to "
+                        + snapshot.self() + ", so this status may be out of date");
             }
             remoteProblems.forEach((node, texts) -> texts.stream()
                     .filter(text -> snapshot.view().members().containsKey(node))

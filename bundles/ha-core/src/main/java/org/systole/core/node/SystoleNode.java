@@ -114,13 +114,13 @@ public final class SystoleNode implements ClusterAccess, Drainable {
         seed.notes().forEach(n -> log.info("{}", n));
         if (!seed.errors().isEmpty()) {
             List<String> all = new ArrayList<>(seed.errors());
-            all.add("The node does not start with this configuration; see: crm_verify -x " + file);
+            all.add("The node cannot start with this configuration; see: crm_verify -x " + file);
             throw new BadSettings(all);
         }
     }
 
     private RunningNode running() {
-        return node.orElseThrow(() -> new IllegalStateException("the node did not start; its log says why"));
+        return node.orElseThrow(() -> new IllegalStateException("the node did not start; see its log file"));
     }
 
     @Override

@@ -26,8 +26,8 @@ final class TakenPort {
             if (String.valueOf(e.getMessage()).contains("in use")) {
                 throw new IOException(
                         "TCP port " + unicast.port() + " of " + unicast.bindAddress()
-                                + " is taken by another program, so no node could reach this one; see which: ss -ltnp"
-                                + " 'sport = :" + unicast.port()
+                                + " is in use by another program, so no node could reach this one; find the program with: ss"
+                                + " -ltnp 'sport = :" + unicast.port()
                                 + "', or choose another udpport in ha.cf, the same on every node",
                         e);
             }

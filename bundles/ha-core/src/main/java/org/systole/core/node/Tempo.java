@@ -55,7 +55,7 @@ final class Tempo {
             now = next;
         }
         if (other) {
-            log.info("{} ms of silence mean that a node is dead from now on", next.deadtimeMillis());
+            log.info("The heartbeat timeout (deadtime) is now {} ms", next.deadtimeMillis());
         }
         return other;
     }

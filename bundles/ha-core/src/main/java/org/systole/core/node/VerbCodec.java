@@ -105,7 +105,7 @@ final class VerbCodec {
         if (verb instanceof Verb.Drain v) {
             return Element.of("drain", "node", v.node().value());
         }
-        throw new IllegalStateException("a verb that cannot travel: " + verb);
+        throw new IllegalStateException("cannot encode the request: " + verb);
     }
 
     static Verb verb(byte[] bytes) {
@@ -167,7 +167,8 @@ final class VerbCodec {
             case "nodes" -> new Verb.ChangeNodes(
                     NodesChange.of(e.children().get(0)), e.attribute("user", ""), e.attribute("client", ""));
             case "drain" -> new Verb.Drain(node(e), origin);
-            default -> throw new IllegalArgumentException("<" + e.name() + "> is no verb this version knows");
+            default -> throw new IllegalArgumentException(
+                    "<" + e.name() + "> is not a request that this version supports");
         };
     }
 
@@ -213,14 +214,15 @@ final class VerbCodec {
                     e.children("warning").map(w -> w.attribute("text", "")).toList());
             case "refused" -> new Answer.Refused(Integer.parseInt(e.attribute("code", "1")), text);
             case "unknown" -> new Answer.Unknown(text);
-            default -> throw new IllegalArgumentException("<" + e.name() + "> is no answer this version knows");
+            default -> throw new IllegalArgumentException(
+                    "<" + e.name() + "> is not a response that this version supports");
         };
     }
 
     private static Element parse(byte[] bytes) {
         try {
             return Optional.ofNullable(Xml.parseStored("message", new String(bytes, StandardCharsets.UTF_8)))
-                    .orElseThrow(() -> new IllegalArgumentException("an empty message"));
+                    .orElseThrow(() -> new IllegalArgumentException("empty message"));
         } catch (Xml.Malformed e) {
             throw new IllegalArgumentException("unreadable message: " + e.getMessage(), e);
         }

@@ -117,8 +117,8 @@ final class VersionFiles implements ConfigurationVersions, AutoCloseable {
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             removeOldest(version.version());
         } catch (IOException e) {
-            report.accept("Version " + state.version() + " of the configuration could not be kept in " + file + " (" + e
-                    + "); the cluster does not depend on it, but systole config cannot go back to it");
+            report.accept("Version " + state.version() + " of the configuration could not be saved in " + file + " ("
+                    + e + "); cluster operation is not affected, but systole config cannot restore this version");
         }
     }
 
@@ -233,7 +233,7 @@ final class VersionFiles implements ConfigurationVersions, AutoCloseable {
     private static String line(BufferedReader in) throws IOException {
         String line = in.readLine();
         if (line == null) {
-            throw new IOException("it ends too early");
+            throw new IOException("unexpected end of file");
         }
         return line;
     }
@@ -246,7 +246,7 @@ final class VersionFiles implements ConfigurationVersions, AutoCloseable {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException | Xml.Malformed | IllegalArgumentException e) {
-            log.warn("SY-1212 {} is left out, as it cannot be read: {}", file, e.getMessage());
+            log.warn("SY-1212 Skipping {}, which cannot be read: {}", file, e.getMessage());
             return Optional.empty();
         }
     }

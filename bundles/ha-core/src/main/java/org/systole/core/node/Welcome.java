@@ -56,17 +56,17 @@ final class Welcome implements Reception.Household {
         ClusterState state = now.get().state();
         NodeRecord record = state.nodes().get(name);
         if (place.filter(p -> !p.next().equals(name)).isPresent()) {
-            return Optional.of("this invitation is for " + place.get().next() + ", in the place of "
-                    + place.get().old() + ", but the machine is called " + name + "; give it that name, or say --node "
+            return Optional.of("this invitation is for " + place.get().next() + ", as a replacement for "
+                    + place.get().old() + ", but this machine is named " + name + "; rename it, or specify --node "
                     + place.get().next());
         }
         boolean itself = place.filter(p -> p.old().equals(name)).isPresent();
         if (record != null && !record.isAwaited() && !itself) {
-            return Optional.of("the cluster has a node " + name + " already; if this machine is to take its place, type"
-                    + " 'systole replace " + name + "' on another node, else give this one another name with --node");
+            return Optional.of("the cluster already has a node " + name + name
+                    + "' on another node; otherwise choose another name with --node");
         }
         return level < state.level()
-                ? Optional.of("its version of Systole is older than that of the cluster; install the same")
+                ? Optional.of("its version of Systole is older than the cluster's; install the same version")
                 : Optional.empty();
     }
 
@@ -112,6 +112,6 @@ final class Welcome implements Reception.Household {
         return Optional.of(
                 answer instanceof Answer.Refused refused
                         ? refused.sentence()
-                        : ((Answer.Unknown) answer).sentence() + "; invite it once more");
+                        : ((Answer.Unknown) answer).sentence() + "; invite it again");
     }
 }

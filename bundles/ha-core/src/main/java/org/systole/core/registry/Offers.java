@@ -150,7 +150,7 @@ public final class Offers<S> {
         SortedSet<String> types = types(properties.get(typeProperty));
         if (types.isEmpty()) {
             log.warn(
-                    "SY-1407 A {} of {} is not used: it lacks the service property {}. service={}",
+                    "SY-1407 A {} of bundle {} is ignored: it lacks the service property {}. service={}",
                     spi,
                     properties.get("service.bundleid"),
                     typeProperty,
@@ -160,9 +160,9 @@ public final class Offers<S> {
         Offer<S> offer = new Offer<>(service, types, source(properties), properties, ticker);
         offers.add(offer);
         if (!offer.source.isEmpty()) {
-            log.trace("{} {} is there. source={}", spi, types, offer.source); // there may be hundreds of scripts
+            log.trace("{} {} is available. source={}", spi, types, offer.source); // there may be hundreds of scripts
         } else {
-            log.info("{} {} is there.", spi, String.join(", ", types));
+            log.info("{} {} is available.", spi, String.join(", ", types));
         }
         changed();
     }
@@ -185,9 +185,9 @@ public final class Offers<S> {
             if (offer.service == service && offers.remove(offer)) {
                 offer.go();
                 if (!offer.source.isEmpty()) {
-                    log.trace("{} {} is gone. source={}", spi, offer.types(), offer.source);
+                    log.trace("{} {} was removed. source={}", spi, offer.types(), offer.source);
                 } else {
-                    log.info("{} {} is gone.", spi, String.join(", ", offer.types()));
+                    log.info("{} {} was removed.", spi, String.join(", ", offer.types()));
                 }
                 changed();
                 awaitCalls(offer);
@@ -200,7 +200,7 @@ public final class Offers<S> {
             int left = offer.awaitCalls();
             if (left > 0) {
                 log.warn(
-                        "SY-1408 {} {} was removed while {} calls hung in it beyond their limits.",
+                        "SY-1408 {} {} was removed while {} timed-out calls were still running in it.",
                         spi,
                         offer.types(),
                         left);

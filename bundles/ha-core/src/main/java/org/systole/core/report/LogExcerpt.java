@@ -51,7 +51,7 @@ final class LogExcerpt {
         for (Path part : parts(file, from)) {
             excerpt.read(part);
         }
-        String missing = excerpt.left == 0 ? "" : "(" + excerpt.left + " older lines of this time are left out)\n";
+        String missing = excerpt.left == 0 ? "" : "(" + excerpt.left + " older lines of this period are omitted)\n";
         StringBuilder text = new StringBuilder((int) excerpt.size + 100).append(missing);
         excerpt.lines.forEach(line -> text.append(line).append('\n'));
         return text.toString();
@@ -90,7 +90,7 @@ final class LogExcerpt {
         if (!within) {
             return;
         }
-        String kept = line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + " (cut)" : line;
+        String kept = line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + " (truncated)" : line;
         lines.add(kept);
         size += kept.length() + 1;
         while (size > largest && lines.size() > 1) {

@@ -128,7 +128,7 @@ public final class NodeFolder {
         private boolean add(String name, Instant at, byte[] content) {
             PackedFile file = PackedFile.of(name, at.getEpochSecond(), content);
             if (file.packed().length > room) {
-                left.add(name + " has no room");
+                left.add(name + " exceeds the size limit");
                 return false;
             }
             room -= file.packed().length;
@@ -162,7 +162,8 @@ public final class NodeFolder {
                 add(
                         name,
                         wanted.to(),
-                        ((cut == 0 ? "" : "(" + cut + " characters before this have no room)\n") + text)
+                        ((cut == 0 ? "" : "(" + cut + " earlier characters are omitted because of the size limit)\n")
+                                        + text)
                                 .getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 left.add(name + " cannot be read: " + e);
@@ -182,7 +183,7 @@ public final class NodeFolder {
                         .toList();
                 for (Path plan : plans) {
                     if (!plan(plan)) {
-                        left.add("so have older plans");
+                        left.add("older plans are omitted as well");
                         return;
                     }
                 }

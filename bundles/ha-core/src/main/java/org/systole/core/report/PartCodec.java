@@ -41,22 +41,22 @@ public final class PartCodec {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             int count = in.readInt();
             if (count < 0 || count > MOST_FILES) {
-                throw new IOException("what it sent has " + count + " files");
+                throw new IOException("its response has an invalid number of files: " + count);
             }
             for (int i = 0; i < count; i++) {
                 String name = in.readUTF();
                 if (!NAME.matcher(name).matches()) {
-                    throw new IOException("what it sent has a file of a name that is not allowed");
+                    throw new IOException("its response contains an invalid file name");
                 }
                 long at = in.readLong();
                 int length = in.readInt();
                 if (length < 0 || length > in.available()) {
-                    throw new IOException("what it sent ends within " + name);
+                    throw new IOException("its response is truncated in " + name);
                 }
                 files.add(new PackedFile(name, at, in.readNBytes(length)));
             }
         } catch (java.io.EOFException | java.io.UTFDataFormatException e) {
-            throw new IOException("what it sent is damaged", e);
+            throw new IOException("its response is corrupt", e);
         }
         return files;
     }

@@ -59,7 +59,7 @@ public final class PreparedParts {
     /** What a node answers to that. */
     public static Ready ready(byte[] answer) throws IOException {
         if (answer.length != Long.BYTES + Integer.BYTES) {
-            throw new IOException("its answer has " + answer.length + " bytes");
+            throw new IOException("its response has an invalid length of " + answer.length + " bytes");
         }
         ByteBuffer bytes = ByteBuffer.wrap(answer);
         return new Ready(bytes.getLong(), bytes.getInt());
@@ -85,12 +85,12 @@ public final class PreparedParts {
                                 Math.min(LARGEST, bytes.getInt())))
                         .thenApply(this::keep);
                 case FETCH -> CompletableFuture.completedFuture(piece(bytes.getLong(), bytes.getInt()));
-                default -> throw new IOException("a question about reports that this version does not know");
+                default -> throw new IOException("this version does not support the report request");
             };
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         } catch (BufferUnderflowException | IllegalArgumentException | java.time.DateTimeException e) {
-            return CompletableFuture.failedFuture(new IOException("a question about reports makes no sense", e));
+            return CompletableFuture.failedFuture(new IOException("malformed report request", e));
         }
     }
 
@@ -98,7 +98,7 @@ public final class PreparedParts {
     public CompletableFuture<byte[]> make(Wanted wanted) {
         if (making.incrementAndGet() > AT_ONCE) {
             making.decrementAndGet();
-            return CompletableFuture.failedFuture(new IOException("it is still at work on other reports"));
+            return CompletableFuture.failedFuture(new IOException("it is busy with other reports"));
         }
         CompletableFuture<byte[]> part = new CompletableFuture<>();
         Thread thread = new Thread(
@@ -106,7 +106,8 @@ public final class PreparedParts {
                     try {
                         part.complete(maker.apply(wanted));
                     } catch (RuntimeException | OutOfMemoryError e) {
-                        part.completeExceptionally(new IOException("its part failed: " + e, e));
+                        part.completeExceptionally(
+                                new IOException("it failed to create its part of the report: " + e, e));
                     } finally {
                         making.decrementAndGet();
                     }
@@ -146,7 +147,7 @@ public final class PreparedParts {
             part = ready.get(number);
         }
         if (part == null || offset < 0 || offset >= part.length) {
-            throw new IOException("its part of the report is gone; ask again");
+            throw new IOException("its part of the report is no longer available; try again");
         }
         int end = Math.min(part.length, offset + PIECE);
         if (end == part.length) {

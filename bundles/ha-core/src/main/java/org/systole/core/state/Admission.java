@@ -21,7 +21,7 @@ public final class Admission {
         ResourceRecord here = state.node(intent.node()).resources().get(intent.resource());
         boolean overtaken = seen > 0 && here != null && here.last().index() > seen;
         return overtaken && state.level() >= LogLevel.DEFINITIONS
-                ? because(intent, "its newest operation there was decided later")
+                ? because(intent, "a later operation has superseded it on that node")
                 : Optional.empty();
     }
 
@@ -31,27 +31,27 @@ public final class Admission {
         if (!node.isLiving(intent.incarnation())) {
             return because(
                     intent,
-                    "it was decided for another life of the node, which is now " + node.life() + " "
+                    "it was scheduled for another incarnation of the node, which is now " + node.life() + " "
                             + node.incarnation().map(Incarnation::toString).orElse(""));
         }
         ResourceRecord here = node.resources().get(intent.resource());
         if (here != null && here.pending().isPresent()) {
-            return because(intent, "its " + here.pending().get().intent().operation() + " there is under way");
+            return because(intent, "its " + here.pending().get().intent().operation() + " there is in progress");
         }
         boolean gone = here == null && state.facts().of(intent.resource()).isEmpty();
         if (gone && state.level() >= LogLevel.DEFINITIONS) {
-            return because(intent, "it is not configured, and nothing is left of it there");
+            return because(intent, "it is not configured and has no remaining state there");
         }
         boolean tells = intent.notice().isPresent();
         if (tells && (here == null || here.certainlyInactive())) {
-            return because(intent, "it does not run there");
+            return because(intent, "it is not running there");
         }
         if ((intent.sends() || intent.receives()) && intent.peer().isEmpty()) {
-            return because(intent, "it is not known which other node it is about");
+            return because(intent, "the other node of the migration is unknown");
         }
         Optional<NodeId> sender = LiveMigration.sender(state, intent);
         if (sender.isPresent()) {
-            return because(intent, sender.get() + " is sending it there");
+            return because(intent, sender.get() + " is migrating it there");
         }
         if (intent.sends()) {
             return refusalToSend(state, intent, here);
@@ -102,13 +102,13 @@ public final class Admission {
     /** Why nothing may become active on the node. */
     private static Optional<String> unfit(ClusterState state, NodeRecord node) {
         if (node.witness()) {
-            return Optional.of("the node is a witness: it votes and runs nothing");
+            return Optional.of("the node is a witness: it votes but runs no resources");
         }
         if (state.beingFenced().contains(node.node())) {
             return Optional.of("the node is being fenced");
         }
         return state.beingSwitchedOn(node.node())
-                ? Optional.of("the node's fencing devices have not switched it on yet")
+                ? Optional.of("the node has not been unfenced yet")
                 : Optional.empty();
     }
 
@@ -116,21 +116,21 @@ public final class Admission {
     private static Optional<String> refusalToSend(ClusterState state, Intent intent, ResourceRecord here) {
         Optional<ResourceFacts.Fact> fact = state.facts().of(intent.resource());
         if (fact.isEmpty() || fact.get().fencing()) {
-            return because(intent, "the configuration has no such resource, or it is a fencing device");
+            return because(intent, "the configuration has no such resource, or it is a fence device");
         }
         if (fact.get().anonymous() && state.level() < LogLevel.COPIES_MIGRATE) {
-            return because(intent, "it has copies, and not all nodes are of a version that sends those");
+            return because(intent, "it is a clone instance, and not all nodes run a version that can migrate those");
         }
         if (here == null || here.known() != Known.STARTED) {
             return because(intent, "it is " + (here == null ? Known.UNHEARD : here.known()) + " there");
         }
         NodeRecord target = state.nodes().get(new NodeId(intent.peer()));
         if (target == null || !target.online() || target.node().equals(intent.node())) {
-            return because(intent, "it cannot be sent to " + intent.peer() + ", which is no other online node");
+            return because(intent, "it cannot be migrated to " + intent.peer() + ", which is not another online node");
         }
         Optional<String> unfit = unfit(state, target);
         if (unfit.isPresent()) {
-            return because(intent, "it cannot be sent to " + target.node() + ": " + unfit.get());
+            return because(intent, "it cannot be migrated to " + target.node() + ": " + unfit.get());
         }
         ResourceRecord there = target.resources().get(intent.resource());
         if (there == null || !there.certainlyInactive() || there.pending().isPresent()) {
@@ -139,14 +139,15 @@ public final class Admission {
                     "on " + target.node() + " it is "
                             + (there == null
                                     ? Known.UNHEARD
-                                    : there.known() + (there.pending().isEmpty() ? "" : ", and that is changing")));
+                                    : there.known()
+                                            + (there.pending().isEmpty() ? "" : ", with an operation pending")));
         }
         return besides(state, intent);
     }
 
     private static Optional<String> refusalToReceive(ClusterState state, Intent intent, ResourceRecord here) {
         if (here == null || here.known() != Known.ARRIVING || !LiveMigration.isSent(state, intent)) {
-            return because(intent, intent.peer() + " has not sent it there");
+            return because(intent, intent.peer() + " has not migrated it there");
         }
         return besides(state, intent);
     }
@@ -170,11 +171,11 @@ public final class Admission {
                     Known known = n.resources().containsKey(resource)
                             ? n.resources().get(resource).known()
                             : Known.UNHEARD;
-                    return "it is not certain that it is inactive on " + n.node() + " (" + n.life()
+                    return "it may still be active on " + n.node() + " (" + n.life()
                             + (n.online()
                                     ? ", " + known + ")" + first(known)
-                                    : "): that has to be fenced before; or, if it is off for certain, say so: "
-                                            + "stonith_admin --confirm " + n.node());
+                                    : "): that node must be fenced first; if you are certain that it is off, run: stonith_admin"
+                                            + " --confirm " + n.node());
                 });
     }
 
@@ -182,9 +183,9 @@ public final class Admission {
     private static String first(Known known) {
         return switch (known) {
             case STOPPED -> "";
-            case UNHEARD, UNKNOWN -> ": a probe has to answer before";
-            case STARTED, PROMOTED, FAILED, FAILED_PROMOTED, STRAY -> ": it has to stop there before";
-            case SENT, ARRIVING -> ": its migration has to end before";
+            case UNHEARD, UNKNOWN -> ": a probe must complete first";
+            case STARTED, PROMOTED, FAILED, FAILED_PROMOTED, STRAY -> ": it must stop there first";
+            case SENT, ARRIVING -> ": its migration must finish first";
         };
     }
 

@@ -57,7 +57,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
     @Override
     public Applied seed(Entry.Seed entry) {
         if (state.seeded()) {
-            return refused("the cluster is seeded already, with id " + state.clusterId());
+            return refused("the cluster is already initialized, with id " + state.clusterId());
         }
         CibVersion version = CibVersion.of(entry.cib());
         Element configuration = Seeding.configuration(entry.cib(), entry.voters());
@@ -94,7 +94,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             NodeRecord node = state.node(entry.node());
             boolean unseen = node.life() == Life.UNSEEN && entry.incarnation().isEmpty();
             if (!unseen && !entry.incarnation().map(node::isLiving).orElse(false)) {
-                return refused(entry.node() + " is not a member in that life");
+                return refused(entry.node() + " is not a member in that incarnation");
             }
             if (entry.running() && !state.fencingEnabled() && state.level() >= LogLevel.RUNNING_NODES) {
                 return refused(entry.node() + " is still running, and fencing is disabled");
@@ -106,7 +106,8 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             } else if (dangerous) {
                 after = node.withLife(Life.UNCLEAN, entry.why());
             } else {
-                after = node.down("", entry.why() + "; taken for dead without proof, because fencing is off");
+                after = node.down(
+                        "", entry.why() + "; assumed to be down without confirmation, because fencing is disabled");
             }
             ClusterState next = state.withNode(after);
             if (after.life() == Life.UNCLEAN) {
@@ -138,7 +139,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
     public Applied agents(Entry.Agents entry) {
         NodeRecord node = state.node(entry.node());
         if (!node.incarnation().filter(entry.incarnation()::equals).isPresent()) {
-            return refused(entry.node() + " lives another life");
+            return refused(entry.node() + " has a different incarnation");
         }
         NodeRecord asked = History.askedAgain(state, node, entry.offered());
         SortedSet<String> counting = NodesChanges.counting(state, entry.node(), entry.offered());
@@ -183,7 +184,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
     public Applied results(Entry.Results entry) {
         NodeRecord node = state.node(entry.node());
         if (!node.incarnation().filter(entry.incarnation()::equals).isPresent() || node.life() == Life.DOWN) {
-            return refused(entry.node() + " lives another life");
+            return refused(entry.node() + " has a different incarnation");
         }
         History history = new History(state, node, entry.at());
         entry.results().forEach(history::settle);
@@ -306,7 +307,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
     public Applied addNode(Entry.AddNode entry) {
         return Belonging.added(state, entry)
                 .map(next -> changed(next, entry.at()))
-                .orElseGet(() -> refused(entry.node() + " is a node of this cluster already"));
+                .orElseGet(() -> refused(entry.node() + " is already a node of this cluster"));
     }
 
     @Override

@@ -59,14 +59,15 @@ public final class Belonging {
         }
         if (record.life() != Life.DOWN) {
             return Optional.of(node + " is " + record.life().name().toLowerCase(java.util.Locale.ROOT)
-                    + "; only a node that is certainly down can be removed. Let it leave with 'systole drain " + node
-                    + "', or have it fenced: stonith_admin --fence " + node);
+                    + "; only a node that is confirmed down can be removed. Drain it with 'systole drain " + node
+                    + "', or fence it: stonith_admin --fence " + node);
         }
         if (state.fencings().containsKey(node)) {
-            return Optional.of("a fencing of " + node + " is under way; wait until it has ended");
+            return Optional.of("fencing of " + node + " is in progress; wait until it has finished");
         }
         return LiveMigration.underWayTo(state, node)
-                .map(resource -> resource + " is still being sent to " + node + "; wait until that has ended")
+                .map(resource ->
+                        resource + " is still being migrated to " + node + "; wait until the migration has finished")
                 .or(() -> state.nodes().size() == 1 ? Optional.of(node + " is the only node") : Optional.empty());
     }
 

@@ -96,7 +96,7 @@ public record Brake(List<Cut> cuts, Release released) {
         down.remove(target);
         if (down.size() >= limit) {
             return Optional.of(
-                    sentence(target, down + " were fenced, or are being fenced, and are not back", limit, now));
+                    sentence(target, down + " were fenced, or are being fenced, and have not rejoined", limit, now));
         }
         if (late.size() + pending.size() >= 2 * limit) {
             return Optional.of(sentence(
@@ -119,9 +119,10 @@ public record Brake(List<Cut> cuts, Release released) {
     private String sentence(NodeId target, String what, int limit, long now) {
         long first = since(now).stream().map(Cut::at).findFirst().orElse(now);
         Instant over = Instant.ofEpochSecond(first + SECONDS);
-        return target + " is not fenced: the safety brake holds, because within ten minutes " + what
+        return target + " is not fenced: the circuit breaker has tripped, because within ten minutes " + what
                 + ", and this cluster can spare " + limit
-                + ". What the node ran stays where it is. Look for what these failures share; to go on before " + over
+                + ". The node's resources are not recovered. Find the common cause of these failures; to"
+                + " resume fencing before " + over
                 + ", run: stonith_admin --release-brake --reason TEXT";
     }
 }

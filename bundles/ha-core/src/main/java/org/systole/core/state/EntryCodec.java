@@ -44,9 +44,9 @@ public final class EntryCodec {
      */
     public static Entry decode(byte[] bytes) {
         try {
-            return read(Xml.parseStored("log entry", new String(bytes, StandardCharsets.UTF_8)));
+            return read(Xml.parseStored("Raft log entry", new String(bytes, StandardCharsets.UTF_8)));
         } catch (Xml.Malformed | RuntimeException e) {
-            throw new IllegalArgumentException("unreadable log entry: " + e.getMessage(), e);
+            throw new IllegalArgumentException("unreadable Raft log entry: " + e.getMessage(), e);
         }
     }
 
@@ -346,7 +346,7 @@ public final class EntryCodec {
     private static Entry read(Element e) {
         long at = number(e, "at");
         return switch (e.name()) {
-            case "seed" -> new Entry.Seed(need(e, "id"), only(e), nodes(need(e, "voters")), at);
+            case "seed" -> new Entry.Seed(need(e, "id"), withoutLocations(only(e)), nodes(need(e, "voters")), at);
             case "barrier" -> new Entry.Barrier(
                     number(e, "term"), node(e, "leader"), at, Boolean.parseBoolean(e.attribute("sets-back", "false")));
             case "joined" -> new Entry.Joined(number(e, "term"), node(e, "node"), life(e), at);
@@ -371,7 +371,8 @@ public final class EntryCodec {
                     Fencing.Outcome.valueOf(need(e, "outcome")),
                     need(e, "said"),
                     at);
-            case "configure" -> new Entry.Configure(only(e), need(e, "user"), need(e, "client"), need(e, "reason"), at);
+            case "configure" -> new Entry.Configure(
+                    withoutLocations(only(e)), need(e, "user"), need(e, "client"), need(e, "reason"), at);
             case "attribute" -> attribute(e, at);
             case "attributes" -> new Entry.SetAttributes(
                     e.children().stream()
@@ -410,14 +411,24 @@ public final class EntryCodec {
             case "nodes" -> new Entry.ChangeNodes(NodesChange.of(only(e)), need(e, "user"), need(e, "client"), at);
             case VOTERS -> new Entry.Voters(number(e, "term"), new TreeSet<>(nodes(need(e, "nodes"))), at);
             case "forget-fencings" -> new Entry.ForgetFencings(maybeNode(e, "node"), at);
-            default -> throw new IllegalArgumentException("<" + e.name() + "> is no kind of entry this version knows");
+            default -> throw new IllegalArgumentException(
+                    "<" + e.name() + "> is not an entry type that this version supports");
         };
+    }
+
+    /** Findings print an element's location, and a position inside an entry or a snapshot means nothing to a user. */
+    static Element withoutLocations(Element e) {
+        Element[] children = new Element[e.children().size()];
+        for (int i = 0; i < children.length; i++) {
+            children[i] = withoutLocations(e.children().get(i));
+        }
+        return Element.of(e.name(), e.attributes(), List.of(children), Element.Location.NONE);
     }
 
     private static Element only(Element e) {
         if (e.children().size() != 1) {
             throw new IllegalArgumentException(
-                    "<" + e.name() + "> holds " + e.children().size() + " elements, not 1");
+                    "<" + e.name() + "> contains " + e.children().size() + " elements, not 1");
         }
         return e.children().get(0);
     }

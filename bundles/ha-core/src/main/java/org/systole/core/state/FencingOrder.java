@@ -46,8 +46,8 @@ public record FencingOrder(
         Objects.requireNonNull(reason);
         Objects.requireNonNull(who);
         if (devices.isEmpty() || timeoutMillis <= 0) {
-            throw new IllegalArgumentException(
-                    "fencing " + target + " with devices " + devices + " within " + timeoutMillis + " ms is no order");
+            throw new IllegalArgumentException("invalid request to fence " + target + " with devices " + devices
+                    + " and a timeout of " + timeoutMillis + " ms");
         }
     }
 

@@ -64,7 +64,7 @@ final class FencingRules {
         if (on) {
             boolean asked =
                     fencing.demand(order.target()).filter(d -> !d.cuts()).isPresent();
-            refuseIf(!asked || !sameLife, order.target() + " need not be switched on");
+            refuseIf(!asked || !sameLife, order.target() + " does not need to be unfenced");
         } else {
             refuseIf(
                     target.life() != Life.UNCLEAN || !sameLife,
@@ -72,10 +72,10 @@ final class FencingRules {
             Optional<String> held = fencing.held(order.target(), state.nodes().values(), order.at());
             refuseIf(held.isPresent(), held.orElse(""));
         }
-        refuseIf(state.fencings().containsKey(order.target()), order.target() + " is being fenced already");
+        refuseIf(state.fencings().containsKey(order.target()), order.target() + " is already being fenced");
         refuseIf(
                 !state.node(order.executor()).mayFence(order.executorLife()),
-                order.executor() + " cannot drive the device: it is no member in that life");
+                order.executor() + " cannot operate the device: it is not a member in that incarnation");
         ClusterState next = on && state.level() >= LogLevel.SWITCHED_ON_BY
                 ? state.withNode(SwitchedOn.begun(state, target, order.devices()))
                 : state;
@@ -86,7 +86,7 @@ final class FencingRules {
         Fencing attempt = state.fencings().get(entry.target());
         refuseIf(
                 attempt == null || !attempt.id().equals(entry.attempt()) || entry.outcome() == Fencing.Outcome.PENDING,
-                "no attempt " + entry.attempt() + " to fence " + entry.target() + " is under way");
+                "no attempt " + entry.attempt() + " to fence " + entry.target() + " is in progress");
         ClusterState next = Membership.ended(state, attempt.ended(entry.outcome(), entry.said(), entry.at()));
         if (entry.outcome() != Fencing.Outcome.CONFIRMED) {
             return next;
@@ -118,7 +118,7 @@ final class FencingRules {
     ClusterState request(Entry.FenceRequest entry) throws Refused {
         refuseIf(
                 !state.nodes().containsKey(entry.node()),
-                entry.node() + " is no node of this cluster; nodes are "
+                entry.node() + " is not a node of this cluster; nodes are "
                         + state.nodes().keySet());
         NodeRecord node = state.node(entry.node());
         Demand demand =
@@ -126,11 +126,11 @@ final class FencingRules {
         if (!demand.cuts()) {
             refuseIf(
                     node.life() == Life.UNCLEAN,
-                    entry.node() + " is to be fenced; it can be switched on when that is done");
+                    entry.node() + " is waiting to be fenced; it can be unfenced afterwards");
             return demanded(state, demand);
         }
         refuseIf(node.life() == Life.DOWN, entry.node() + " need not be fenced: it is " + node.life());
-        refuseIf(!state.fencingEnabled(), "fencing is off (stonith-enabled=false); set it to true first");
+        refuseIf(!state.fencingEnabled(), "fencing is disabled (stonith-enabled=false); set it to true first");
         ClusterState next = state.withNode(
                 node.life() == Life.UNCLEAN ? node : node.withLife(Life.UNCLEAN, "is to be fenced: " + entry.reason()));
         return demanded(next, demand);
@@ -149,7 +149,7 @@ final class FencingRules {
         NodeRecord node = state.node(entry.node());
         refuseIf(
                 node.life() != Life.UNCLEAN && node.life() != Life.UNSEEN,
-                entry.node() + " is " + node.life() + "; only a node whose state is not known is confirmed");
+                entry.node() + " is " + node.life() + "; only a node in an unknown state can be confirmed down");
         String boot = node.incarnation().map(Incarnation::boot).orElse("");
         ClusterState next = state.withNode(node.down(boot, "confirmed to be down by " + entry.who()));
         Fencing attempt = state.fencings().get(entry.node());
@@ -159,12 +159,12 @@ final class FencingRules {
                         next,
                         attempt.ended(
                                 Fencing.Outcome.OVERTAKEN,
-                                "overtaken by a confirmation by " + entry.who(),
+                                "superseded by a confirmation by " + entry.who(),
                                 entry.at()));
     }
 
     ClusterState brakeReleased(Entry.ReleaseBrake entry) throws Refused {
-        refuseIf(entry.reason().isBlank(), "the brake is released with a reason only");
+        refuseIf(entry.reason().isBlank(), "a reason is required to reset the circuit breaker");
         return state.withFencing(fencing.with(fencing.brake().released(entry.who(), entry.reason(), entry.at())));
     }
 
@@ -174,7 +174,8 @@ final class FencingRules {
     }
 
     ClusterState proved(Entry.DevicesProved entry) throws Refused {
-        refuseIf(!state.node(entry.node()).isLiving(entry.incarnation()), entry.node() + " lives another life");
+        refuseIf(
+                !state.node(entry.node()).isLiving(entry.incarnation()), entry.node() + " has a different incarnation");
         DeviceReports now = fencing.reports();
         for (DeviceReport report : entry.reports()) {
             now = now.with(report, d -> state.facts().of(new ResourceId(d)).isPresent());

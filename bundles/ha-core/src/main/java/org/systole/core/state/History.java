@@ -63,11 +63,11 @@ final class History {
     void settle(Entry.Result result) {
         ResourceRecord record = node.resources().get(result.resource());
         if (record == null) {
-            refuse(result, "nothing is known of it");
+            refuse(result, "the resource has no recorded state");
         } else if (result.intervalMillis() > 0) {
             settleRecurring(result, record);
         } else if (record.pending().filter(p -> p.id().equals(result.intent())).isEmpty()) {
-            refuse(result, "intent " + result.intent() + " is not under way");
+            refuse(result, "intent " + result.intent() + " is not pending");
         } else if (record.pending().get().intent().notice().isPresent()) {
             settleNotice(result, record, record.pending().get().intent());
         } else if (result.notRun()) {
@@ -216,7 +216,7 @@ final class History {
         boolean overtaken =
                 !record.last().equals(result.intent()) || record.pending().isPresent() || expected;
         if (overtaken || result.notRun()) {
-            refuse(result, "a later operation overtook it");
+            refuse(result, "a later operation superseded it");
             return;
         }
         boolean stopped = record.certainlyInactive() && state.level() >= LogLevel.STOPPED_MONITORS;

@@ -29,7 +29,7 @@ public record Incarnation(String uuid, String boot, long counter) {
     public static Incarnation parse(String text) {
         String[] parts = text.split("/", -1);
         if (parts.length != 3) {
-            throw new IllegalArgumentException("'" + text + "' is no incarnation (uuid/boot/counter)");
+            throw new IllegalArgumentException("'" + text + "' is not a valid incarnation (uuid/boot/counter)");
         }
         return new Incarnation(parts[0], parts[1], Long.parseLong(parts[2]));
     }

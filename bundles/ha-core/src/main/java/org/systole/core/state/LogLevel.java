@@ -105,13 +105,13 @@ public final class LogLevel {
             uses.add(new Use(TICKETS, "tickets"));
         }
         if (!state.secrets().all().isEmpty()) {
-            uses.add(new Use(SECRETS, "values of cibsecret"));
+            uses.add(new Use(SECRETS, "secrets stored with cibsecret"));
         }
         if (!state.users().all().isEmpty()) {
-            uses.add(new Use(USERS, "users of its own"));
+            uses.add(new Use(USERS, "user accounts"));
         }
         if (!state.roll().equals(Roll.NONE)) {
-            uses.add(new Use(NODES_CHANGE, "nodes or times that were changed while it ran"));
+            uses.add(new Use(NODES_CHANGE, "nodes or heartbeat timings that were changed at run time"));
         }
         if (!OptionCompatibility.misread(state).isEmpty()) {
             uses.add(new Use(RESOLVED_OPTIONS, "safety options with rules, references or newer names"));

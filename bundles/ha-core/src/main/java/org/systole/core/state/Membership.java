@@ -66,7 +66,7 @@ final class Membership {
     static String refusal(ClusterState state, Entry.Joined entry) {
         NodeRecord node = state.nodes().get(entry.node());
         if (node == null) {
-            return entry.node() + " is no node of this cluster; nodes are "
+            return entry.node() + " is not a node of this cluster; nodes are "
                     + state.nodes().keySet();
         }
         if (node.incarnation().isEmpty()) {
@@ -75,16 +75,16 @@ final class Membership {
         Incarnation known = node.incarnation().get();
         Incarnation now = entry.incarnation();
         if (!known.uuid().equals(now.uuid()) && node.life() != Life.DOWN) {
-            return "another machine calls itself " + entry.node() + ", and the one known by that name is "
+            return "another machine uses the name " + entry.node() + ", and the one known by that name is "
                     + node.life();
         }
         if (now.boot().equals(node.barredBoot())) {
-            return entry.node() + " was declared dead in this very boot; boot the machine before it can join";
+            return entry.node() + " was declared down during its current boot; reboot the machine before it can join";
         }
         boolean older = known.uuid().equals(now.uuid()) && now.counter() <= known.counter();
         if (older && !Return.isOpen(state, entry.node(), now)) {
-            return entry.node() + " is known in life " + known.counter() + " already; life " + now.counter()
-                    + " is over";
+            return entry.node() + " is already known in incarnation " + known.counter() + "; incarnation "
+                    + now.counter() + " is obsolete";
         }
         return "";
     }

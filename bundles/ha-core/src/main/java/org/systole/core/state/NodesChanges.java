@@ -23,16 +23,17 @@ public final class NodesChanges {
         return change instanceof Witness witness
                 ? Belonging.mustStay(state, witness.node()).or(() -> awaited(state, witness))
                 : underWay(state)
-                        .map(node ->
-                                node + " has not taken up the last change of the times yet; try again in a moment");
+                        .map(
+                                node -> node
+                                        + " has not applied the last change of the heartbeat timings yet; try again in a moment");
     }
 
     /** Nothing is looked for on a witness, so nothing may turn up there. */
     private static Optional<String> awaited(ClusterState state, Witness change) {
         return LiveMigration.mayArrive(state, change.node())
                 .filter(resource -> change.votesOnly())
-                .map(resource -> resource + " was being sent to " + change.node() + " and may still arrive; start "
-                        + change.node() + " once, so that it is looked for, and let it leave again");
+                .map(resource -> resource + " was being migrated to " + change.node() + " and may still arrive; start "
+                        + change.node() + " once, so that the resource is probed there, then drain it again");
     }
 
     /** A node that may run and has not taken up the cluster's times yet: only one change is reckoned with. */
@@ -73,7 +74,7 @@ public final class NodesChanges {
         NodeRecord next = state.nodes().get(change.next());
         boolean joins = !change.addresses().isEmpty();
         if (change.next().equals(change.old())) {
-            return joins ? Optional.empty() : Optional.of(change.old() + " cannot take its own place");
+            return joins ? Optional.empty() : Optional.of(change.old() + " cannot replace itself");
         }
         if (!joins) {
             return next == null
@@ -82,7 +83,7 @@ public final class NodesChanges {
                     : Optional.empty();
         }
         return next != null && !next.isAwaited()
-                ? Optional.of(change.next() + " is a node of this cluster already")
+                ? Optional.of(change.next() + " is already a node of this cluster")
                 : Optional.empty();
     }
 

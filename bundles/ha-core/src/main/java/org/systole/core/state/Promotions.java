@@ -23,8 +23,8 @@ final class Promotions {
                 .toList();
         return others.size() < allowed
                 ? Optional.empty()
-                : Optional.of("it is not certain that it is not promoted on " + words(others)
-                        + (allowed == 1 ? "" : ", and only " + allowed + " may be"));
+                : Optional.of("it may still be promoted on " + words(others)
+                        + (allowed == 1 ? "" : ", and only " + allowed + " may be promoted"));
     }
 
     private static String words(List<NodeId> nodes) {

@@ -71,7 +71,7 @@ public final class StateCodec {
     private static ClusterState read(Element e) {
         TreeMap<NodeId, NodeRecord> nodes = new TreeMap<>();
         e.children("node").map(StateCodec::readNode).forEach(n -> nodes.put(n.node(), n));
-        Element configuration = e.childOrEmpty("configuration");
+        Element configuration = EntryCodec.withoutLocations(e.childOrEmpty("configuration"));
         return new ClusterState(
                 need(e, "cluster"),
                 number(e, "term"),

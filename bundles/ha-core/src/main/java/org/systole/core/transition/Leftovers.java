@@ -66,12 +66,13 @@ public final class Leftovers {
     static Optional<String> obstacle(ClusterState state, NodeRecord node, ResourceId id, ResourceRecord record) {
         boolean left = state.facts().of(id).isEmpty() && record.pending().isEmpty() && !record.certainlyInactive();
         if (left && record.definition().isEmpty()) {
-            return Optional.of("it was deleted while it ran, and it is not known what it was started with; create it"
-                    + " again as it was, then delete it");
+            return Optional.of("it was deleted while it was running, and the parameters that it was started with are"
+                    + " unknown; create it again as it was, then delete it");
         }
         return left && !stops(node)
-                ? Optional.of("it was deleted while it ran, and the version of that node stops only what is configured;"
-                        + " create it again, stop it, then delete it, or update the node in maintenance mode")
+                ? Optional.of(
+                        "it was deleted while it was running, and that node's version stops only configured"
+                                + " resources; create it again, stop it, then delete it, or update the node in maintenance mode")
                 : Optional.empty();
     }
 

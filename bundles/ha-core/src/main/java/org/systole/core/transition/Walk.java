@@ -199,13 +199,13 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
             NodeRecord node = state.node(operation.node());
             String what = operation.operation().key() + " of " + operation.resource() + " on " + node.node();
             if (!present.contains(node.node()) || !node.online()) {
-                return Optional.of(what + " waits: the node is not in view");
+                return Optional.of(what + " is waiting: the node is not reachable");
             }
             Optional<String> agent = definition(operation)
                     .map(Definition::agent)
                     .or(() -> state.facts().of(operation.resource()).map(ResourceFacts.Fact::agent));
             if (node.agents().isEmpty()) {
-                return Optional.of(what + " waits: the node has not said which agents it has");
+                return Optional.of(what + " is waiting: the node has not reported its agents");
             }
             Optional<String> lost = Optional.ofNullable(node.resources().get(operation.resource()))
                     .flatMap(r -> Leftovers.obstacle(state, node, operation.resource(), r));
@@ -217,7 +217,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
             boolean firstProbe = operation.operation() == Action.Operation.PROBE && !probed;
             if (!firstProbe && agent.isPresent() && !AgentTemplate.covers(node.agents(), agent.get())) {
                 return Optional.of(what + " is blocked: agent " + agent.get()
-                        + " is missing there; drop its bundle into " + "the node's deploy directory");
+                        + " is missing there; copy its bundle to the node's deploy directory");
             }
             return Optional.empty();
         }

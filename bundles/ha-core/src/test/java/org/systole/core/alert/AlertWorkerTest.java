@@ -218,7 +218,7 @@ class AlertWorkerTest {
         assertThat(worker.test(alerts(), "a", true)).hasSize(2);
         assertThat(worker.test(alerts(), "carl", true)).isEmpty();
         assertThat(sent).hasSize(3);
-        assertThat(worker.test(alerts(), "", false)).extracting(Told::outcome).containsOnly("would be told");
+        assertThat(worker.test(alerts(), "", false)).extracting(Told::outcome).containsOnly("would be notified");
         assertThat(sent).hasSize(3);
     }
 

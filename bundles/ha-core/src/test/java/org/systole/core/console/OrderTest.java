@@ -23,15 +23,17 @@ class OrderTest {
     @Test
     void refusesWhatIsNoOrderAndSaysWhatIs() {
         assertThatThrownBy(() -> Order.node("node2", "explode"))
-                .hasMessage("'explode' is nothing to order here; there is: standby, online, drain, fence, reboot,"
-                        + " confirmDown, maintain, resume");
-        assertThatThrownBy(() -> Order.resource("web", "move", " ")).hasMessageContaining("to which node");
-        assertThatThrownBy(() -> Order.node("", "fence")).hasMessageContaining("needs the name");
+                .hasMessage(
+                        "'explode' is not a valid action here; valid actions: standby, online, drain, fence, reboot,"
+                                + " confirmDown, maintain, resume");
+        assertThatThrownBy(() -> Order.resource("web", "move", " ")).hasMessageContaining("specify the node to move");
+        assertThatThrownBy(() -> Order.node("", "fence")).hasMessageContaining("requires the name");
     }
 
     @Test
     void aNameCannotBecomeAnOption() {
-        assertThatThrownBy(() -> Order.node("--all", "drain")).hasMessageContaining("would be an option");
-        assertThatThrownBy(() -> Order.resource("web", "move", "--force")).hasMessageContaining("would be an option");
+        assertThatThrownBy(() -> Order.node("--all", "drain")).hasMessageContaining("would be parsed as an option");
+        assertThatThrownBy(() -> Order.resource("web", "move", "--force"))
+                .hasMessageContaining("would be parsed as an option");
     }
 }

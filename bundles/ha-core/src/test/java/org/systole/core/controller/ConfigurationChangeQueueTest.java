@@ -47,7 +47,6 @@ class ConfigurationChangeQueueTest {
         queue.decide();
 
         assertThat(members.known.takeEffects())
-                .containsExactly(
-                        NodeController.refuse(2, Requests.NOT_NOW, "node3 does not coordinate the cluster any more"));
+                .containsExactly(NodeController.refuse(2, Requests.NOT_NOW, "node3 is no longer the coordinator"));
     }
 }

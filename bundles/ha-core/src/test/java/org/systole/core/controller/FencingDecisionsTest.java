@@ -201,8 +201,8 @@ class FencingDecisionsTest {
         assertThat(decide(SELF)).isEmpty();
         assertThat(decisions.problems())
                 .containsExactly(
-                        "node3 must be fenced, but no other node is here to drive [power (stonith:strip)], and no"
-                                + " node is trusted to report its own end; start another node, or make sure that it is off and"
+                        "node3 must be fenced, but no other node is available to operate [power (stonith:strip)], and a"
+                                + " node cannot confirm its own fencing; start another node, or make sure that it is off and"
                                 + " run: stonith_admin --confirm node3");
     }
 
@@ -212,7 +212,10 @@ class FencingDecisionsTest {
         lost(NODES.get(0));
 
         assertThat(decide(NODES.get(0))).isEmpty();
-        assertThat(decisions.problems()).singleElement().asString().contains("[node2, node3] none has the driver for");
+        assertThat(decisions.problems())
+                .singleElement()
+                .asString()
+                .contains("none of the other available nodes [node2, node3] has the driver for");
     }
 
     @Test
@@ -248,8 +251,11 @@ class FencingDecisionsTest {
 
         assertThat(decide(node2)).isEmpty();
         assertThat(decide(node2)).isEmpty();
-        assertThat(decisions.problems()).singleElement().asString().startsWith("node2 is not fenced: the safety brake");
-        assertThat(announced).containsExactly("fencing waits: the safety brake holds");
+        assertThat(decisions.problems())
+                .singleElement()
+                .asString()
+                .startsWith("node2 is not fenced: the circuit breaker");
+        assertThat(announced).containsExactly("fencing is suspended by the circuit breaker");
 
         apply(new Entry.ReleaseBrake("ana", "looked at it", 101));
         assertThat(decide(node2)).isPresent();

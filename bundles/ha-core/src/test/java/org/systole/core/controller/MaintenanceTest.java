@@ -139,7 +139,7 @@ class MaintenanceTest {
         assertThat(controller.problems())
                 .singleElement()
                 .asString()
-                .contains("n2 is away", "maintenance-mode -v false");
+                .contains("n2 is absent", "maintenance-mode -v false");
     }
 
     @Test
@@ -162,7 +162,7 @@ class MaintenanceTest {
         NodeController controller = controller(NODES.get(1), effects);
         effects.addAll(controller.handle(new Event.DrainSelf(), 1003, 100));
 
-        assertThat(leaves(effects)).singleElement().asString().contains("what runs here runs on");
+        assertThat(leaves(effects)).singleElement().asString().contains("its resources keep running");
     }
 
     /** Its watchdog is stopped when it leaves, and its services run on: it must not count as reset afterwards. */

@@ -107,7 +107,7 @@ class MemberDeadlinesTest {
 
         assertThat(cluster.state().node(NODE1).online()).isTrue();
         assertThat(cluster.problems())
-                .anyMatch(problem -> problem.startsWith("node1 does not keep up with the replicated log; check"));
+                .anyMatch(problem -> problem.startsWith("node1 does not keep up with the Raft log; check"));
     }
 
     @Test

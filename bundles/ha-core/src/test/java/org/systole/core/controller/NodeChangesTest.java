@@ -96,7 +96,7 @@ class NodeChangesTest {
     void withoutAFencingDeviceItRunsNothing() {
         members = new Members(OPTIONS.formatted("true"), WORD);
         changes = new NodeChanges(members.known);
-        assertThat(((Answer.Done) answer(add(NODE4))).sentence()).contains("runs nothing until");
+        assertThat(((Answer.Done) answer(add(NODE4))).sentence()).contains("runs no resources until");
         assertThat(state().configuration().toString()).contains("name=\"standby\" value=\"on\"");
     }
 
@@ -106,7 +106,7 @@ class NodeChangesTest {
         assertThat(answer(ask(() -> changes.remove(1, verb)))).isInstanceOf(Answer.Refused.class);
         members.see(List.of(NODE1, SELF));
         assertThat(((Answer.Refused) answer(ask(() -> changes.remove(1, verb)))).sentence())
-                .contains("only a node that is certainly down");
+                .contains("only a node that is confirmed down");
         members.lost(NODE2);
         assertThat(answer(ask(() -> changes.remove(1, verb)))).isInstanceOf(Answer.Done.class);
         assertThat(state().nodes()).containsOnlyKeys(NODE1, SELF);
@@ -136,7 +136,7 @@ class NodeChangesTest {
         members = new Members(NAMED, WORD);
         changes = new NodeChanges(members.known);
         assertThat(((Answer.Refused) change(replace(NODE2, NODE4, "10.0.0.4"))).sentence())
-                .contains("node2 is present; let it leave first");
+                .contains("node2 is still a member; drain it first");
         isGone(NODE2);
         assertThat(change(replace(NODE2, NODE4, "10.0.0.4"))).isInstanceOf(Answer.Done.class);
         assertThat(state().nodes()).containsOnlyKeys(NODE1, SELF, NODE4);
@@ -156,7 +156,7 @@ class NodeChangesTest {
     @Test
     void aNewMachineMayHaveTheNameOfTheOldOne() {
         isGone(NODE2);
-        assertThat(((Answer.Refused) change(replace(NODE2, NODE2))).sentence()).contains("cannot take its own place");
+        assertThat(((Answer.Refused) change(replace(NODE2, NODE2))).sentence()).contains("cannot replace itself");
         assertThat(change(replace(NODE2, NODE2, "10.0.0.9"))).isInstanceOf(Answer.Done.class);
         assertThat(state().node(NODE2).isAwaited()).isTrue();
         assertThat(ask(changes::decide)).as("it keeps its vote").isEmpty();
@@ -170,7 +170,7 @@ class NodeChangesTest {
         isGone(NODE2);
         assertThat(((Answer.Refused) change(replace(NODE2, NODE4))).sentence()).contains("there is no node node4");
         assertThat(((Answer.Refused) change(replace(NODE2, NODE1, "10.0.0.1"))).sentence())
-                .contains("is a node of this cluster already");
+                .contains("is already a node of this cluster");
         NodeRecord before = state().node(NODE1);
         assertThat(change(replace(NODE2, NODE1))).isInstanceOf(Answer.Done.class);
         assertThat(state().node(NODE1)).isEqualTo(before);
@@ -213,7 +213,7 @@ class NodeChangesTest {
         assertThat(change(slow)).isInstanceOf(Answer.Done.class);
         assertThat(NodesChanges.certainlyOffMillis(state(), NODE1)).hasValue(35_000);
         assertThat(((Answer.Refused) change(new Pace(500, 3000))).sentence())
-                .contains("node1 has not taken up the last change");
+                .contains("node1 has not applied the last change");
 
         for (NodeId node : List.of(NODE1, NODE2, SELF)) {
             says(node, NodeRecord.WATCHDOG + 35_000, NodeRecord.pace(slow));
@@ -237,7 +237,7 @@ class NodeChangesTest {
     @Test
     void aNameThatIsTakenStaysWhereItIs() {
         NodeRecord before = state().node(NODE2);
-        assertThat(((Answer.Refused) answer(add(NODE2))).sentence()).contains("is a node of this cluster already");
+        assertThat(((Answer.Refused) answer(add(NODE2))).sentence()).contains("is already a node of this cluster");
         assertThat(state().node(NODE2)).isEqualTo(before);
     }
 

@@ -124,7 +124,8 @@ class SelfFencingTest {
 
         assertThat(watchdogs.wait(Members.NODE1)).isEmpty();
         assertThat(watchdogs.trouble(Members.NODE1))
-                .contains("node1 was lost before it knew of stonith-watchdog-timeout", "stonith_admin --confirm node1");
+                .contains(
+                        "node1 was lost before it received stonith-watchdog-timeout", "stonith_admin --confirm node1");
     }
 
     @Test
@@ -236,7 +237,7 @@ class SelfFencingTest {
         assertThat(decisions.problems())
                 .singleElement()
                 .asString()
-                .contains("No watchdog ran on node1 when it was last heard of");
+                .contains("No watchdog was running on node1 when it was last seen");
     }
 
     @Test
@@ -260,7 +261,8 @@ class SelfFencingTest {
                 .singleElement()
                 .asString()
                 .contains(
-                        "Its watchdog is not counted on: web was being sent to node1", "stonith_admin --confirm node1");
+                        "Watchdog fencing cannot be used: web was being migrated to node1",
+                        "stonith_admin --confirm node1");
     }
 
     private static TreeMap<NodeId, Walk.Fence> due() {

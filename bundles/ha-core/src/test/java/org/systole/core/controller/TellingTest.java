@@ -32,10 +32,10 @@ class TellingTest {
         Map<String, String> last = Map.of("group", "web", "member", "2");
         assertThat(say(Kind.RESOURCE_STARTED, "ip runs", first).level()).isEqualTo(Level.DEBUG);
         assertThat(say(Kind.RESOURCE_STARTED, "fs runs", last))
-                .isEqualTo(Say.info("SY-1007 fs runs, and with it all of web (9)"));
+                .isEqualTo(Say.info("SY-1007 fs runs, together with the rest of web (9)"));
         assertThat(say(Kind.RESOURCE_STOPPED, "fs stopped", last).level()).isEqualTo(Level.DEBUG);
         assertThat(say(Kind.RESOURCE_STOPPED, "ip stopped", first))
-                .isEqualTo(Say.info("SY-1008 ip stopped, and with it all of web (9)"));
+                .isEqualTo(Say.info("SY-1008 ip stopped, together with the rest of web (9)"));
         assertThat(say(Kind.RESOURCE_STARTED, "lone runs", Map.of())).isEqualTo(Say.info("SY-1007 lone runs (9)"));
     }
 

@@ -49,7 +49,7 @@ class UnfencingTest {
         unfencing.decide();
         assertThat(asked(cluster.submitted())).containsExactly("node1 on", "node2 on");
         assertThat(Admission.refusal(cluster.known.state, start(Members.NODE1)))
-                .hasValueSatisfying(why -> assertThat(why).contains("have not switched it on yet"));
+                .hasValueSatisfying(why -> assertThat(why).contains("has not been unfenced yet"));
 
         assertThat(awaited(cluster)).as("plans reckon with it").containsExactly("node1", "node2");
 
@@ -123,7 +123,7 @@ class UnfencingTest {
         if (attempt == null) {
             assertThat(unfencing.holds(start(Members.NODE1))).isFalse();
             assertThat(Admission.refusal(members.known.state, start(Members.NODE1)))
-                    .hasValueSatisfying(why -> assertThat(why).doesNotContain("switched"));
+                    .hasValueSatisfying(why -> assertThat(why).doesNotContain("unfenced"));
             return List.of();
         }
         assertThat(unfencing.holds(start(Members.NODE1))).isTrue();

@@ -134,7 +134,7 @@ class OperationRunnerTest {
         assertThat(outcome(submit("ocf:x:Broken", Operation.START, "a")).result())
                 .satisfies(r -> assertThat(r.status()).isEqualTo(Status.GENERIC_ERROR))
                 .satisfies(r ->
-                        assertThat(r.reason()).contains("ocf:x:Broken ended with java.lang.IllegalStateException"));
+                        assertThat(r.reason()).contains("ocf:x:Broken failed with java.lang.IllegalStateException"));
         assertThat(outcome(submit("ocf:x:Unlinked", Operation.START, "b"))
                         .result()
                         .reason())
@@ -292,7 +292,7 @@ class OperationRunnerTest {
         time.advance(Duration.ofMillis(1));
 
         assertThat(outcome(start).end()).isEqualTo(End.TIMED_OUT);
-        assertThat(outcome(start).result().reason()).contains("no answer from agent ocf:x:Y within 20000 ms");
+        assertThat(outcome(start).result().reason()).contains("no response from agent ocf:x:Y within 20000 ms");
         agent.awaitInside();
     }
 
@@ -320,7 +320,7 @@ class OperationRunnerTest {
         assertThat(outcome(start).end()).isEqualTo(End.TIMED_OUT);
         assertThat(outcome(start).took()).isEqualTo(LIMIT);
         assertThat(outcome(start).result().reason())
-                .startsWith("no answer from agent ocf:x:Sleeper within 20000 ms; load ")
+                .startsWith("no response from agent ocf:x:Sleeper within 20000 ms; load ")
                 .contains("processes: ")
                 .contains(" sleep ");
     }
@@ -340,7 +340,7 @@ class OperationRunnerTest {
 
         assertThat(outcome(stop).end()).isEqualTo(End.TIMED_OUT);
         assertThat(outcome(stop).result().reason())
-                .isEqualTo("not begun: the start of a, given up at its time limit, still hangs in agent ocf:x:Y");
+                .isEqualTo("not started: the start of a, which timed out, still hangs in agent ocf:x:Y");
         agent.awaitInside("start a");
     }
 

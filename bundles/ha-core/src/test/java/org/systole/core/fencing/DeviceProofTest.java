@@ -89,7 +89,7 @@ class DeviceProofTest {
                 .orElseThrow();
 
         assertThat(proof.nodes()).containsExactly(CLUSTER.get(0));
-        assertThat(proof.said()).startsWith("unverified, it cannot be read");
+        assertThat(proof.said()).startsWith("unverified, the device's state cannot be read");
     }
 
     @Test

@@ -37,7 +37,7 @@ class FencingParameterRuleTest {
                 .satisfies(f -> assertThat(f.toString())
                         .startsWith("cib.xml:4:")
                         .contains(
-                                "error [fencing-parameter-unknown] fencing device pdu: parameter swich=2 is unknown",
+                                "error [fencing-parameter-unknown] fence device pdu: parameter swich=2 is unknown",
                                 "did you mean 'switch'?"));
     }
 

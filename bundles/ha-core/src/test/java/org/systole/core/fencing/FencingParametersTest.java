@@ -31,11 +31,12 @@ class FencingParametersTest {
             assertThat(p.unknown()).isTrue();
             assertThat(p)
                     .hasToString("parameter swich=2 is unknown to strip; did you mean 'switch'?"
-                            + " It knows ip, login_timeout, password, switch");
+                            + " Valid parameters: ip, login_timeout, password, switch");
         });
         assertThat(problems("colour", "red"))
                 .singleElement()
-                .hasToString("parameter colour=red is unknown to strip; It knows ip, login_timeout, password, switch");
+                .hasToString(
+                        "parameter colour=red is unknown to strip; Valid parameters: ip, login_timeout, password, switch");
     }
 
     @ParameterizedTest
@@ -73,8 +74,9 @@ class FencingParametersTest {
     void aMisspeltParameterOfTheClusterIsNamed() {
         assertThat(problems("pcmk_host_mpa", "node1:1"))
                 .singleElement()
-                .hasToString("parameter pcmk_host_mpa=node1:1 is unknown to the cluster, which reads all pcmk_*;"
-                        + " did you mean 'pcmk_host_map'?");
+                .hasToString(
+                        "parameter pcmk_host_mpa=node1:1 is unknown to the cluster, which handles all pcmk_* parameters;"
+                                + " did you mean 'pcmk_host_map'?");
     }
 
     @Test

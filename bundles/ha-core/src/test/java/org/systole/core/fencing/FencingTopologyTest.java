@@ -98,7 +98,7 @@ class FencingTopologyTest {
                 Map.of());
 
         assertThat(ids(levels)).containsExactly("pdu-b");
-        assertThat(levels.unusable()).singleElement().asString().contains("level 1 of node1 is left out");
+        assertThat(levels.unusable()).singleElement().asString().contains("level 1 of node1 is skipped");
     }
 
     @Test

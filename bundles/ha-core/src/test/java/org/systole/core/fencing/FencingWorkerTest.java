@@ -180,7 +180,7 @@ class FencingWorkerTest {
 
     @Test
     void aWatchdogIsBelievedAfterTheWholeTime() throws Exception {
-        assertThat(outcome(awaitWatchdog(150, () -> true))).startsWith("CONFIRMED: its watchdog has reset it");
+        assertThat(outcome(awaitWatchdog(150, () -> true))).startsWith("CONFIRMED: reset by its watchdog");
     }
 
     @Test
@@ -188,7 +188,7 @@ class FencingWorkerTest {
         AtomicInteger asked = new AtomicInteger();
 
         assertThat(outcome(awaitWatchdog(3_600_000, () -> asked.incrementAndGet() != 2)))
-                .startsWith("FAILED: not waited for to the end");
+                .startsWith("FAILED: the wait for the watchdog was aborted");
     }
 
     private static String outcome(CompletableFuture<String> future) throws Exception {
@@ -201,7 +201,7 @@ class FencingWorkerTest {
 
         assertThat(worker.reach(misspelt, LIMIT).orElseThrow())
                 .contains("parameter nam=7 is unknown to strip", "crm_verify");
-        assertThat(outcome(fence("node2", "off", misspelt))).startsWith("FAILED: the device was not asked");
+        assertThat(outcome(fence("node2", "off", misspelt))).startsWith("FAILED: the device was not contacted");
         assertThat(strip.asked).isEmpty();
     }
 
@@ -219,7 +219,7 @@ class FencingWorkerTest {
 
     @Test
     void aRebootIsConfirmedWhenOffIsReadAndSwitchesOnAfterwards() throws Exception {
-        assertThat(outcome(fence("node2", "reboot", PDU))).isEqualTo("CONFIRMED: read back: {2=OFF}");
+        assertThat(outcome(fence("node2", "reboot", PDU))).isEqualTo("CONFIRMED: read back: plug 2 is off");
 
         await().atMost(LIMIT).until(() -> strip.asked.size() == 2);
         assertThat(strip.asked).containsExactly("pdu OFF 2", "pdu ON 2");
@@ -246,9 +246,10 @@ class FencingWorkerTest {
     @Test
     void whatIsNoLongerWantedIsNotBegun() throws Exception {
         mayCut = false;
-        assertThat(outcome(fence("node2", "reboot", PDU))).startsWith("FAILED: not begun: it is no longer wanted");
+        assertThat(outcome(fence("node2", "reboot", PDU))).startsWith("FAILED: not started: no longer needed");
         overtaken = true;
-        assertThat(outcome(fence("node2", "reboot", PDU))).isEqualTo("FAILED: not begun: a later attempt has the say");
+        assertThat(outcome(fence("node2", "reboot", PDU)))
+                .isEqualTo("FAILED: not started: superseded by a later attempt");
 
         assertThat(strip.asked).isEmpty();
     }
@@ -263,7 +264,7 @@ class FencingWorkerTest {
         mayCut = false;
 
         assertThat(strip.interrupted.await(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(outcome(outcome)).isEqualTo("UNKNOWN: stopped: it was no longer wanted");
+        assertThat(outcome(outcome)).isEqualTo("UNKNOWN: cancelled: no longer needed");
     }
 
     @Test
@@ -280,7 +281,7 @@ class FencingWorkerTest {
     @Test
     void allDevicesOfALevelAreOffBeforeAnyIsOnAgain() throws Exception {
         assertThat(outcome(fence("node2", "reboot", PDU, OTHER)))
-                .isEqualTo("CONFIRMED: pdu: read back: {2=OFF}; other: read back: {2=OFF}");
+                .isEqualTo("CONFIRMED: pdu: read back: plug 2 is off; other: read back: plug 2 is off");
 
         await().atMost(LIMIT).until(() -> strip.asked.size() == 4);
         assertThat(strip.asked.subList(0, 2)).containsExactlyInAnyOrder("pdu OFF 2", "other OFF 2");
@@ -292,13 +293,13 @@ class FencingWorkerTest {
         strip.refuses = "other";
 
         assertThat(outcome(fence("node2", "reboot", PDU, OTHER)))
-                .isEqualTo("UNKNOWN: pdu: read back: {2=OFF}; other: refused");
+                .isEqualTo("UNKNOWN: pdu: read back: plug 2 is off; other: refused");
         assertThat(strip.asked).containsExactlyInAnyOrder("pdu OFF 2", "other OFF 2", "other OFF 2");
     }
 
     @Test
     void switchesANodeOnAndReadsThatBack() throws Exception {
-        assertThat(outcome(fence("node2", "on", PDU))).isEqualTo("CONFIRMED: read back: {2=ON}");
+        assertThat(outcome(fence("node2", "on", PDU))).isEqualTo("CONFIRMED: read back: plug 2 is on");
     }
 
     @Test

@@ -19,7 +19,7 @@ class MachineResetTest {
         String said = new MachineReset(trigger).now("a test");
 
         assertThat(trigger).hasContent("b");
-        assertThat(said).contains("still runs");
+        assertThat(said).contains("is still running");
     }
 
     @Test

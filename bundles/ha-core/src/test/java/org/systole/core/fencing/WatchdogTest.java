@@ -104,7 +104,7 @@ class WatchdogTest {
     void oneThatCannotBeStoppedIsNamedWhenItBeginsAndWhenTheNodeLeaves() throws IOException {
         Path device = Files.createFile(directory.resolve("watchdog"));
         Watchdog watchdog = watchdog(device, true);
-        assertThat(watchdog.noWayOut()).contains("cannot be stopped", "nowayout", "10 s after this node has left");
+        assertThat(watchdog.noWayOut()).contains("cannot be stopped", "nowayout", "10 s after this node has stopped");
         watchdog.feed();
         assertThat(watchdog.guards()).isTrue();
         assertThat(watchdog.problem()).isEmpty();

@@ -114,7 +114,7 @@ class AgentAttributesTest {
                 .take(new Verb.TakeAttribute(OTHER, "score", Optional.of("-INFINITY"), "agent", Optional.empty()))
                 .join();
 
-        assertThat(((Answer.Done) answer).warnings()).singleElement().asString().contains("of node2 does not count");
+        assertThat(((Answer.Done) answer).warnings()).singleElement().asString().contains("for node2 is ignored");
         assertThat(asked).isEmpty();
         assertThat(attributes.seen().get(OTHER)).isEmpty();
     }

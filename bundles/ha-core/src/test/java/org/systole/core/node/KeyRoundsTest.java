@@ -79,7 +79,7 @@ class KeyRoundsTest {
         look(3);
         assertThat(rounds.problems()).singleElement().satisfies(text -> assertThat(text)
                 .startsWith(file + ":2: key 1 is another one than the key 1 in use")
-                .endsWith("Until that is mended n1 goes on with keys [1], sending with 1")
+                .endsWith("Until that is fixed, n1 continues to use keys [1], sending with 1")
                 .doesNotContain(SECRET));
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));

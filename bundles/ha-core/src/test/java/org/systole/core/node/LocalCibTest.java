@@ -126,7 +126,7 @@ class LocalCibTest {
         assertThat(text()).isEqualTo(good);
         assertThat(reports).hasSize(1);
         assertThat(reports.get(0))
-                .contains(copy().toString(), "changed by somebody else", "cibadmin")
+                .contains(copy().toString(), "modified outside the cluster", "cibadmin")
                 .doesNotContain("\n");
         look();
         Files.delete(copy());
@@ -145,7 +145,7 @@ class LocalCibTest {
         restart();
         local.look();
         assertThat(reports).hasSize(1);
-        assertThat(reports.get(0)).contains(copy().toString(), "edited, or torn", "from the log");
+        assertThat(reports.get(0)).contains(copy().toString(), "edited, or only partly written", "from the Raft log");
         look();
         assertThat(Files.readAllBytes(copy())).isEqualTo(good);
         restart();
@@ -179,7 +179,7 @@ class LocalCibTest {
         look();
         assertThat(reports).hasSize(1);
         assertThat(reports.get(0))
-                .contains(base.resolve("cib.xml").toString(), "7.4.0", "not used", "cibadmin --replace -x");
+                .contains(base.resolve("cib.xml").toString(), "7.4.0", "is ignored", "cibadmin --replace -x");
         assertThat(local.problems()).isEqualTo(reports);
         assertThat(text()).isEqualTo(before);
         Files.delete(base.resolve("cib.xml"));
@@ -193,7 +193,7 @@ class LocalCibTest {
         look();
         look();
         assertThat(reports).hasSize(1);
-        assertThat(reports.get(0)).contains("could not be brought up to date", "does not depend on it");
+        assertThat(reports.get(0)).contains("could not be updated", "cluster operation is not affected");
         Files.createDirectories(base.resolve("var"));
         look();
         assertThat(text()).contains("<cib");

@@ -48,6 +48,6 @@ class OutlivingTest {
 
         assertThatThrownBy(() -> outliving.giveUp(new TreeSet<>(Set.of(JOINED)), "root test"))
                 .isInstanceOf(LostMajority.Refused.class)
-                .hasMessageContaining("node4 is here");
+                .hasMessageContaining("node4 is still reachable");
     }
 }

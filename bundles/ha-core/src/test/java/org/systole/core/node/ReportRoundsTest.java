@@ -79,9 +79,9 @@ class ReportRoundsTest {
                     .as(parts.get(new NodeId(node)).trouble())
                     .anyMatch(file -> file.name().equals("ha.cf"));
         }
-        assertThat(parts.get(new NodeId("n3")).trouble()).isEqualTo("it sent nothing whole within 8 s");
-        assertThat(parts.get(new NodeId("n4")).trouble()).isEqualTo("it wants to send 0 bytes");
-        assertThat(parts.get(new NodeId("n5")).trouble()).isEqualTo("its answer has 3 bytes");
+        assertThat(parts.get(new NodeId("n3")).trouble()).isEqualTo("it did not send a complete response within 8 s");
+        assertThat(parts.get(new NodeId("n4")).trouble()).isEqualTo("it announced an invalid size of 0 bytes");
+        assertThat(parts.get(new NodeId("n5")).trouble()).isEqualTo("its response has an invalid length of 3 bytes");
         assertThat(parts.get(new NodeId("n6")).trouble()).isEqualTo("n6 is not in this node's view");
     }
 }

@@ -155,9 +155,9 @@ class RunningNodeTest {
         assertThat(node.snapshot().problems()).anySatisfy(problem -> assertThat(problem)
                 .contains(
                         "no quorum",
-                        "no space is left for the log",
+                        "no space is left for the Raft log",
                         base.resolve("var").toString(),
-                        "make space"));
+                        "free some space"));
         assertThat(node.left().toCompletableFuture()).isNotDone();
         assertThat(demo.running).as("no-quorum-policy=freeze leaves it alone").isTrue();
 
@@ -235,7 +235,7 @@ class RunningNodeTest {
 
         Answer inVain = node.submit(mode("off", false), Duration.ofSeconds(1)).get(90, TimeUnit.SECONDS);
         assertThat(inVain).isInstanceOf(Answer.Refused.class);
-        assertThat(((Answer.Refused) inVain).sentence()).contains("nothing was changed", "within 1 s", "nobody leads");
+        assertThat(((Answer.Refused) inVain).sentence()).contains("nothing was changed", "within 1 s", "has no leader");
 
         var answer = node.submit(mode("on", false), LONG);
         assertThat(answer).isNotDone();
@@ -287,7 +287,7 @@ class RunningNodeTest {
         LocalAgents.Outcome managed = byHand(ResourceAgent.Operation.START);
         assertThat(managed.end()).isEqualTo(LocalAgents.End.REFUSED);
         assertThat(managed.reason())
-                .contains("elsewhere meanwhile", "crm_resource -r web --meta -p maintenance -v true");
+                .contains("elsewhere at the same time", "crm_resource -r web --meta -p maintenance -v true");
 
         Element maintenance = Xml.parse(
                 "test",

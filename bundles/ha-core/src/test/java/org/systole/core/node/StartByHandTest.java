@@ -118,7 +118,8 @@ class StartByHandTest {
     @Test
     void itMustNotWhileItRunsElsewhere() {
         probed(THERE, 0);
-        assertThat(start().refusal()).hasValueSatisfying(why -> assertThat(why).contains("there", "stop there before"));
+        assertThat(start().refusal())
+                .hasValueSatisfying(why -> assertThat(why).contains("there", "must stop there first"));
     }
 
     @Test
@@ -130,6 +131,6 @@ class StartByHandTest {
     @Test
     void ofTwoOperatorsOneIsRefused() {
         apply(new Entry.SetAttribute(THERE, "systole:private:by-hand-web", Optional.of("1"), 102));
-        assertThat(start().refusal()).contains("somebody is doing the same on there");
+        assertThat(start().refusal()).contains("the same manual operation is in progress on there");
     }
 }

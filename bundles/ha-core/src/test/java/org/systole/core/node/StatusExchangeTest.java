@@ -129,7 +129,7 @@ class StatusExchangeTest {
         rounds(MemberProgress.MAX_ROUNDS);
 
         assertThat(events).containsExactly(new Event.MembersBehind(new TreeSet<>(List.of(second.name))));
-        assertThat(second.shown()).singleElement().asString().contains("the coordinator n1 does not answer n2");
+        assertThat(second.shown()).singleElement().asString().contains("the coordinator n1 does not respond to n2");
         second.connected = true;
         rounds(2);
         assertThat(events).endsWith(new Event.MembersBehind(new TreeSet<>()));

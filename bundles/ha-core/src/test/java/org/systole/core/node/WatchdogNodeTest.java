@@ -85,7 +85,7 @@ class WatchdogNodeTest {
         begin(base);
         await().atMost(LONG).until(() -> !node.snapshot().problems().isEmpty());
         assertThat(node.snapshot().problems()).singleElement().satisfies(problem -> assertThat(problem)
-                .contains("watchdog " + base, "cannot be opened", "nobody counts on it"));
+                .contains("watchdog " + base, "cannot be opened", "it is not used for fencing"));
         await().atMost(LONG).until(() -> node.snapshot().agents().containsKey(SELF));
         assertThat(isCountedOn()).isFalse();
     }

@@ -93,9 +93,9 @@ class WelcomeTest {
         Welcome welcome = welcome(Optional.of(PLACE));
         assertThat(welcome.objection(C, LogLevel.NEWEST)).isEmpty();
         assertThat(welcome.objection(new NodeId("x"), LogLevel.NEWEST).orElseThrow())
-                .contains("this invitation is for c, in the place of b, but the machine is called x");
+                .contains("this invitation is for c, as a replacement for b, but this machine is named x");
         assertThat(welcome(Optional.empty()).objection(A, LogLevel.NEWEST).orElseThrow())
-                .contains("the cluster has a node a already", "systole replace a");
+                .contains("the cluster already has a node a", "systole replace a");
         assertThat(welcome(Optional.of(new Replace(B, B, List.of(), false))).objection(B, LogLevel.NEWEST))
                 .as("new hardware under the old name")
                 .isEmpty();

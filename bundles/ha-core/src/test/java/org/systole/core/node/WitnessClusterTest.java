@@ -210,7 +210,7 @@ class WitnessClusterTest {
         await().atMost(LONG).until(() -> !left.snapshot().quorate());
         TreeSet<NodeId> lost = new TreeSet<>(Set.of(first, WITNESS));
         assertThatThrownBy(() -> left.lostMajority().giveUp(new TreeSet<>(Set.of(first)), "root test"))
-                .hasMessageContaining("[w] are not here either");
+                .hasMessageContaining("[w] are also unreachable");
         assertThat(left.snapshot().quorate()).isFalse();
 
         left.lostMajority().giveUp(lost, "root test");

@@ -43,7 +43,7 @@ class PartsTest {
         assertThat(parts.answer(PreparedParts.fetch(ready, 0)))
                 .failsWithin(java.time.Duration.ofSeconds(10))
                 .withThrowableThat()
-                .withMessageContaining("ask again");
+                .withMessageContaining("try again");
     }
 
     @Test
@@ -122,7 +122,7 @@ class PartsTest {
                 .orElseThrow();
         assertThat(new String(kept.content(), StandardCharsets.UTF_8))
                 .startsWith("(")
-                .contains("have no room", "line 19999 ")
+                .contains("are omitted because of the size limit", "line 19999 ")
                 .doesNotContain("line 0 ");
     }
 

@@ -44,7 +44,7 @@ class BrakeTest {
         fence("n4", 1002);
 
         assertThat(cluster.last().text())
-                .contains("n4 is not fenced: the safety brake holds", "[n2, n3]", "1970-01-01T00:26:40Z")
+                .contains("n4 is not fenced: the circuit breaker has tripped", "[n2, n3]", "1970-01-01T00:26:40Z")
                 .contains("stonith_admin --release-brake");
         assertThat(cluster.node("n4").life()).isEqualTo(Life.UNCLEAN);
     }

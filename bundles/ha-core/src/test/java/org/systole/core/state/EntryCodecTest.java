@@ -43,6 +43,18 @@ class EntryCodecTest {
         }
     }
 
+    @Test
+    void aDecodedConfigurationHasNoLocationsInsideTheEntry() {
+        Element cib = Element.of("cib").withChildren(List.of(Element.of("configuration")));
+
+        Entry decoded = EntryCodec.decode(EntryCodec.encode(new Entry.Configure(cib, "root", "cibadmin", "", 100)));
+
+        Element request = ((Entry.Configure) decoded).patch();
+        assertThat(Stream.concat(Stream.of(request), request.descendants()))
+                .extracting(Element::location)
+                .containsExactly(Element.Location.NONE, Element.Location.NONE);
+    }
+
     private static String randomText(Random random) {
         StringBuilder text = new StringBuilder();
         for (int left = random.nextInt(30); left > 0; left--) {

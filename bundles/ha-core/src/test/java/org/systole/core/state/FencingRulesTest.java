@@ -140,7 +140,7 @@ class FencingRulesTest {
     void anUnknownNodeIsRefusedWithTheNamesThereAre() {
         cluster.apply(new Entry.FenceRequest(new NodeId("n9"), "off", "ana", "", 100));
 
-        assertThat(cluster.last().text()).isEqualTo("n9 is no node of this cluster; nodes are [n1, n2, n3]");
+        assertThat(cluster.last().text()).isEqualTo("n9 is not a node of this cluster; nodes are [n1, n2, n3]");
     }
 
     @Test

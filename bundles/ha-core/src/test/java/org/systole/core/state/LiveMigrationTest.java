@@ -54,9 +54,9 @@ class LiveMigrationTest {
         cluster.migrate("migrate_to", "web", "n1", "n2");
         assertKnown(Known.STARTED, Known.ARRIVING);
         assertRefused("start", "n3", "n1");
-        assertRefused("start", "n2", "n1 is sending it there");
-        assertRefused("monitor", "n2", "n1 is sending it there");
-        assertRefused("stop", "n2", "n1 is sending it there");
+        assertRefused("start", "n2", "n1 is migrating it there");
+        assertRefused("monitor", "n2", "n1 is migrating it there");
+        assertRefused("stop", "n2", "n1 is migrating it there");
 
         cluster.result("web", "n1", 0);
         assertKnown(Known.SENT, Known.ARRIVING);
@@ -85,10 +85,11 @@ class LiveMigrationTest {
                 .fenced("n2", Fencing.Outcome.CONFIRMED);
         NodesChange witness = new NodesChange.Witness(new NodeId("n2"), true);
 
-        assertThat(NodesChanges.refusal(cluster.state(), witness).orElse("")).contains("web is still being sent to n2");
+        assertThat(NodesChanges.refusal(cluster.state(), witness).orElse(""))
+                .contains("web is still being migrated to n2");
         assertThat(Belonging.mustStay(cluster.state(), new NodeId("n2")).orElse(""))
                 .as("nor is it removed: what is recorded of the delivery needs it")
-                .contains("web is still being sent to n2");
+                .contains("web is still being migrated to n2");
         cluster.result("web", "n1", 0).joined("n2", life("n2", 2, 2)).absent("web", "n2");
         cluster.lost("n2").fencing("n2", "n1").fenced("n2", Fencing.Outcome.CONFIRMED);
         assertThat(NodesChanges.refusal(cluster.state(), witness)).isEmpty();
@@ -98,14 +99,15 @@ class LiveMigrationTest {
     void isSentOnlyWhereItIsCertainlyAbsentAndFromWhereItRuns() {
         assertThat(cluster.migrate("migrate_to", "web", "n2", "n3").last().text())
                 .contains("migrate_to of web on n2 refused", "STOPPED");
-        assertThat(cluster.migrate("migrate_to", "web", "n1", "").last().text()).contains("not known which other node");
+        assertThat(cluster.migrate("migrate_to", "web", "n1", "").last().text())
+                .contains("the other node of the migration is unknown");
         assertThat(cluster.migrate("migrate_to", "web", "n1", "n9").last().text())
-                .contains("n9, which is no other online node");
+                .contains("n9, which is not another online node");
         assertThat(cluster.migrate("migrate_to", "web", "n1", "n1").last().accepted())
                 .isFalse();
         cluster.intent("monitor", "web", "n2");
         assertThat(cluster.migrate("migrate_to", "web", "n1", "n2").last().text())
-                .contains("that is changing");
+                .contains("with an operation pending");
         cluster.result("web", "n2", 7).joined("n3", life("n3", 1, 2));
         assertThat(cluster.migrate("migrate_to", "web", "n1", "n2").last().text())
                 .as("n3 has not been probed in its new life")
@@ -118,7 +120,7 @@ class LiveMigrationTest {
     @Test
     void isReceivedOnlyWhereItWasSent() {
         assertThat(cluster.migrate("migrate_from", "web", "n2", "n1").last().text())
-                .contains("n1 has not sent it there");
+                .contains("n1 has not migrated it there");
         sent();
         assertThat(cluster.migrate("migrate_from", "web", "n3", "n1").last().accepted())
                 .isFalse();
@@ -134,14 +136,14 @@ class LiveMigrationTest {
     void copiesOfACloneAreSentBesideOthersOnceAllNodesKnowHow() {
         cluster.absent("every", "n1", "n2", "n3").started("every", "n1").started("every", "n3");
         assertThat(cluster.migrate("migrate_to", "every", "n1", "n2").last().text())
-                .contains("not all nodes are of a version");
+                .contains("not all nodes run a version");
         cluster.knowing(LogLevel.COPIES_MIGRATE);
 
         assertThat(cluster.migrate("migrate_to", "every", "n1", "n3").last().text())
                 .as("there is one already")
                 .contains("on n3 it is STARTED");
         cluster.migrate("migrate_to", "every", "n1", "n2");
-        assertThat(cluster.intent("start", "every", "n2").last().text()).contains("n1 is sending it there");
+        assertThat(cluster.intent("start", "every", "n2").last().text()).contains("n1 is migrating it there");
         assertThat(cluster.migrate("migrate_to", "every", "n3", "n2").last().text())
                 .contains("on n2 it is ARRIVING");
         cluster.result("every", "n1", 0)
@@ -220,7 +222,7 @@ class LiveMigrationTest {
         @Test
         void nothingIsAskedOfItsNextLifeWhileItIsStillBeingSentThere() {
             cluster.migrate("migrate_to", "web", "n1", "n2").joined("n2", life("n2", 2, 2));
-            assertRefused("monitor", "n2", "n1 is sending it there");
+            assertRefused("monitor", "n2", "n1 is migrating it there");
 
             cluster.result("web", "n1", 0);
 
@@ -235,7 +237,7 @@ class LiveMigrationTest {
         @Test
         void theTargetIsProbed() {
             cluster.migrate("migrate_to", "web", "n1", "n2").lost("n1");
-            assertRefused("monitor", "n2", "n1 is sending it there");
+            assertRefused("monitor", "n2", "n1 is migrating it there");
 
             cluster.fencing("n1", "n3").fenced("n1", Fencing.Outcome.CONFIRMED);
 

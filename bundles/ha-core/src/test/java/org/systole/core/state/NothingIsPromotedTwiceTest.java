@@ -36,7 +36,7 @@ class NothingIsPromotedTwiceTest {
     @Test
     void noOtherCopyIsPromotedBesideIt() {
         promoted("n1");
-        refused("n2", "not promoted on n1");
+        refused("n2", "may still be promoted on n1");
 
         done("demote", "n1", 0);
         promoted("n2");

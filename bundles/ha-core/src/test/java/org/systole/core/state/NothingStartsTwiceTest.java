@@ -20,13 +20,14 @@ class NothingStartsTwiceTest {
         StateBuilder cluster =
                 StateBuilder.cluster("n1", "n2", "n3").joined("n1").joined("n2").joined("n3");
         cluster.absent("web", "n1", "n2").intent("start", "web", "n1");
-        assertThat(cluster.last().text()).contains("n3 (ONLINE, UNHEARD): a probe has to answer before");
+        assertThat(cluster.last().text()).contains("n3 (ONLINE, UNHEARD): a probe must complete first");
 
         cluster.absent("web", "n3").started("web", "n2").intent("start", "web", "n1");
-        assertThat(cluster.last().text()).contains("n2 (ONLINE, STARTED): it has to stop there before");
+        assertThat(cluster.last().text()).contains("n2 (ONLINE, STARTED): it must stop there first");
 
         cluster.lost("n2").intent("start", "web", "n1");
-        assertThat(cluster.last().text()).contains("n2 (UNCLEAN): that has to be fenced", "stonith_admin --confirm n2");
+        assertThat(cluster.last().text())
+                .contains("n2 (UNCLEAN): that node must be fenced", "stonith_admin --confirm n2");
     }
 
     @Test

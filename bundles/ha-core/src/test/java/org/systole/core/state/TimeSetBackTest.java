@@ -77,7 +77,7 @@ class TimeSetBackTest {
         cluster.lost("n4").fencing("n4", "n1", "reboot", NOW + 1).fenced("n4", Outcome.CONFIRMED, NOW + 1);
 
         cluster.lost("n5").fencing("n5", "n1", "reboot", NOW + 400);
-        assertThat(cluster.last().text()).contains("the safety brake holds");
+        assertThat(cluster.last().text()).contains("the circuit breaker has tripped");
         cluster.fencing("n5", "n1", "reboot", NOW + 501);
         assertThat(cluster.last().accepted()).isTrue();
     }

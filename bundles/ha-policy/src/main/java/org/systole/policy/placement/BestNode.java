@@ -97,7 +97,7 @@ final class BestNode {
                 best,
                 "TIE-BREAK",
                 "",
-                "nodes " + names(equal) + " score the same (" + Score.text(high) + "); " + best.id()
+                "nodes " + names(equal) + " have the same score (" + Score.text(high) + "); " + best.id()
                         + " has the fewest resources or comes first");
         equal.stream()
                 .filter(n -> n.index() != best.index() && instance.role(n.id()) != Role.STOPPED)
@@ -168,8 +168,8 @@ final class BestNode {
                     node,
                     "TIE-BREAK",
                     other.value(),
-                    "it moves to node " + best.id() + " for balance, as " + other + " is also on node " + node.id()
-                            + "; resource-stickiness would keep it there");
+                    "it moves to node " + best.id() + " to balance the load, as " + other + " is also on node "
+                            + node.id() + "; resource-stickiness would keep it there");
         }
     }
 

@@ -300,16 +300,17 @@ final class CloneAssigner {
             return; // a copy on a node that is lost stops because of that
         }
         if (left <= 0) {
-            limited(copy, "clone-max", "there are already as many copies as clone-max allows");
+            limited(copy, "clone-max", "the clone already has as many instances as clone-max allows");
         }
         if (full) {
-            String sentence = "node " + home.id() + " already has as many copies as clone-node-max allows";
+            String sentence = "node " + home.id() + " already has as many instances as clone-node-max allows";
             limited(copy, "clone-node-max", sentence);
         }
     }
 
     private void limited(RuntimeResource copy, String limit, String sentence) {
-        copy.hosted().forEach(i -> causes.note(i, null, "CLONE-MAX", limit, i.id() + " is too many: " + sentence));
+        copy.hosted()
+                .forEach(i -> causes.note(i, null, "CLONE-MAX", limit, i.id() + " exceeds the limit: " + sentence));
     }
 
     /** Gives the copy a node with room, or none; returns how many places it took. */

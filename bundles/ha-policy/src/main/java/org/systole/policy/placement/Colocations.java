@@ -151,7 +151,8 @@ final class Colocations {
                         "COLOCATION",
                         bound(instance),
                         gain,
-                        "what goes with " + instance.id() + " gives node " + node.id() + " " + Score.text(gain));
+                        "resources colocated with " + instance.id() + " give node " + node.id() + " "
+                                + Score.text(gain));
             }
         }
     }
@@ -228,7 +229,8 @@ final class Colocations {
                     "COLOCATION",
                     link.responsible(),
                     Score.MINUS_INFINITY,
-                    link.dependent().id() + " must be where " + link.primary().id() + " is, which is nowhere");
+                    link.dependent().id() + " must be colocated with "
+                            + link.primary().id() + ", which is not assigned to any node");
         }
     }
 
@@ -353,8 +355,8 @@ final class Colocations {
     }
 
     private static String sentence(ResolvedColocation link, NodeStatus node) {
-        return link.dependent().id() + (link.apart() ? " should not be" : " goes") + " where "
-                + link.primary().id() + " is, on node " + node.id() + " (" + link.object() + ")";
+        return link.dependent().id() + (link.apart() ? " should not be colocated" : " is colocated") + " with "
+                + link.primary().id() + " on node " + node.id() + " (" + link.object() + ")";
     }
 
     /** Whether it must be so; into what is on a remote node, only the member that reaches the node can reach. */

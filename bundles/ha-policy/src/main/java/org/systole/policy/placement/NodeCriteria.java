@@ -51,7 +51,7 @@ final class NodeCriteria {
                         "NODE-HEALTH",
                         "node-health-strategy",
                         score,
-                        "the health of node " + node.id() + " is worth " + Score.text(score));
+                        "the health of node " + node.id() + " adds a score of " + Score.text(score));
             }
         }
         return scores;

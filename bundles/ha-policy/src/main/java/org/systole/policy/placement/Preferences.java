@@ -113,7 +113,7 @@ final class Preferences {
                     "LOCATION",
                     "symmetric-cluster",
                     Score.MINUS_INFINITY,
-                    "the cluster allows a node only where a location constraint names it (symmetric-cluster=false)");
+                    "a resource can run only on nodes that a location constraint allows (symmetric-cluster=false)");
         }
     }
 
@@ -212,7 +212,7 @@ final class Preferences {
                         "LOCATION",
                         location.id(),
                         Score.MINUS_INFINITY,
-                        "resource-discovery=exclusive of " + location.id() + " leaves node " + node.id() + " out");
+                        "resource-discovery=exclusive of " + location.id() + " excludes node " + node.id());
             }
         }
     }

@@ -83,7 +83,7 @@ final class Promotion {
         boolean demoted =
                 !health.quorate() && snapshot.configuration().options().quorumPolicy() == QuorumPolicy.DEMOTE;
         if (restrained) {
-            copies.forEach(c -> unpromoted(c, "target-role", "it is to stay unpromoted (target-role=Unpromoted)"));
+            copies.forEach(c -> unpromoted(c, "target-role", "it must stay unpromoted (target-role=Unpromoted)"));
         } else if (demoted) {
             copies.forEach(c ->
                     unpromoted(c, "no-quorum-policy", "without quorum nothing is promoted (no-quorum-policy=demote)"));
@@ -125,7 +125,8 @@ final class Promotion {
                 unpromoted(
                         candidate.copy,
                         "promotion-score",
-                        "its promotion score there is " + Score.text(candidate.score) + "; it takes 0 or more");
+                        "its promotion score there is " + Score.text(candidate.score)
+                                + "; promotion requires 0 or more");
             }
         }
     }

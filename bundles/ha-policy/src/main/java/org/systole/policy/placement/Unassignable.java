@@ -36,7 +36,7 @@ final class Unassignable {
             return Assignment.nowhere("node availability");
         }
         if (snapshot.configuration().options().stopAll()) {
-            causes.note(instance, null, "TARGET-ROLE", "stop-all-resources", "all resources are to be stopped");
+            causes.note(instance, null, "TARGET-ROLE", "stop-all-resources", "all resources must be stopped");
             return Assignment.nowhere("node availability");
         }
         NodeStatus leaving = health.leaving(instance).orElse(null);
@@ -46,7 +46,7 @@ final class Unassignable {
                     leaving,
                     "NODE-OFFLINE",
                     leaving.id().value(),
-                    "remote node " + leaving.id() + " asked to be shut down");
+                    "remote node " + leaving.id() + " requested a shutdown");
             return Assignment.nowhere("node availability");
         }
         // copies of an anonymous clone are one resource, and that is not to run anywhere
@@ -80,7 +80,7 @@ final class Unassignable {
                 .findFirst();
         lost.ifPresent(n -> causes.note(instance, n, n.unavailable(), n.id().value(), n.unavailableSentence()));
         if (lost.isEmpty()) {
-            causes.note(instance, null, "ORPHAN", instance.id().value(), instance.id() + " is not configured any more");
+            causes.note(instance, null, "ORPHAN", instance.id().value(), instance.id() + " is no longer configured");
         }
     }
 }

@@ -55,7 +55,7 @@ final class Injections {
                 configuration.nodes().stream().map(n -> n.id().value()).sorted().toList();
         return names.contains(name)
                 ? Optional.empty()
-                : Optional.of("there is no node '" + name + "'; there is " + String.join(", ", names));
+                : Optional.of("there is no node '" + name + "'; nodes are " + String.join(", ", names));
     }
 
     /** What is wrong with a result to pretend. */

@@ -20,7 +20,7 @@ public record Modification(Kind kind, String value) {
         NODE_UP("Bringing node %s online"),
         NODE_DOWN("Taking node %s offline"),
         NODE_FAIL("Failing node %s"),
-        NODE_STANDBY("Having node %s in standby"),
+        NODE_STANDBY("Putting node %s in standby"),
         TICKET_GRANT("Granting ticket %s"),
         TICKET_REVOKE("Revoking ticket %s"),
         TICKET_STANDBY("Making ticket %s standby"),

@@ -418,7 +418,7 @@ final class HistoryUnpacker {
     private String forbidden(HistoryEntry entry) {
         if (erred(entry)) {
             return switch (entry.status()) {
-                case HARD_ERROR -> "error that stays";
+                case HARD_ERROR -> "hard error";
                 case FATAL_ERROR -> ResourceState.FATAL;
                 case AGENT_MISSING -> "not installed";
                 default -> hopeless(entry) ? "not installed" : banned; // a timeout says nothing, whatever the exit code

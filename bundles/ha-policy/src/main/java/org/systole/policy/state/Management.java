@@ -26,7 +26,7 @@ public record Management(String rule, String sentence) {
     public static Management of(Instance instance, NodeStatuses health, ClusterOptions options) {
         if (instance.orphan() && !options.stopOrphans() && !leaves(instance, health)) {
             return new Management(
-                    "UNMANAGED", instance.id() + " is not configured any more and stop-orphan-resources is false");
+                    "UNMANAGED", instance.id() + " is no longer configured and stop-orphan-resources is false");
         }
         Management blocked = blockedBy(instance);
         if (!blocked.managed()) {
@@ -73,7 +73,7 @@ public record Management(String rule, String sentence) {
                 return new Management(
                         "BLOCKED",
                         state.failure().operation() + " of " + instance.id() + " failed on node " + state.node()
-                                + " and on-fail=block keeps the cluster from touching it; clean it up");
+                                + " and on-fail=block prevents any further action; clean up the resource");
             }
         }
         return MANAGED;
@@ -91,7 +91,7 @@ public record Management(String rule, String sentence) {
 
     /** A failed stop that may not be tried again there waits for the operator where no node can be fenced. */
     private static Management deviceless(Instance instance) {
-        String sentence = "nodes are to be fenced (stonith-enabled) and there is no fencing device to do it";
+        String sentence = "fencing is enabled (stonith-enabled), but no fence device is configured";
         boolean stuck = instance.notable().stream().anyMatch(ResourceState::unstoppable);
         return new Management(stuck ? "BLOCKED" : "NO-DEVICE", sentence);
     }

@@ -133,7 +133,7 @@ public record NodeStatus(
     /** The same in words. */
     public String unavailableSentence() {
         if (unclean()) {
-            return "node " + id() + " is unclean (" + uncleanReason + ") and waits to be fenced";
+            return "node " + id() + " is unclean (" + uncleanReason + ") and is waiting to be fenced";
         }
         if (shutdown) {
             return "node " + id() + " is shutting down";

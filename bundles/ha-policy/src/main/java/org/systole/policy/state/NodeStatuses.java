@@ -150,7 +150,7 @@ public final class NodeStatuses {
         }
         boolean beingFenced = snapshot.beingFenced().contains(id);
         if (reason.isEmpty() && beingFenced) {
-            reason = "fencing is under way";
+            reason = "fencing is in progress";
         }
         boolean onFail = standby.containsKey(id);
         return new NodeStatus(

@@ -72,7 +72,7 @@ public final class Tickets {
      */
     public record Lack(TicketConstraint constraint, boolean whole, boolean fence, boolean freeze) {
         public String sentence() {
-            return (whole ? "it needs" : "to be promoted it needs") + " ticket " + constraint.ticket() + " ("
+            return (whole ? "it needs" : "to be promoted, it needs") + " ticket " + constraint.ticket() + " ("
                     + constraint.id() + "), which this site may not use; loss-policy is " + constraint.lossPolicy();
         }
     }

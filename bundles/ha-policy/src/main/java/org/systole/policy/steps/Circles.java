@@ -24,8 +24,9 @@ public final class Circles {
         }
         return names.isEmpty()
                 ? List.of()
-                : List.of("orders form a circle, so that operations of " + String.join(", ", names)
-                        + " wait for each other and none of them is begun; remove one of the orders between them");
+                : List.of(
+                        "ordering constraints form a cycle, so the operations of " + String.join(", ", names)
+                                + " wait for each other and none can start; remove one of the ordering constraints between them");
     }
 
     /** Steps that can be reached without going through a circle. */

@@ -51,7 +51,7 @@ final class Interleaving {
                 without.forEach(w -> w.note(
                         "ORDER",
                         order.id(),
-                        w + " needs a copy of " + first.id() + " on its node (" + order.id()
+                        w + " needs an instance of " + first.id() + " on its node (" + order.id()
                                 + "), and none will be there"));
                 any |= !without.isEmpty();
             }

@@ -108,7 +108,7 @@ public final class Leading {
 
     private static Cause passedOn(Change change, Cause first) {
         ResourceId id = change.instance().id();
-        String with = id + " goes with " + first.resource() + ": " + first.sentence();
+        String with = id + " is colocated with " + first.resource() + ": " + first.sentence();
         return new Cause(id, first.node(), first.rule(), first.object(), first.score(), with);
     }
 

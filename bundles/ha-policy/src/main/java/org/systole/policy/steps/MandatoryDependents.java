@@ -145,7 +145,7 @@ final class MandatoryDependents {
         dependent.note(
                 "COLOCATION",
                 follower.constraint(),
-                dependent + " must be with " + follower.label() + " (" + follower.constraint()
+                dependent + " must be colocated with " + follower.label() + " (" + follower.constraint()
                         + "), which cannot start");
         return dependent.makeStartUnrunnable(reason) | dependent.requireStop(reason);
     }

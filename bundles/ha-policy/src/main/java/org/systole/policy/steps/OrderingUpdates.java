@@ -181,7 +181,7 @@ final class OrderingUpdates {
             then.note(
                     "ORDER",
                     relation.responsible(),
-                    then + " needs " + relation.event() + " (" + relation.object() + "), which will not be");
+                    then + " needs " + relation.event() + " (" + relation.object() + "), which will not happen");
             touched(then);
         }
     }

@@ -95,11 +95,11 @@ final class RequiredActions {
             work.note("NO-QUORUM", "no-quorum-policy", WithoutQuorum.sentence(options));
         } else if (WithoutQuorum.affects(work.instance, health) && work.start && !work.active()) {
             work.makeStartUnrunnable(why);
-            work.note("NO-QUORUM", "no-quorum-policy", work + " does not run and there is no quorum to start it");
+            work.note("NO-QUORUM", "no-quorum-policy", work + " is not running and there is no quorum to start it");
         } else if (WithoutQuorum.affects(work.instance, health) && changed(work, snapshot)) {
             work.makeStartUnrunnable(why);
             work.requireStop(BlockReason.itself("resource definition change"));
-            work.note("NO-QUORUM", "no-quorum-policy", work + " has to begin anew and there is no quorum to start it");
+            work.note("NO-QUORUM", "no-quorum-policy", work + " must be restarted and there is no quorum to start it");
         }
     }
 

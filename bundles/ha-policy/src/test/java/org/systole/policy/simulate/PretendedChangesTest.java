@@ -50,7 +50,7 @@ class PretendedChangesTest {
     void aNodeInStandbyIsLeftAndNotFenced() {
         SimulateReport report = Samples.report(List.of(Samples.change(Kind.NODE_STANDBY, "ann")));
         assertThat(summary(report))
-                .contains("  * Having node ann in standby\n")
+                .contains("  * Putting node ann in standby\n")
                 .doesNotContain("Fence")
                 .containsPattern("Move +mail +\\( +ann -> bob \\)");
         assertThat(report.xml(Set.of(Part.REVISED), "")
@@ -131,9 +131,9 @@ class PretendedChangesTest {
             textBlock =
                     """
             QUORUM    | perhaps                  | 'perhaps' is neither true nor false
-            NODE_UP   | eve                      | there is no node 'eve'; there is ann, bob
+            NODE_UP   | eve                      | there is no node 'eve'; nodes are ann, bob
             INJECT    | mail                     | 'mail' is not RESOURCE_TASK_MILLISECONDS@NODE=RC, such as
-            INJECT    | mail_monitor_0@eve=7     | there is no node 'eve'; there is ann, bob
+            INJECT    | mail_monitor_0@eve=7     | there is no node 'eve'; nodes are ann, bob
             INJECT    | post_monitor_0@ann=7     | there is no resource 'post' to run post_monitor_0@ann=7
             """)
     void whatCannotBePretendedIsSaid(Kind kind, String value, String sentence) {

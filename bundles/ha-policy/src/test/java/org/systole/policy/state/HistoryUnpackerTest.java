@@ -70,7 +70,7 @@ class HistoryUnpackerTest {
         "6, 0, STARTED, true, not configured",
         "7, 2, STARTED, true, ''",
         "0, 4, STARTED, false, ''",
-        "1, 5, STARTED, true, error that stays",
+        "1, 5, STARTED, true, hard error",
         "1, 6, STARTED, true, not configured",
         "1, 7, STOPPED, false, not installed",
         "5, 2, STOPPED, false, not installed",

@@ -85,7 +85,7 @@ class LeftAloneViewTest {
 
     @Test
     void whatWaitsForThemSaysSo() {
-        assertThat(run("systole", "why", "web")).contains("web needs store start (store-first), which will not be");
+        assertThat(run("systole", "why", "web")).contains("web needs store start (store-first), which will not happen");
         assertThat(run("systole", "why", "store")).contains("bundles-are-left-alone");
     }
 

@@ -51,7 +51,7 @@ class LeftoverTest {
     void whySaysThatItIsConfiguredNoMore() {
         assertThat(run("crm_resource", "--why", "-r", "server3_daemon")).isEqualTo(ExitCode.OK);
 
-        assertThat(terminal.out()).contains("server3_daemon is running on node4", "not configured any more");
+        assertThat(terminal.out()).contains("server3_daemon is running on node4", "no longer configured");
     }
 
     @Test
