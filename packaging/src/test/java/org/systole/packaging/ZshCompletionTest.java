@@ -44,7 +44,7 @@ class ZshCompletionTest {
                 new String(zsh.getInputStream().readAllBytes()).lines().toList();
         assertThat(printed)
                 .containsAll(Main.commands().stream().map(Syntax::program).toList());
-        assertThat(printed.stream().filter(line -> line.endsWith("--help[print this text]")))
+        assertThat(printed.stream().filter(line -> line.endsWith("--help[print this help]")))
                 .hasSameSizeAs(Main.commands());
     }
 }

@@ -60,10 +60,10 @@ class BadInputTest {
             value = {
                 // a pipe that closed half-way
                 "65 | must start and end within the same entity | <cib><configuration>",
-                "65 | document types and their entities are not read | <!DOCTYPE c [<!ENTITY a 'aa'><!ENTITY b '&a;&a;'>]><cib x='&b;'/>",
-                "65 | document types and their entities are not read | <!DOCTYPE c [<!ENTITY a SYSTEM 'file:///etc/hostname'>]><cib>&a;</cib>",
+                "65 | document types and their entities are not supported | <!DOCTYPE c [<!ENTITY a 'aa'><!ENTITY b '&a;&a;'>]><cib x='&b;'/>",
+                "65 | document types and their entities are not supported | <!DOCTYPE c [<!ENTITY a SYSTEM 'file:///etc/hostname'>]><cib>&a;</cib>",
                 "65 | <cib> has the attribute x twice | <cib x='1' x='2'/>",
-                "78 | schema pacemaker-9.9, which is not known here | <cib validate-with='pacemaker-9.9'><configuration/></cib>",
+                "78 | schema pacemaker-9.9, which is unknown to Systole | <cib validate-with='pacemaker-9.9'><configuration/></cib>",
                 "78 | duplicate-id | <resources><primitive id='a' class='ocf' provider='x' type='Y'/><group id='a'/></resources>",
             })
     void theConfigurationStaysAsItWas(int code, String sentence, String xml) throws IOException {
@@ -77,8 +77,8 @@ class BadInputTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "65 | cannot be counted up | cibadmin -M -X <primitive#id='web'#description='description++'/>",
-                "103 | made for version 0.4.0 | cibadmin -P -X "
+                "65 | cannot be incremented | cibadmin -M -X <primitive#id='web'#description='description++'/>",
+                "103 | created for version 0.4.0 | cibadmin -P -X "
                         + "<diff#format='2'><version><source#epoch='4'/><target#epoch='5'/></version><change#operation='delete'#path='/cib/configuration/resources/primitive[@id=\"web\"]'/></diff>",
                 "66 | is a directory | cibadmin -R -x /",
                 "66 | File not found: | cibadmin -R -x /nowhere/cib.xml",

@@ -150,8 +150,8 @@ class MainTest {
                 .start();
         String all = new String(tar.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(all)
-                .startsWith("What happened in the cluster")
-                .contains("No node runs here", "node node1", "MailTo", "Memory")
+                .startsWith("Cluster report from")
+                .contains("No node is running here", "node node1", "MailTo", "Memory")
                 .doesNotContain("secretOfTheNodes");
     }
 

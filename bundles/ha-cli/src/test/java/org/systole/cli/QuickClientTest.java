@@ -172,7 +172,7 @@ class QuickClientTest {
     /** A change made by the one is as the other would have it. */
     private void bothChange(byte[] input, String... words) throws Exception {
         assertThat(java(input, words).code()).isZero();
-        assertThat(both(input, words).err()).contains("already is as asked");
+        assertThat(both(input, words).err()).contains("already matches the request");
     }
 
     /** A dry run is enough to see what is asked for; the file's cluster keeps no users. */

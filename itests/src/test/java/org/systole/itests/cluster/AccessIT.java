@@ -132,13 +132,13 @@ class AccessIT {
                         .contains("node1")
                         .endsWith(" 200"));
 
-        assertThat(jolokia(lamps, "node3", "vic", LAMP + "stop")).contains("being a viewer, who changes nothing");
+        assertThat(jolokia(lamps, "node3", "vic", LAMP + "stop")).contains("has the viewer role, which is read-only");
         assertThat(jolokia(
                         lamps,
                         "node3",
                         "ola",
                         "exec/org.systole:type=Config/modify/%3Cprimitive%20id=%27lamp%27%20description=%27x%27!/%3E"))
-                .contains("no role lets ola write");
+                .contains("no role allows ola to make this change");
         lamps.awaitLit("node1:lamp.red");
         assertThat(jolokia(lamps, "node3", "ola", LAMP + "stop")).contains("\"status\":200");
         lamps.awaitLit();
@@ -150,7 +150,7 @@ class AccessIT {
                                 .exec(node, "systole", "history", "audit", "--all")
                                 .output())
                         .containsPattern("node2 +root +socket +- +systole user add ola operator")
-                        .containsPattern("node3 +vic +jmx +127.0.0.1 +crm_resource .* refused: vic may not")
+                        .containsPattern("node3 +vic +jmx +127.0.0.1 +crm_resource .* refused: permission denied: vic")
                         .containsPattern("node3 +ola +jmx +127.0.0.1 +crm_resource .* done: ")
                         .doesNotContain("correct horse")));
         aLoginIsGoodEverywhere(lamps);

@@ -122,7 +122,7 @@ class ConsoleIT {
     }
 
     private void saysWhatTheCommandsSay() throws InterruptedException {
-        awaitShown("document.getElementById('headline').textContent === 'All is well'");
+        awaitShown("document.getElementById('headline').textContent === 'Healthy'");
         awaitShown("!document.getElementById('matrix').textContent.includes('…')");
         browser.ask("document.querySelectorAll('.fold[aria-expanded=false]').forEach(f => f.click()); return 0");
         String shown = browser.ask(
@@ -212,7 +212,7 @@ class ConsoleIT {
         cluster.bed().powerCut("node1");
 
         awaitShown("!location.host.startsWith('node1') && document.getElementById('seen')"
-                + ".textContent.includes('node1 stopped answering')");
+                + ".textContent.includes('node1 stopped responding')");
         awaitShown("document.getElementById('problems').textContent.includes('ode node1 is')");
     }
 

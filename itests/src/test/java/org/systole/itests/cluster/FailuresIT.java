@@ -36,7 +36,7 @@ class FailuresIT {
             NightReport night = new NightReport(test.bed(), coordinator);
             losePower(test, victim);
             night.assertToldInAFewLines(victim);
-            night.assertTells(victim, "fencing  " + victim, "SY-1005 " + victim, "HOW IT IS NOW");
+            night.assertTells(victim, "fencing  " + victim, "SY-1005 " + victim, "CURRENT STATUS");
             night.assertPlansCanBeMadeAgain();
 
             List<String> others = test.bed().nodes().stream()
@@ -44,7 +44,7 @@ class FailuresIT {
                     .limit(2)
                     .toList();
             night.loseQuorum(others);
-            night.assertTells(others.get(0), "NO QUORUM", "Nothing new is started before 3 of 5 nodes");
+            night.assertTells(others.get(0), "NO QUORUM", "No resources are started until 3 of 5 nodes");
         }
     }
 

@@ -120,7 +120,7 @@ class FilesystemSafetyIT {
 
         cluster.configure("resources", filesystem("system", expiry + parameters("s", disk, "/var/data", "ext4")));
 
-        await().atMost(SOON).until(() -> cluster.status("node1").contains("belongs to the system"));
+        await().atMost(SOON).until(() -> cluster.status("node1").contains("is a system mount point"));
         // The failure expires several times meanwhile. The superblock counts even a brief mount.
         await().during(Duration.ofSeconds(10))
                 .atMost(Duration.ofSeconds(30))

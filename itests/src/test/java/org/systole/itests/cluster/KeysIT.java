@@ -23,7 +23,7 @@ import org.systole.testbed.story.StoryCluster;
 class KeysIT {
     private static final String STRANGER = "node5";
     private static final Set<String> OTHERS = Set.of("node1", "node2", "node3", "node4");
-    private static final String WRONG = "Make authkeys the same on both.";
+    private static final String WRONG = "Make authkeys identical on both.";
 
     @Test
     void aNodeWithAWrongKeyStaysOutUntilItHasTheRightOne() throws IOException, InterruptedException {

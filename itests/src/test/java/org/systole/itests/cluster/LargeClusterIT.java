@@ -69,7 +69,7 @@ class LargeClusterIT {
 
             cluster.bed().detachPort(victim);
             await().atMost(SOON).untilAsserted(() -> assertThat(all)
-                    .allSatisfy(node -> assertThat(status(node)).contains("messages go over another network")));
+                    .allSatisfy(node -> assertThat(status(node)).contains("messages use another network")));
             cluster.ask(victim, "crm_attribute -n seen -v yes");
             // An outage shorter than deadtime counts as a pause, which delays the early detection checked below.
             await().during(NetworksIT.DEADTIME.plusSeconds(2))
@@ -78,7 +78,7 @@ class LargeClusterIT {
             cluster.bed().plug(victim);
             await().atMost(SOON).until(this::resting, nodes -> nodes.size() == 6);
             await().atMost(SOON).untilAsserted(() -> assertThat(all)
-                    .allSatisfy(node -> assertThat(status(node)).doesNotContain("does not connect", "large")));
+                    .allSatisfy(node -> assertThat(status(node)).doesNotContain("has lost the connection between", "large")));
             assertThat(cluster.views()).as("nobody left the view").isEqualTo(before);
 
             cluster.bed().powerCut(victim);

@@ -49,7 +49,7 @@ class LeftAloneIT {
             lamps.change("lamp", "blue");
             lamps.awaitLit("node1:lamp.blue");
             assertThat(lamps.ask("crm_mon", "-1", "-r"))
-                    .contains("Stopped (remote nodes are left alone)", "Stopped (bundles are left alone)")
+                    .contains("Stopped (remote nodes are not managed)", "Stopped (bundles are not managed)")
                     .doesNotContain("Failed");
             assertThat(lamps.bed().nodes())
                     .allSatisfy(

@@ -29,7 +29,7 @@ class LinksIT {
     private static final String ONLY_IPV6 =
             "echo 0 > /proc/sys/net/ipv6/conf/eth0/disable_ipv6; ip -4 addr flush dev eth0";
     private static final String NEW = "fedcba9876543210fedcba9876543210fedcba98";
-    private static final String DIFFERENCE = "authkeys is not the same on all nodes";
+    private static final String DIFFERENCE = "authkeys differs between the nodes";
 
     private PlainCluster cluster;
 
@@ -53,7 +53,7 @@ class LinksIT {
                 await().atMost(SOON).untilAsserted(() -> assertThat(console(node))
                         .contains(node + " uses keys [2], sending with 2"));
             }
-            await().atMost(SOON).untilAsserted(() -> assertThat(status("node3")).doesNotContain("loses packets"));
+            await().atMost(SOON).untilAsserted(() -> assertThat(status("node3")).doesNotContain("drops packets"));
 
             assertThat(cluster.views()).as("nobody left the view").isEqualTo(before);
             assertThat(cluster.started("node3")).hasSize(3);
@@ -85,10 +85,10 @@ class LinksIT {
 
     private void aNetworkIsLostForAWhile() {
         cluster.bed().detachPort("node3");
-        await().atMost(SOON).untilAsserted(() -> assertThat(status("node3")).contains("eth0 does not connect node3"));
+        await().atMost(SOON).untilAsserted(() -> assertThat(status("node3")).contains("eth0 has lost the connection between node3"));
         cluster.ask("node3", "crm_attribute -n seen -v yes");
         cluster.bed().plug("node3");
-        await().atMost(SOON).untilAsserted(() -> assertThat(status("node3")).doesNotContain("does not connect"));
+        await().atMost(SOON).untilAsserted(() -> assertThat(status("node3")).doesNotContain("has lost the connection between"));
     }
 
     /** What is larger than a packet has to reach a majority, or the change is never acknowledged. */
@@ -97,7 +97,7 @@ class LinksIT {
                 + "x".repeat(100_000) + "'/></cluster_property_set>";
         for (String node : cluster.bed().nodes()) {
             await().atMost(SOON)
-                    .untilAsserted(() -> assertThat(status(node)).contains("eth0 loses packets of 1500 bytes"));
+                    .untilAsserted(() -> assertThat(status(node)).contains("eth0 drops packets of 1500 bytes"));
         }
         Files.writeString(cluster.bed().inside("node1", "/var/tmp/large.xml"), large);
         cluster.ask("node1", "cibadmin -C -o crm_config -x /var/tmp/large.xml");
@@ -131,7 +131,7 @@ class LinksIT {
         Files.writeString(file("node3"), old);
         cluster.bed().startNode("node3");
         await().atMost(SOON).untilAsserted(() -> assertThat(console("node3"))
-                .contains("are sealed with key number 2, which this node does not have (it has [1]"));
+                .contains("are encrypted with key number 2, which this node does not have (it has [1]"));
         assertThat(cluster.online("node1")).doesNotContain("node3");
 
         Files.writeString(file("node3"), current);

@@ -162,6 +162,6 @@ class MixedVersionsIT {
                         .isAlive())
                 .isTrue();
         assertThat(Files.readString(bed.nodeProcess(OLD).orElseThrow().console()))
-                .doesNotContain(" ERROR ", "unreadable", "unknown kind", "\tat ");
+                .doesNotContain(" ERROR ", "unreadable", "unknown kind", "unknown type", "\tat ");
     }
 }

@@ -45,10 +45,10 @@ class NetworksIT {
             Bed bed = cluster.bed();
             bed.detachSecondPort("node3");
             String second = "the network of " + bed.addresses().management(1);
-            assertLostAndFound(medium.equals("mcast") ? "eth1" : second, "another network does");
+            assertLostAndFound(medium.equals("mcast") ? "eth1" : second, "another network still connects them");
             bed.detachPort("node3");
             String first = "the network of " + bed.addresses().node(1);
-            assertLostAndFound(medium.equals("mcast") ? "eth0" : first, "messages go over another network");
+            assertLostAndFound(medium.equals("mcast") ? "eth0" : first, "messages use another network");
 
             assertThat(cluster.views()).as("nobody left the view").isEqualTo(before);
             assertThat(cluster.started("node3")).hasSize(3);
@@ -87,14 +87,14 @@ class NetworksIT {
         long lost = System.nanoTime();
         for (String node : cluster.bed().nodes()) {
             await().atMost(SOON).untilAsserted(() -> assertThat(status(node))
-                    .contains(network + " does not connect " + node, consequence));
+                    .contains(network + " has lost the connection between " + node, consequence));
         }
         await().atMost(SOON).untilAsserted(() -> assertThat(told()).contains("network.lost " + network));
         while (System.nanoTime() - lost < DEADTIME.plusSeconds(3).toNanos()) {
             cluster.ask("node3", "crm_attribute -n seen -v " + System.nanoTime());
         }
         cluster.bed().plug("node3");
-        await().atMost(SOON).untilAsserted(() -> assertThat(status("node1")).doesNotContain("does not connect"));
+        await().atMost(SOON).untilAsserted(() -> assertThat(status("node1")).doesNotContain("has lost the connection between"));
         await().atMost(SOON).untilAsserted(() -> assertThat(told()).contains("network.back " + network));
     }
 

@@ -59,7 +59,7 @@ final class NightReport {
     void assertTells(String missing, String... words) throws IOException {
         String said = ask("rm -rf " + PLACE + " && mkdir " + PLACE + " && cd " + PLACE
                 + " && systole report --output night.tar.gz && tar xzf night.tar.gz && rm night.tar.gz");
-        assertThat(said).contains("Nothing of " + missing + ": ");
+        assertThat(said).contains("No data from " + missing + ": ");
         assertThat(Files.readString(bed.inside(node, PLACE + "/night/report.txt")))
                 .contains("  " + missing + ": ")
                 .contains(words);

@@ -53,7 +53,7 @@ class NodesComeAndGoIT {
 
     /** As the log of the node says. */
     private void awaitVoters(String node, int count) {
-        Pattern voters = Pattern.compile("goes by the voters \\[([^]]*)]");
+        Pattern voters = Pattern.compile("now uses the voter set \\[([^]]*)]");
         await().atMost(SOON)
                 .until(() -> voters.matcher(Files.readString(cluster.bed()
                                         .nodeProcess(node)
@@ -167,7 +167,7 @@ class NodesComeAndGoIT {
         cluster.configure("constraints", "<rsc_location id='l' rsc='r0' node='node4' score='5'/>");
         assertThat(cluster.bed().exec("node5", "bash", "-c", PAGE.get(3)).text())
                 .as("it is no machine to replace while it runs")
-                .contains("let it leave first");
+                .contains("drain it first");
         cluster.bed().powerCut("node4");
         await().atMost(SOON).until(() -> !cluster.online("node5").contains("node4"));
         AtomicReference<String> printed = new AtomicReference<>("");

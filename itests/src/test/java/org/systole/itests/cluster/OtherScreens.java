@@ -63,7 +63,7 @@ final class OtherScreens {
     void whatIfSaysWhatTheSimulatorSays() throws InterruptedException {
         List<String> before = started();
         show("what-if");
-        browser.ask("const fate = document.querySelector('[aria-label=\"What becomes of node2\"]');"
+        browser.ask("const fate = document.querySelector('[aria-label=\"Simulated event for node2\"]');"
                 + " fate.value = 'lost'; fate.dispatchEvent(new Event('change'));"
                 + " document.querySelector('#screen button.main').click(); return 0");
         awaitShown.accept("document.getElementById('answer').textContent.includes('would stay')");
@@ -92,7 +92,7 @@ final class OtherScreens {
         type("typo=\"PVFS2-notify\"", "type=\"PVFS2-notify\"");
         type("score=\"100\"", "score=\"200\"");
         cluster.ask("node2", "crm_attribute -n batch-limit -v 7");
-        awaitShown.accept("document.getElementById('base').textContent.includes('what it changed stays')");
+        awaitShown.accept("document.getElementById('base').textContent.includes('its changes will be kept')");
         awaitShown.accept("document.querySelector('#review pre').textContent.includes('100 -> 200')");
         browser.ask("document.getElementById('reason').value = 'it\\'s <b>nearer</b>';"
                 + " document.getElementById('apply').click(); return 0");
@@ -110,7 +110,7 @@ final class OtherScreens {
 
     private void takeBack() throws InterruptedException {
         awaitShown.accept("document.querySelector('#versions tbody tr').textContent.includes('it\\'s <b>nearer</b>')");
-        browser.ask("document.querySelector('[aria-label^=\"Go back to version\"]').click(); return 0");
+        browser.ask("document.querySelector('[aria-label^=\"Roll back to version\"]').click(); return 0");
         awaitShown.accept(PLAN + ".includes('200 -> 100')");
         confirm();
         awaitShown.accept(STATUS + " === 'Done.'");
@@ -134,15 +134,15 @@ final class OtherScreens {
 
         List<String> found = cluster.ask("node1", "systole fencing check 2>&1 >/dev/null || true")
                 .lines()
-                .filter(l -> l.contains("has no fencing device"))
+                .filter(l -> l.contains("has no fence device"))
                 .toList();
         assertThat(found).hasSize(3);
-        assertThat(shown).contains(found).contains("Fencing is off");
+        assertThat(shown).contains(found).contains("Fencing is disabled: no node will be fenced");
 
         browser.ask("document.querySelector('[data-key^=drill]').click(); return 0");
-        awaitShown.accept(PLAN + ".includes('would look at its fencing devices')");
+        awaitShown.accept(PLAN + ".includes('would check its fence devices')");
         confirm();
-        awaitShown.accept(STATUS + ".startsWith('Every device was looked at')");
+        awaitShown.accept(STATUS + ".startsWith('The device check found problems')");
         close();
     }
 
@@ -151,11 +151,11 @@ final class OtherScreens {
         show("last-failover");
         browser.ask("document.querySelector('#screen button.main').click(); return 0");
         giveThePasswordOf(browser.ask("return location.hostname"));
-        awaitShown.accept("document.getElementById('screen').textContent.includes('" + lost + " did not answer')");
-        awaitShown.accept("document.getElementById('screen').textContent.includes('all its services ran again')");
+        awaitShown.accept("document.getElementById('screen').textContent.includes('" + lost + " stopped responding')");
+        awaitShown.accept("document.getElementById('screen').textContent.includes('all its services were recovered')");
         assertThat(browser.ask("return document.querySelector('.services').textContent"))
-                .contains("ran again")
-                .doesNotContain("does not run");
+                .contains("recovered")
+                .doesNotContain("is not running");
     }
 
     private void press(String button, String plan) throws InterruptedException {

@@ -36,9 +36,9 @@ class RemoteJolokiaIT {
             }
         })) {
             cluster = started;
-            says("node1", "Jolokia answers at https://0.0.0.0:8778/jolokia/");
-            says("node2", "Jolokia answers at http://127.0.0.1:8778/jolokia/");
-            says("node3", "SY-1804", "there is no file /var/lib/systole/no.pem");
+            says("node1", "Jolokia is listening at https://0.0.0.0:8778/jolokia/");
+            says("node2", "Jolokia is listening at http://127.0.0.1:8778/jolokia/");
+            says("node3", "SY-1804", "file not found: /var/lib/systole/no.pem");
             String password = Files.readString(cluster.bed().inside("node1", "/var/lib/systole/var/admin.password"));
             Files.writeString(cluster.bed().inside("node2", "/var/tmp/login"), "user = admin:" + password);
             cluster.ask(

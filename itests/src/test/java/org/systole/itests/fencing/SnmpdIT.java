@@ -121,7 +121,7 @@ class SnmpdIT {
     void aCommunityThatMayOnlyReadSwitchesNothing() throws Exception {
         assertThat(calls.with("community", "public").off("2"))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("community may write"));
+                        .contains("community has write access"));
         assertThat(Background.state(pdu, 2)).isEqualTo("on");
     }
 }

@@ -174,7 +174,7 @@ class SshdIT {
         assertThat(Background.state(strip, 2)).isEqualTo("on");
         assertThat(calls.with("password", "wr0ng").off("2"))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("may not log in")
+                        .contains("cannot log in over SSH")
                         .doesNotContain("wr0ng"));
     }
 

@@ -46,7 +46,7 @@ class AgentByHandIT {
                 "agent", "ocf:demo:Hello", "check", "-p", "file=" + work.resolve("f"), "--base", base.toString());
 
         assertThat(ended.code()).as(ended.text()).isZero();
-        assertThat(ended.text()).contains("ocf:demo:Hello keeps the rules");
+        assertThat(ended.text()).contains("ocf:demo:Hello passed the check");
         assertThat(work.resolve("f")).doesNotExist();
     }
 

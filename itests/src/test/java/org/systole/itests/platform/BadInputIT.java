@@ -90,7 +90,7 @@ class BadInputIT {
                     .replace(
                             "<constraints/>",
                             "<constraints><rsc_location id='l' rsc='absent' node='n1' score='1'/></constraints>"));
-            isRefusedByNodeAndVerifier("error [dangling-reference]", "names the resource 'absent'", "add the resource");
+            isRefusedByNodeAndVerifier("error [dangling-reference]", "refers to the resource 'absent'", "add the resource");
         }
 
         @Test
@@ -125,7 +125,7 @@ class BadInputIT {
         Path haCf = node.base().resolve("ha.cf");
         Files.writeString(haCf, Files.readString(haCf).replaceAll("(?m)^ucast.*\\n", ""));
 
-        ends(78, "nothing says how nodes reach each other; add a line such as: mcast eth0");
+        ends(78, "no cluster network is configured; add a line such as: mcast eth0");
     }
 
     @ParameterizedTest
@@ -154,8 +154,8 @@ class BadInputIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "239.192.0.1 @key a b a | node a is named twice",
-                "--unicast @key a=10.0.0.1 b=10.0.0.1 | address 10.0.0.1 is given to two nodes",
+                "239.192.0.1 @key a b a | node a is listed twice",
+                "--unicast @key a=10.0.0.1 b=10.0.0.1 | address 10.0.0.1 is assigned to two nodes",
                 "--unicast @key a=10.0.0.1 b=10.0.0.500 | 10.0.0.500",
             })
     void configureRefusesWhatIsThereTwice(String words, String part) throws Exception {
@@ -173,7 +173,7 @@ class BadInputIT {
         refuses(
                 nobody + "systole configure " + work.resolve("other") + " 239.192.0.1 @key n1 --interface lo",
                 73,
-                "no permission for " + work.resolve("other"),
+                "permission denied for " + work.resolve("other"),
                 "are you root?");
         refuses(nobody + "systole node", 73, "no permission", "run the node as root");
         node.start();
@@ -197,6 +197,6 @@ class BadInputIT {
                         + " systole node --base $PWD/base --node n1; }"),
                 73,
                 "No space left on device",
-                "make room");
+                "free disk space");
     }
 }

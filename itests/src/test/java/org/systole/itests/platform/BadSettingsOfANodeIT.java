@@ -46,7 +46,7 @@ class BadSettingsOfANodeIT {
         Path keys = node.base().resolve("authkeys");
         Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-r--r--"));
 
-        refuses(78, "has mode rw-r--r--", "type: chmod 600 " + keys);
+        refuses(78, "has mode rw-r--r--", "run: chmod 600 " + keys);
     }
 
     @Test
@@ -60,14 +60,14 @@ class BadSettingsOfANodeIT {
     void refusesAClusterThatItIsNoPartOf() throws Exception {
         edit("node n1", "node n2");
 
-        refuses(78, "does not name this node, n1", "it names n2");
+        refuses(78, "does not list this node, n1", "it lists n2");
     }
 
     @Test
     void saysHowToMakeAMissingFile() throws Exception {
         Files.delete(node.base().resolve("ha.cf"));
 
-        refuses(78, "ha.cf is not there; make it with: systole configure " + node.base());
+        refuses(78, "ha.cf does not exist; create it with: systole configure " + node.base());
     }
 
     @Test
@@ -80,7 +80,7 @@ class BadSettingsOfANodeIT {
 
         assertThat(second.code()).isEqualTo(75);
         assertThat(second.text())
-                .contains("already runs a node in " + node.base())
+                .contains("is already running a node in " + node.base())
                 .hasLineCount(1);
         assertThat(node.terminate()).as(node.printed()).isZero();
     }
@@ -91,7 +91,7 @@ class BadSettingsOfANodeIT {
                 NodeUnderTest.run("node", "--base", work.resolve("absent").toString());
 
         assertThat(ended.code()).isEqualTo(73);
-        assertThat(ended.text()).contains("make it with: systole configure").hasLineCount(1);
+        assertThat(ended.text()).contains("create it with: systole configure").hasLineCount(1);
     }
 
     @Test
@@ -100,7 +100,7 @@ class BadSettingsOfANodeIT {
 
         assertThat(ended.code()).isEqualTo(64);
         assertThat(ended.text())
-                .contains("'--bass' is no option of systole node")
+                .contains("'--bass' is not an option of systole node")
                 .hasLineCount(1);
     }
 }

@@ -46,7 +46,7 @@ class FenceDeviceIT {
         assertThat(fence("", "status", "3").exit()).isEqualTo(2);
         Command.Completed reboot = fence("", "--param", "dwell=0.1", "--output-as", "json", "reboot", "3");
         assertThat(reboot.exit()).as(reboot.err()).isZero();
-        assertThat(reboot.out()).contains("\"state\":\"on\"", "left without power");
+        assertThat(reboot.out()).contains("\"state\":\"on\"", "waited with the power off");
         assertThat(strip.isOn("3")).isTrue();
         assertThat(fence("", "list").out()).contains("3,node3,on");
     }

@@ -143,9 +143,9 @@ class HotDeployIT {
             plain.finish();
         }
 
-        awaitProblem("deploy/garbage.jar is not used", "is no jar file");
+        awaitProblem("deploy/garbage.jar is not used", "is not a jar file");
         awaitProblem("deploy/notes.txt is not used", "is not named *.jar");
-        awaitProblem("deploy/plain.jar is not used", "no OSGi bundle", "bnd-maven-plugin");
+        awaitProblem("deploy/plain.jar is not used", "not an OSGi bundle", "bnd-maven-plugin");
 
         platform.remove("garbage.jar");
         platform.remove("notes.txt");
@@ -163,7 +163,7 @@ class HotDeployIT {
         platform.drop(broken, "hello.jar");
 
         awaitProblem(
-                "deploy/hello.jar (demo.hello 2.0.0) does not start, so the version before it stays", "no.such.pkg");
+                "deploy/hello.jar (demo.hello 2.0.0) failed to start, so the previous version stays active", "no.such.pkg");
         awaitVersion("1.0.0");
         assertThat(platform.types("ResourceAgents").contains(HELLO)).isTrue();
     }

@@ -54,7 +54,7 @@ class JmxPageIT {
 
     @Test
     void everyCommandAnswersAsThePageSays() throws Exception {
-        node.awaitPrinted("Jolokia answers at");
+        node.awaitPrinted("Jolokia is listening at");
         await().atMost(NodeUnderTest.SOON).until(() -> crmMonShows("Started n1"));
         Page page = Page.of("jmx.md");
         Shell shell = node.shell(

@@ -124,7 +124,7 @@ class PlugInsOfANodeIT {
     @Test
     void aFileThatIsNoBundleIsReportedAndDoesNoHarm() throws IOException {
         Files.writeString(node.base().resolve("deploy/hello.jar"), "garbage");
-        node.awaitPrinted("deploy/hello.jar is not used: it is no jar file");
+        node.awaitPrinted("deploy/hello.jar is not used: it is not a jar file");
 
         node.drop(hello("1.0.0"), "hello.jar");
         awaitRunning("1.0.0");

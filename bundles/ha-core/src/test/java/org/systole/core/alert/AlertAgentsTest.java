@@ -120,7 +120,7 @@ class AlertAgentsTest {
         String timeout = "<meta_attributes id='m'><nvpair id='t' name='timeout' value='200ms'/></meta_attributes>";
         Path failing = agent("failing", "echo no >&2; exit 3", "rwxr-xr-x");
 
-        assertThat(test(alert(slow, timeout))).matches("refused: " + slow + " did not end within [0-9]{3,4} ms.*");
+        assertThat(test(alert(slow, timeout))).matches("refused: " + slow + " timed out after [0-9]{3,4} ms.*");
         assertThat(test(alert(failing, ""))).isEqualTo("refused: " + failing + " ended with exit code 3: no");
     }
 

@@ -78,7 +78,7 @@ class KeyRoundsTest {
         write("auth 1\n1 sha1 another-" + SECRET + "\n");
         look(3);
         assertThat(rounds.problems()).singleElement().satisfies(text -> assertThat(text)
-                .startsWith(file + ":2: key 1 is another one than the key 1 in use")
+                .startsWith(file + ":2: key 1 differs from the key 1 in use")
                 .endsWith("Until that is fixed, n1 continues to use keys [1], sending with 1")
                 .doesNotContain(SECRET));
 
@@ -88,7 +88,7 @@ class KeyRoundsTest {
 
         Files.delete(file);
         look(3);
-        assertThat(rounds.problems()).singleElement().asString().contains("is not there");
+        assertThat(rounds.problems()).singleElement().asString().contains("does not exist");
         assertThat(used).isEmpty();
 
         write("auth 1\n1 sha1 " + SECRET + "\n");
@@ -127,6 +127,6 @@ class KeyRoundsTest {
         assertThat(large(nodes, odd)).allSatisfy(node -> assertThat(node.problems())
                 .singleElement()
                 .asString()
-                .contains(nodes.names().get(odd) + ": auth 1 of keys 1, 2"));
+                .contains(nodes.names().get(odd) + ": auth 1 with keys 1, 2"));
     }
 }

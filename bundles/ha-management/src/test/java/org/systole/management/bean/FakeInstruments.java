@@ -25,7 +25,7 @@ public final class FakeInstruments implements Instruments {
     public List<Device> devices() {
         return List.of(
                 new Device("strip", "apc", "node1", true, List.of("node2"), "outlet 2 is on", 10),
-                new Device("spare", "apc", "", false, List.of(), "nobody has looked at it", 0));
+                new Device("spare", "apc", "", false, List.of(), "not checked yet", 0));
     }
 
     @Override

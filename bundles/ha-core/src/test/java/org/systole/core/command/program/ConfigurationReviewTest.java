@@ -64,7 +64,7 @@ class ConfigurationReviewTest {
         assertThat(review.review("0.12", text.replace("value=\"freeze\"", "value=\"demote\""))
                         .findings())
                 .first()
-                .matches(f -> f.code().equals("overtaken") && f.sentence().contains("someone else changed"));
+                .matches(f -> f.code().equals("overtaken") && f.sentence().contains("a concurrent update changed"));
     }
 
     @Test
