@@ -16,6 +16,7 @@ import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.transition.ActionLimits;
+import org.systole.core.transition.PlanConflicts;
 import org.systole.core.transition.UnderWay;
 import org.systole.core.transition.Walk;
 import org.systole.policy.Action;
@@ -220,7 +221,7 @@ final class Planning {
         }
         lookedAt = known.state;
         UnderWay progress = new UnderWay(plan, base, known.state);
-        if (progress.done().isEmpty()) {
+        if (progress.done().isEmpty() || isOvertaken()) {
             return List.of();
         }
         SortedSet<Integer> done = new TreeSet<>(progress.done());
@@ -233,7 +234,15 @@ final class Planning {
 
     /** Operations that are due and still stand. */
     List<Intent> intents() {
+        if (walk.intents().isEmpty() || isOvertaken()) {
+            return List.of();
+        }
         return walk.intents().stream().filter(i -> unchanged(i.resource())).toList();
+    }
+
+    /** Such a plan begins nothing, so the next one knows all operations and can be used. */
+    private boolean isOvertaken() {
+        return base != known.state && PlanConflicts.exist(plan, base, known.state);
     }
 
     /**

@@ -1,0 +1,91 @@
+package org.systole.core.transition;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.IntentId;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.OperationRecord;
+import org.systole.core.state.ResourceRecord;
+import org.systole.policy.Action;
+import org.systole.policy.Plan;
+
+/**
+ * Detects a plan that operations have overtaken. The previous plan continues while the next one is computed, so it can
+ * stop a file system on which the next one would start a daemon. A plan orders only the operations that it knows.
+ */
+public final class PlanConflicts {
+    private static final Set<String> ORDERED = Set.of("start", "stop", "promote", "demote", "migrate_to");
+
+    private PlanConflicts() {}
+
+    /**
+     * Returns whether an operation has begun since the plan's base state that the plan does not contain, or that it
+     * puts after an operation on a resource that has not changed since.
+     */
+    public static boolean exist(Plan plan, ClusterState base, ClusterState now) {
+        SortedSet<ResourceId> changed = new TreeSet<>();
+        SortedSet<String> begun = new TreeSet<>();
+        for (NodeRecord node : now.nodes().values()) {
+            NodeRecord before = base.node(node.node());
+            for (ResourceId resource : node.changedSince(before)) {
+                changed.add(resource);
+                newOperation(before.resources().get(resource), node.resources().get(resource))
+                        .filter(ORDERED::contains)
+                        .ifPresent(operation -> begun.add(key(operation, resource, node.node())));
+            }
+        }
+        if (begun.isEmpty()) {
+            return false;
+        }
+        Deque<Integer> required = new ArrayDeque<>();
+        for (Plan.Step step : plan.steps()) {
+            if (step.action() instanceof Action.ResourceAction action
+                    && step.blocked().isEmpty()
+                    && begun.remove(key(action.operation().key(), action.resource(), action.node()))) {
+                required.add(step.id());
+            }
+        }
+        return !begun.isEmpty() || waitsForUnchanged(plan, required, changed);
+    }
+
+    private static boolean waitsForUnchanged(Plan plan, Deque<Integer> required, Set<ResourceId> changed) {
+        SortedSet<Integer> seen = new TreeSet<>(required);
+        while (!required.isEmpty()) {
+            Plan.Step step = plan.steps().get(required.remove());
+            if (step.action() instanceof Action.ResourceAction action
+                    && ORDERED.contains(action.operation().key())
+                    && !changed.contains(action.resource())) {
+                return true;
+            }
+            step.after().stream().filter(seen::add).forEach(required::add);
+        }
+        return false;
+    }
+
+    /** The newest operation of a record, if the earlier record does not know it. Either record may be null. */
+    private static Optional<String> newOperation(ResourceRecord before, ResourceRecord now) {
+        if (now == null || newest(now).compareTo(before == null ? IntentId.NONE : newest(before)) <= 0) {
+            return Optional.empty();
+        }
+        return now.pending().map(pending -> pending.intent().operation()).or(() -> now.history().values().stream()
+                .filter(line -> line.intent().equals(now.last()))
+                .map(OperationRecord::operation)
+                .filter(ORDERED::contains)
+                .findFirst());
+    }
+
+    private static IntentId newest(ResourceRecord record) {
+        return record.pending().map(ResourceRecord.Pending::id).orElse(record.last());
+    }
+
+    private static String key(String operation, ResourceId resource, NodeId node) {
+        return operation + " " + resource + " " + node;
+    }
+}
