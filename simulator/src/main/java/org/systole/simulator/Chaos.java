@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Verb;
 
 /** What befalls a simulated cluster, one fault after the other. */
 final class Chaos {

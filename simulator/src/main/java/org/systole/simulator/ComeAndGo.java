@@ -8,7 +8,7 @@ import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.cib.change.NodesChange.Replace;
 import org.systole.cib.change.NodesChange.Witness;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Verb;
 
 /** Operators who have machines join, leave for good, take each other's place, and only vote. */
 final class ComeAndGo {

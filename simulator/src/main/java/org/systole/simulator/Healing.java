@@ -3,7 +3,7 @@ package org.systole.simulator;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
 import org.systole.simulator.Options.Check;
 

@@ -12,12 +12,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
-import org.systole.core.command.ClusterAccess.Answer;
 import org.systole.core.controller.Brain;
 import org.systole.core.controller.ControllerSettings;
 import org.systole.core.controller.Event;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.request.Answer;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Incarnation;
 import org.systole.core.state.Life;
@@ -385,6 +385,6 @@ public final class Simulation {
 
     /** The operator has looked what the failures share, and lets fencing go on. */
     void releaseBrake() {
-        operators.ask(new org.systole.core.command.ClusterAccess.Verb.ReleaseBrake("looked at", "simulator"));
+        operators.ask(new org.systole.core.request.Verb.ReleaseBrake("looked at", "simulator"));
     }
 }

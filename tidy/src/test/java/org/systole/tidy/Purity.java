@@ -16,6 +16,7 @@ final class Purity extends TreeScanner<Void, Void> {
         "bundles/ha-cib/src/main/",
         "bundles/ha-policy/src/main/",
         "bundles/ha-core/src/main/java/org/systole/core/state/",
+        "bundles/ha-core/src/main/java/org/systole/core/request/",
         "bundles/ha-core/src/main/java/org/systole/core/transition/",
         "bundles/ha-core/src/main/java/org/systole/core/controller/",
         "bundles/ha-core/src/main/java/org/systole/core/heartbeat/",

@@ -27,6 +27,8 @@ import org.systole.core.command.session.Terminal;
 import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.replication.ReplicatedLog.Leadership;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;

@@ -15,10 +15,10 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.systole.core.command.Caller;
 import org.systole.core.command.session.FolderView;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.socket.Frame;
+import org.systole.core.request.Caller;
 
 /** The terminal and the files of whoever started this process. */
 final class LocalTerminal implements Terminal, FolderView {

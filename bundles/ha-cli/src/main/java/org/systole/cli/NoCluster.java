@@ -12,6 +12,8 @@ import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.FencingTools;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.replication.ReplicatedLog.Leadership;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 
 /**
  * For programs that need no cluster: an empty one that refuses every change.

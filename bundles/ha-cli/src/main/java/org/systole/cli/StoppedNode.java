@@ -12,6 +12,8 @@ import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.NodeReports;
 import org.systole.core.replication.ReplicatedLog.Leadership;
 import org.systole.core.report.NodeFolder;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 
 /** A node that does not run: nothing is known of the cluster, and its files can be given away. */
 final class StoppedNode implements ClusterAccess {

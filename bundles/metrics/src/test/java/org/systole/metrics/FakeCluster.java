@@ -16,6 +16,8 @@ import org.systole.cib.Xml;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.Measures;
 import org.systole.core.replication.ReplicatedLog.Leadership;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 
 /** Three nodes and what runs on them, as tests change it. It answers as node1. */
 final class FakeCluster implements ClusterAccess {

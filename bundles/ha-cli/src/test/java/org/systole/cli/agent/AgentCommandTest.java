@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Request;
-import org.systole.core.command.Caller;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Caller;
 
 class AgentCommandTest {
     @TempDir

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.systole.core.command.Caller;
 import org.systole.core.command.session.Terminal;
+import org.systole.core.request.Caller;
 
 class CrmShadowTest {
     private static final String CLUSTER =

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.controller.Event.Submission;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.view.Definition;
-import org.systole.core.command.ClusterAccess.Answer;
+import org.systole.core.request.Answer;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Intent;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.systole.cib.view.Operation;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;

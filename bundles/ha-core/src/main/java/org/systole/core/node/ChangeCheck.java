@@ -31,13 +31,13 @@ import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.Score;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.controller.Brain;
 import org.systole.core.controller.PolicyBrain;
 import org.systole.core.node.ParameterCheck.Finding;
 import org.systole.core.node.ParameterCheck.Question;
 import org.systole.core.node.ParameterCheck.Sheet;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.RenderedCib;
 

@@ -13,9 +13,9 @@ import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.LocalAgents;
 import org.systole.core.executor.OperationRunner;
+import org.systole.core.request.Verb;
 import org.systole.core.state.ResourceRecord;
 
 /** Calls agents for an operator, and has the cluster look at what it may not know of afterwards. */

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import org.systole.cib.CibVersion;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.core.transport.TimeLimit;
 
 /**

@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.XmlCharacters;
 import org.systole.cib.verify.Secrets;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.core.state.LogLevel;
 
 /** Refuses a request whose text the log cannot store unchanged. The text is not repeated, as it may be a secret. */

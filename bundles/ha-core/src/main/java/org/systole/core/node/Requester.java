@@ -7,8 +7,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 
 /**
  * Asks the coordinator for something and waits for the answer.

@@ -41,6 +41,8 @@ import org.systole.core.fencing.MachineReset;
 import org.systole.core.fencing.SbdWatch;
 import org.systole.core.fencing.Watchdog;
 import org.systole.core.membership.StallWatchdog;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.Incarnation;

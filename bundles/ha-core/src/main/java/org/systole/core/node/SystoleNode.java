@@ -39,6 +39,8 @@ import org.systole.core.executor.OperationLedger;
 import org.systole.core.registry.FencingDrivers;
 import org.systole.core.registry.Notifiers;
 import org.systole.core.registry.ResourceAgents;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.core.settings.BadSettings;
 import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeSettings;

@@ -12,10 +12,10 @@ import org.systole.cib.Xml;
 import org.systole.cib.change.Increment;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
-import org.systole.core.command.Caller;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.console.Role;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Caller;
+import org.systole.core.request.Verb;
 
 /** Verbs and answers as they travel from the node an operator is on to the coordinator and back. */
 final class VerbCodec {

@@ -7,10 +7,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.CibRequest;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.replication.ReplicatedLog.Leadership;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.RenderedCib;
 

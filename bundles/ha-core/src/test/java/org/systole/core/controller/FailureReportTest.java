@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 
 /** What an operator says has failed is recovered as if a monitor had found it. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
-import org.systole.core.command.ClusterAccess.Answer;
+import org.systole.core.request.Answer;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
-import org.systole.core.command.ClusterAccess.Answer;
+import org.systole.core.request.Answer;
 
 class NodeRetentionTest {
     private final CoordinatedCluster cluster = new CoordinatedCluster("<nodes><node id='1' uname='node1'>"

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
-import org.systole.core.command.Caller;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Caller;
+import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Xml;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.words.ExitCode;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 
 /** Text from agents and users that could make an entry unreadable or inapplicable, on a running node. */
 class IllegalTextTest {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibVersion;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 
 class OwnChangesTest {
     private static final NodeId SELF = new NodeId("n2");

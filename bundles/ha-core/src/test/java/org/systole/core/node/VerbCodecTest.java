@@ -9,9 +9,9 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.Increment;
-import org.systole.core.command.Caller;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Caller;
+import org.systole.core.request.Verb;
 
 class VerbCodecTest {
     private static final NodeId NODE = new NodeId("node1");

@@ -12,6 +12,8 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.replication.ReplicatedLog.Leadership;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 
 /** Many nodes and many groups of two, all probed everywhere and running; one group can be moved. */
 final class LargeCluster implements ClusterAccess {

@@ -1,6 +1,5 @@
 /**
- * Who may do what: one function of the caller and the ACLs in the configuration, and what stands between every command
- * and the cluster because of it. Decides only, without I/O. Start reading at
- * {@link org.systole.core.command.access.Rights}, then {@link org.systole.core.command.access.GuardedCluster}.
+ * What stands between every command and the cluster, to enforce the {@link org.systole.core.request.Rights} of the
+ * caller. Decides only, without I/O. Start reading at {@link org.systole.core.command.access.GuardedCluster}.
  */
 package org.systole.core.command.access;

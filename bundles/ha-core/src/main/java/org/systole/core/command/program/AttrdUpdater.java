@@ -11,7 +11,6 @@ import java.util.regex.PatternSyntaxException;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.Increment;
 import org.systole.cib.view.Text;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -21,6 +20,7 @@ import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
 
 /** {@code attrd_updater}: by which agents set attributes of nodes that end with the node's life. */

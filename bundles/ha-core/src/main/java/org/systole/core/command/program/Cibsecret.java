@@ -7,7 +7,6 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -18,6 +17,7 @@ import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 import org.systole.core.state.KeptSecrets;
 
 /** {@code cibsecret}: keeps values of parameters beside the configuration, which then only refers to them. */

@@ -4,7 +4,6 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.systole.core.command.access.NotAllowed;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Printout;
 import org.systole.core.command.session.Refusal;
@@ -15,6 +14,7 @@ import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.NotAllowed;
 
 /** Runs a command line: the first word is the program. Thread-safe. */
 public final class Commands {

@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Score;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -18,6 +17,7 @@ import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 
 /** {@code crm_failcount}: how often a resource failed on a node. */
 final class CrmFailcount implements Command {

@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.cib.Element;
 import org.systole.cib.change.TicketChange;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
@@ -17,6 +16,7 @@ import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 
 /** {@code crm_ticket}: the tickets by which one of several sites may run something. */
 final class CrmTicket implements Command {

@@ -7,10 +7,10 @@ import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.cib.report.Show;
 import org.systole.core.command.ClusterAccess.FencingRecord;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.ExitCode;
+import org.systole.core.request.Verb;
 
 /** What was fenced: from the log, so that every node tells the same. */
 final class FencingHistory {

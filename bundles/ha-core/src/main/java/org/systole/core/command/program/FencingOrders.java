@@ -8,11 +8,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ClusterAccess.FencingRecord;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 
 /** Fencing by hand: asks for it, and waits for what comes of it. */
 final class FencingOrders {

@@ -7,13 +7,13 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.change.Increment;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.CallerEnvironment;
 import org.systole.core.command.session.Pairs;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.ExitCode;
+import org.systole.core.request.Verb;
 
 /** One attribute of one node: permanent, in the configuration, or until the node's next boot, in the status. */
 final class NodeAttribute {

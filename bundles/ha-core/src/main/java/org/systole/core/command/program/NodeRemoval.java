@@ -5,12 +5,12 @@ import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 
 /** Takes a node that is down out of the cluster, with what names it in the configuration. */
 final class NodeRemoval {

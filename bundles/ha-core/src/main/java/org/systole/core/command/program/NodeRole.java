@@ -3,11 +3,11 @@ package org.systole.core.command.program;
 import java.util.List;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange.Witness;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 
 /** {@code systole witness NODE [off]}: whether a node only votes, from its next start on. */
 final class NodeRole {

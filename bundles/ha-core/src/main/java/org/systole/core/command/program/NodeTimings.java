@@ -7,11 +7,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange.Pace;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 import org.systole.core.settings.Times;
 import org.systole.core.state.NodeRecord;
 

@@ -6,11 +6,11 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.change.NodeMentions;
 import org.systole.cib.change.NodesChange.Replace;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 
 /** {@code systole replace OLD [NEW]}: a machine takes the place of one that is certainly down. */
 final class Replacement {

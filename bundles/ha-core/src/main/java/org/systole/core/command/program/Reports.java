@@ -9,8 +9,8 @@ import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.FencingLine;
 import org.systole.core.command.ClusterAccess.Snapshot;
-import org.systole.core.command.access.NotAllowed;
 import org.systole.core.console.Insight.Problem;
+import org.systole.core.request.NotAllowed;
 
 /** The report of a node's snapshot, and what an operator should be told first. */
 final class Reports {

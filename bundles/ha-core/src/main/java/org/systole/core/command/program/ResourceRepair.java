@@ -11,12 +11,12 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.report.ClusterReport;
 import org.systole.core.command.ClusterAccess.Snapshot;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 import org.systole.policy.Action;
 
 /** Forgetting failures, and waiting until the cluster has nothing left to do. */

@@ -3,7 +3,6 @@ package org.systole.core.command.program;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -13,6 +12,7 @@ import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 
 /** {@code stonith_admin}: fencing by hand, and what was fenced. */
 final class StonithAdmin implements Command {

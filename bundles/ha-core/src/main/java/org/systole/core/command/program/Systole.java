@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.cib.report.ClusterReport.NodeLine;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -17,6 +16,7 @@ import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
 
 /** {@code systole}: the few verbs of every day. {@code systole node} and {@code systole configure} never get here. */
 final class Systole implements Command {

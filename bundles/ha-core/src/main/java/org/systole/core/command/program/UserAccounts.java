@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.password.PasswordDigest;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
@@ -19,6 +18,7 @@ import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.console.Role;
+import org.systole.core.request.Verb;
 
 /** {@code systole user}: who comes in by a password, and what for. */
 final class UserAccounts {

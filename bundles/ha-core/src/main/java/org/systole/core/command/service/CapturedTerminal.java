@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.systole.core.command.Caller;
 import org.systole.core.command.session.Terminal;
+import org.systole.core.request.Caller;
 
 /**
  * A caller inside this process: its output is kept. Its files are what it gives as input, and the archives that the

@@ -11,11 +11,11 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.cib.Element;
-import org.systole.core.command.Caller;
 import org.systole.core.command.ClusterAccess;
-import org.systole.core.command.access.Rights;
 import org.systole.core.command.password.PasswordDigest;
 import org.systole.core.console.Accounts;
+import org.systole.core.request.Caller;
+import org.systole.core.request.Rights;
 import org.systole.core.state.ClusterUsers.User;
 
 /** Answers from the state that the log has made. */

@@ -12,7 +12,6 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodeProcess;
-import org.systole.core.command.Caller;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.program.PlanForecast;
@@ -22,6 +21,7 @@ import org.systole.core.command.socket.CommandServer;
 import org.systole.core.command.socket.Conversation;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
+import org.systole.core.request.Caller;
 
 /**
  * Serves the operators' commands: on the node's socket, and as a service to the bundles beside the core. Immediate,

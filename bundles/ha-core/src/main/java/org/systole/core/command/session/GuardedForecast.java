@@ -5,11 +5,11 @@ import java.util.Set;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
-import org.systole.core.command.ClusterAccess.Answer;
 import org.systole.core.command.ClusterAccess.Snapshot;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.access.GuardedCluster;
 import org.systole.core.command.words.ExitCode;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.policy.Plan;
 import org.systole.policy.reason.Explanation;
 

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.systole.cib.Element;
-import org.systole.core.command.Caller;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Caller;
 
 /**
  * A terminal that keeps what a command prints, to give it at the end in the form and to the place that

@@ -1,7 +1,7 @@
 package org.systole.core.command.session;
 
 import java.io.IOException;
-import org.systole.core.command.Caller;
+import org.systole.core.request.Caller;
 
 /**
  * The caller's side of a command: where words go, and the caller's own files, which are read and written with the

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import jdk.net.UnixDomainPrincipal;
 import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
-import org.systole.core.command.Caller;
+import org.systole.core.request.Caller;
 
 /** Who is at the other end of the socket: the user by the kernel's word, the groups as this machine knows them. */
 final class Callers {

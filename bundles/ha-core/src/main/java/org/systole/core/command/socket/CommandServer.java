@@ -26,9 +26,9 @@ import jdk.net.UnixDomainPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.process.CommandRunner;
-import org.systole.core.command.Caller;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.words.ExitCode;
+import org.systole.core.request.Caller;
 
 /**
  * Serves commands on the node's unix socket, {@code BASE/run/control.sock}: to the node's own user, root, and to the

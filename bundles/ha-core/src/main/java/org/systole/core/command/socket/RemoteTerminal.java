@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.systole.core.command.Caller;
 import org.systole.core.command.session.Terminal;
+import org.systole.core.request.Caller;
 
 /** The terminal of a client at the other end of the socket: its files are read and written by itself. */
 final class RemoteTerminal implements Terminal {

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess.Snapshot;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.Audit;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeForecast;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.ExitCode;
+import org.systole.core.request.Verb;
 
 /** Commands as agents call them: with the resource in their environment. */
 class AgentsCommandsTest {

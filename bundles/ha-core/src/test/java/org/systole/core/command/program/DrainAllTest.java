@@ -3,11 +3,11 @@ package org.systole.core.command.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.words.ExitCode;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 
 /** {@code systole drain --all}. */
 class DrainAllTest {

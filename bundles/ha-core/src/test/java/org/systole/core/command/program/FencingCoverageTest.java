@@ -28,6 +28,8 @@ import org.systole.core.console.Insight.Fencing;
 import org.systole.core.console.Insight.Guard;
 import org.systole.core.fencing.FencingDevices;
 import org.systole.core.replication.ReplicatedLog.Leadership;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.DeviceReports;
 

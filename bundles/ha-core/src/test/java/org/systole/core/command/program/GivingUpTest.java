@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
-import org.systole.core.command.Caller;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.words.ExitCode;
+import org.systole.core.request.Caller;
 
 /** {@code systole give-up}. */
 class GivingUpTest {

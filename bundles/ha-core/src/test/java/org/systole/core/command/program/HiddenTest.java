@@ -16,9 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.access.Access;
-import org.systole.core.command.Caller;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
+import org.systole.core.request.Caller;
 
 /** What a user may not read is in nothing that any command prints: all lines of the transcripts are typed. */
 class HiddenTest {

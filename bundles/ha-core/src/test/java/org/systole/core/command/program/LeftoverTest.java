@@ -6,11 +6,11 @@ import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.ExitCode;
+import org.systole.core.request.Verb;
 
 /** A resource that was deleted and still runs is known to the commands that look at what runs. */
 class LeftoverTest {

@@ -11,10 +11,10 @@ import org.systole.cib.change.NodesChange.Pace;
 import org.systole.cib.change.NodesChange.Replace;
 import org.systole.cib.change.NodesChange.Witness;
 import org.systole.core.command.ClusterAccess.Snapshot;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.words.ExitCode;
+import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
 
 /** What is typed to change the nodes as a whole; node1 is certainly down. */

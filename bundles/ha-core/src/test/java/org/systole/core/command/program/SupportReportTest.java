@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
-import org.systole.core.command.Caller;
 import org.systole.core.command.ClusterAccess.FencingRecord;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
@@ -32,6 +31,7 @@ import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Packed;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.report.NodeFolder;
+import org.systole.core.request.Caller;
 
 /** The archive tells the story, names who is missing, and holds none of the secrets planted on a node. */
 class SupportReportTest {

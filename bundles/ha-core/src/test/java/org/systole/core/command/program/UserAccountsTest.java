@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.systole.core.command.Caller;
 import org.systole.core.command.password.PasswordDigest;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.console.Role;
+import org.systole.core.request.Caller;
 
 class UserAccountsTest {
     private static final String SECRET = "correct horse";

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.password.PasswordDigest;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.console.Accounts.Account;
 import org.systole.core.console.Role;
+import org.systole.core.request.Verb;
 
 class NodeAccountsTest {
     private final FakeCluster cluster = FakeCluster.of(FakeCluster.document("/commands/five.xml"));

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess.Snapshot;
-import org.systole.core.command.ClusterAccess.Verb;
+import org.systole.core.request.Verb;
 import org.systole.policy.Plan;
 import org.systole.policy.reason.Explanation;
 import org.systole.policy.reason.Fate;

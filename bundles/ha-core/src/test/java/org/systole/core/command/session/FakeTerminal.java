@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
-import org.systole.core.command.Caller;
+import org.systole.core.request.Caller;
 
 /** A terminal in memory: user {@code ana}, who may do everything, with a few files. */
 public final class FakeTerminal implements Terminal {

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.Parsed;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 
 class SessionTest {
     private final FakeCluster cluster = FakeCluster.of(FakeCluster.document("/commands/five.xml"));

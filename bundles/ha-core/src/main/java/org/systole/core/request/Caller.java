@@ -1,4 +1,4 @@
-package org.systole.core.command;
+package org.systole.core.request;
 
 import java.util.Collection;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package org.systole.core.command.access;
+package org.systole.core.request;
 
 import java.util.List;
 import java.util.Optional;
@@ -6,8 +6,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.access.Access;
-import org.systole.core.command.Caller;
-import org.systole.core.command.ClusterAccess.Verb;
 import org.systole.core.console.Role;
 
 /**

@@ -1,4 +1,4 @@
-package org.systole.core.command.access;
+package org.systole.core.request;
 
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -13,9 +13,6 @@ import org.systole.cib.access.WriteJudge;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.verify.Secrets;
-import org.systole.core.command.Caller;
-import org.systole.core.command.ClusterAccess.Answer;
-import org.systole.core.command.ClusterAccess.Verb;
 
 /**
  * What a caller may read and do, by the cluster's document. Administrators may do everything. Where ACLs are not in

@@ -1,4 +1,4 @@
-package org.systole.core.command.access;
+package org.systole.core.request;
 
 /** The caller may not see what a command needs. The message is a sentence for the caller. */
 public final class NotAllowed extends RuntimeException {

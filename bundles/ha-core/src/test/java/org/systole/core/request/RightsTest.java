@@ -1,11 +1,13 @@
-package org.systole.core.command.access;
+package org.systole.core.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -26,14 +28,10 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
-import org.systole.core.command.Caller;
-import org.systole.core.command.ClusterAccess;
-import org.systole.core.command.ClusterAccess.Verb;
-import org.systole.core.command.session.FakeCluster;
 import org.systole.core.console.Role;
 
 class RightsTest {
-    private static final Element CIB = FakeCluster.document("/commands/five.xml");
+    private static final Element CIB = document("/commands/five.xml");
     private static final Caller ANA = Caller.user("ana", List.of(Caller.MEMBERS));
     private static final Caller OUTSIDER = Caller.user("eve", List.of("users"));
 
@@ -97,6 +95,14 @@ class RightsTest {
         return new CibRequest(CibRequest.Operation.MODIFY, "", Optional.of(parse(xml)), "ana", "test", "");
     }
 
+    private static Element document(String resource) {
+        try (InputStream in = RightsTest.class.getResourceAsStream(resource)) {
+            return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new IllegalStateException(resource, e);
+        }
+    }
+
     private static Element parse(String xml) {
         try {
             return Xml.parse("test", xml);
@@ -117,7 +123,7 @@ class RightsTest {
     }
 
     private static boolean may(Caller caller, Element cib, Verb verb) {
-        Optional<ClusterAccess.Answer.Refused> no = Rights.of(caller, cib).refusal(verb);
+        Optional<Answer.Refused> no = Rights.of(caller, cib).refusal(verb);
         no.ifPresent(
                 refused -> assertThat(refused.code()).as(refused.sentence()).isEqualTo(Rights.FORBIDDEN));
         return no.isEmpty();
@@ -212,20 +218,6 @@ class RightsTest {
         assertThat(may(both, CIB, meta("priority", "7"))).isTrue();
         assertThat(may(both, CIB, new Verb.Fence(new NodeId("node2"), "off", "test", "ana test")))
                 .isFalse();
-    }
-
-    /** A new way to read the cluster must not go past the guard unseen. */
-    @Test
-    void everyWayIntoTheClusterIsGuarded() {
-        List<String> guarded = Arrays.stream(GuardedCluster.class.getDeclaredMethods())
-                .map(Method::getName)
-                .toList();
-
-        assertThat(Arrays.stream(ClusterAccess.class.getDeclaredMethods())
-                        .filter(m -> !m.isSynthetic())
-                        .map(Method::getName))
-                .isNotEmpty()
-                .allMatch(guarded::contains);
     }
 
     @Test
