@@ -90,7 +90,8 @@ class BadInputIT {
                     .replace(
                             "<constraints/>",
                             "<constraints><rsc_location id='l' rsc='absent' node='n1' score='1'/></constraints>"));
-            isRefusedByNodeAndVerifier("error [dangling-reference]", "refers to the resource 'absent'", "add the resource");
+            isRefusedByNodeAndVerifier(
+                    "error [dangling-reference]", "refers to the resource 'absent'", "add the resource");
         }
 
         @Test

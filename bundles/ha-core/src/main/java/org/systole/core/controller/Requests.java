@@ -9,7 +9,6 @@ import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.RenderedCib;
 
@@ -21,6 +20,7 @@ final class Requests {
     static final int NOT_NOW = 102;
     private static final int EXISTS = 108;
     private static final int OUT_OF_DATE = 103;
+    private static final int INTERNAL_ERROR = 70;
 
     private final Knowledge known;
     private final AttributeChanges attributes;
@@ -48,51 +48,129 @@ final class Requests {
                     ticket,
                     NOT_NOW,
                     known.self() + " is not the coordinator of a cluster with quorum; present: " + known.present()));
-        } else if (verb instanceof Verb.OnBehalf v) {
-            onBehalf(ticket, v);
-        } else if (verb instanceof Verb.ChangeConfiguration v) {
-            configuration.add(ticket, v, Optional.empty());
-        } else if (verb instanceof Verb.SetTransientAttribute v) {
-            attributes.asked(ticket, v);
-        } else if (verb instanceof Verb.CleanUp v) {
-            cleanUp(ticket, v);
-        } else if (verb instanceof Verb.Fail v) {
-            fail(ticket, v);
-        } else if (verb instanceof Verb.Fence v) {
-            fence(ticket, v);
-        } else if (verb instanceof Verb.ConfirmDown v) {
-            put(ticket, new Entry.ConfirmDown(v.node(), v.origin(), known.at()), v.node() + " is confirmed to be down");
-        } else if (verb instanceof Verb.ReleaseBrake v) {
-            put(
+            return;
+        }
+        verb.accept(new FeatureLevelGate(known.state.level()))
+                .ifPresentOrElse(
+                        reason -> known.effect(NodeController.refuse(ticket, NOT_NOW, reason)),
+                        verb.accept(new Handlers(ticket)));
+    }
+
+    /** Selects the handler of a request. Each handler must reply to the ticket, at once or later. */
+    private final class Handlers implements Verb.Visitor<Runnable> {
+        private final long ticket;
+
+        Handlers(long ticket) {
+            this.ticket = ticket;
+        }
+
+        @Override
+        public Runnable changeConfiguration(Verb.ChangeConfiguration v) {
+            return () -> configuration.add(ticket, v, Optional.empty());
+        }
+
+        @Override
+        public Runnable setTransientAttribute(Verb.SetTransientAttribute v) {
+            return () -> attributes.asked(ticket, v);
+        }
+
+        /** The receiving node handles it and never forwards it. */
+        @Override
+        public Runnable takeAttribute(Verb.TakeAttribute v) {
+            return () -> known.effect(NodeController.refuse(
+                    ticket,
+                    INTERNAL_ERROR,
+                    "internal error: the coordinator received a request that only the local node can handle"));
+        }
+
+        @Override
+        public Runnable cleanUp(Verb.CleanUp v) {
+            return () -> Requests.this.cleanUp(ticket, v);
+        }
+
+        @Override
+        public Runnable fail(Verb.Fail v) {
+            return () -> Requests.this.fail(ticket, v);
+        }
+
+        @Override
+        public Runnable fence(Verb.Fence v) {
+            return () -> Requests.this.fence(ticket, v);
+        }
+
+        @Override
+        public Runnable confirmDown(Verb.ConfirmDown v) {
+            return () -> put(
+                    ticket,
+                    new Entry.ConfirmDown(v.node(), v.origin(), known.at()),
+                    v.node() + " is confirmed to be down");
+        }
+
+        @Override
+        public Runnable releaseBrake(Verb.ReleaseBrake v) {
+            return () -> put(
                     ticket,
                     new Entry.ReleaseBrake(v.origin(), v.reason(), known.at()),
                     "the circuit breaker is reset; fencing resumes");
-        } else if (verb instanceof Verb.ForgetFencings v) {
-            put(
+        }
+
+        @Override
+        public Runnable forgetFencings(Verb.ForgetFencings v) {
+            return () -> put(
                     ticket,
                     new Entry.ForgetFencings(v.node(), known.at()),
                     "cleared the fencing history of "
                             + v.node().map(NodeId::value).orElse("all nodes"));
-        } else if (verb instanceof Verb.ChangeTicket v) {
-            ticket(ticket, v);
-        } else if (verb instanceof Verb.KeepSecret v) {
-            secret(ticket, v);
-        } else if (verb instanceof Verb.KeepUser v) {
-            user(ticket, v);
-        } else if (verb instanceof Verb.AddNode v) {
-            nodes.add(ticket, v);
-        } else if (verb instanceof Verb.RemoveNode v) {
-            nodes.remove(ticket, v);
-        } else if (verb instanceof Verb.ChangeNodes v) {
-            nodes.change(ticket, v);
-        } else if (verb instanceof Verb.ProveDevices) {
-            put(ticket, new Entry.ProveDevices(known.at()), "all nodes are checking their fence devices");
-        } else if (verb instanceof Verb.Drain v) {
-            put(
+        }
+
+        @Override
+        public Runnable proveDevices(Verb.ProveDevices v) {
+            return () -> put(ticket, new Entry.ProveDevices(known.at()), "all nodes are checking their fence devices");
+        }
+
+        @Override
+        public Runnable changeTicket(Verb.ChangeTicket v) {
+            return () -> put(
+                    ticket, new Entry.Ticket(v.change(), known.at()), v.change().sentence());
+        }
+
+        @Override
+        public Runnable keepSecret(Verb.KeepSecret v) {
+            return () -> secret(ticket, v);
+        }
+
+        @Override
+        public Runnable keepUser(Verb.KeepUser v) {
+            return () -> user(ticket, v);
+        }
+
+        @Override
+        public Runnable drain(Verb.Drain v) {
+            return () -> put(
                     ticket,
                     new Entry.SetAttribute(
                             v.node(), NodeRecord.SHUTDOWN, Optional.of(String.valueOf(known.at())), known.at()),
                     v.node() + " is being drained");
+        }
+
+        @Override
+        public Runnable addNode(Verb.AddNode v) {
+            return () -> nodes.add(ticket, v);
+        }
+
+        @Override
+        public Runnable removeNode(Verb.RemoveNode v) {
+            return () -> nodes.remove(ticket, v);
+        }
+
+        @Override
+        public Runnable changeNodes(Verb.ChangeNodes v) {
+            return () -> nodes.change(ticket, v);
+        }
+
+        @Override
+        public Runnable onBehalf(Verb.OnBehalf v) {
+            return () -> Requests.this.onBehalf(ticket, v);
         }
     }
 
@@ -107,42 +185,19 @@ final class Requests {
         no.ifPresentOrElse(refused -> known.effect(new Effect.Reply(ticket, refused)), () -> asked(ticket, v.verb()));
     }
 
-    private void ticket(long ticket, Verb.ChangeTicket v) {
-        if (known.state.level() >= LogLevel.TICKETS) {
-            put(ticket, new Entry.Ticket(v.change(), known.at()), v.change().sentence());
-        } else {
-            known.effect(NodeController.refuse(
-                    ticket,
-                    NOT_NOW,
-                    "a node runs an earlier version that does not support tickets; update all nodes first"));
-        }
-    }
-
     private void secret(long ticket, Verb.KeepSecret v) {
-        if (known.state.level() >= LogLevel.SECRETS) {
-            put(
-                    ticket,
-                    new Entry.Secret(v.resource(), v.name(), v.value(), known.at()),
-                    "secret " + v.name() + " of " + v.resource()
-                            + (v.value().isPresent() ? " is stored on" : " is deleted from") + " all nodes");
-        } else {
-            known.effect(NodeController.refuse(
-                    ticket,
-                    NOT_NOW,
-                    "a node runs an earlier version that does not support secrets; update all nodes first"));
-        }
+        put(
+                ticket,
+                new Entry.Secret(v.resource(), v.name(), v.value(), known.at()),
+                "secret " + v.name() + " of " + v.resource()
+                        + (v.value().isPresent() ? " is stored on" : " is deleted from") + " all nodes");
     }
 
     /** What the verb leaves out stays as it is. */
     private void user(long ticket, Verb.KeepUser v) {
         Optional<ClusterUsers.User> before = known.state.users().user(v.name());
         boolean isNew = v.role().isPresent() && v.digest().isPresent();
-        if (known.state.level() < LogLevel.USERS) {
-            known.effect(NodeController.refuse(
-                    ticket,
-                    NOT_NOW,
-                    "a node runs an earlier version that does not support users; update all nodes first"));
-        } else if (before.isPresent() == isNew) {
+        if (before.isPresent() == isNew) {
             known.effect(NodeController.refuse(
                     ticket,
                     isNew ? EXISTS : NO_SUCH_OBJECT,

@@ -42,6 +42,7 @@ final class RequestTextCheck {
                                 + " the cluster cannot store; remove it, or encode the value, for example in Base64"));
     }
 
+    /** The encoder is a visitor, so every request type that is sent to the coordinator is checked. */
     private static Element asElement(Verb verb) {
         if (verb instanceof Verb.TakeAttribute attribute) {
             return Element.of(

@@ -371,9 +371,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
         }
-        return verb instanceof Verb.TakeAttribute attribute
-                ? agentAttributes.take(attribute)
-                : requests.submit(verb, timeout);
+        return verb.accept(new RequestRouter<>(agentAttributes::take, request -> requests.submit(request, timeout)));
     }
 
     @Override

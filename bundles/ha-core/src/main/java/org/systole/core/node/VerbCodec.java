@@ -27,18 +27,17 @@ final class VerbCodec {
 
     /** A node of a version that knows nothing of callers does what it is asked, as the node before it has judged. */
     static byte[] encode(Verb verb) {
-        if (verb instanceof Verb.OnBehalf v) {
-            Element caller = write(v.verb())
-                    .with("origin", v.origin())
-                    .with(CALLER, v.caller().name())
-                    .with(GROUPS, String.join("\n", v.caller().groups()));
-            return Xml.compact(caller).getBytes(StandardCharsets.UTF_8);
-        }
         return Xml.compact(write(verb).with("origin", verb.origin())).getBytes(StandardCharsets.UTF_8);
     }
 
     static Element write(Verb verb) {
-        if (verb instanceof Verb.ChangeConfiguration v) {
+        return verb.accept(new Encoder());
+    }
+
+    /** Each element name needs a case in {@link #verb(Element)}; {@code VerbWireFormatTest} checks that. */
+    private static final class Encoder implements Verb.Visitor<Element> {
+        @Override
+        public Element changeConfiguration(Verb.ChangeConfiguration v) {
             CibRequest r = v.request();
             Element e = Element.of("configure", "operation", r.operation().name(), "target", r.target())
                     .with("user", r.user())
@@ -47,65 +46,115 @@ final class VerbCodec {
                     .with("force", String.valueOf(v.force()));
             return r.payload().map(e::and).orElse(e);
         }
-        if (verb instanceof Verb.SetTransientAttribute v) {
+
+        @Override
+        public Element setTransientAttribute(Verb.SetTransientAttribute v) {
             Element e = Element.of("attribute", "node", v.node().value(), "name", v.name());
             Element waiting = v.delayMillis() == 0 ? e : e.with("delay", String.valueOf(v.delayMillis()));
             Element valued = v.value().map(x -> waiting.with("value", x)).orElse(waiting);
             return v.increment().map(i -> valued.with("increment", i.text())).orElse(valued);
         }
-        if (verb instanceof Verb.CleanUp v) {
+
+        /** The receiving node handles it, so it is never sent. */
+        @Override
+        public Element takeAttribute(Verb.TakeAttribute v) {
+            throw cannotEncode(v);
+        }
+
+        @Override
+        public Element cleanUp(Verb.CleanUp v) {
             Element e = Element.of("cleanup", "resource", v.resource().value());
             return v.node().map(n -> e.with("node", n.value())).orElse(e);
         }
-        if (verb instanceof Verb.Fail v) {
+
+        @Override
+        public Element fail(Verb.Fail v) {
             return Element.of(
                     "fail", "resource", v.resource().value(), "node", v.node().value());
         }
-        if (verb instanceof Verb.Fence v) {
+
+        @Override
+        public Element fence(Verb.Fence v) {
             return Element.of("fence", "node", v.node().value(), "how", v.how(), "reason", v.reason())
                     .with("delay", String.valueOf(v.delay()));
         }
-        if (verb instanceof Verb.ConfirmDown v) {
+
+        @Override
+        public Element confirmDown(Verb.ConfirmDown v) {
             return Element.of("confirm", "node", v.node().value());
         }
-        if (verb instanceof Verb.ReleaseBrake v) {
+
+        @Override
+        public Element releaseBrake(Verb.ReleaseBrake v) {
             return Element.of("release-brake", "reason", v.reason());
         }
-        if (verb instanceof Verb.ForgetFencings v) {
+
+        @Override
+        public Element forgetFencings(Verb.ForgetFencings v) {
             Element e = Element.of("forget-fencings");
             return v.node().map(n -> e.with("node", n.value())).orElse(e);
         }
-        if (verb instanceof Verb.ProveDevices) {
+
+        @Override
+        public Element proveDevices(Verb.ProveDevices v) {
             return Element.of("prove-devices");
         }
-        if (verb instanceof Verb.ChangeTicket v) {
+
+        @Override
+        public Element changeTicket(Verb.ChangeTicket v) {
             return v.change().element();
         }
-        if (verb instanceof Verb.KeepSecret v) {
+
+        @Override
+        public Element keepSecret(Verb.KeepSecret v) {
             Element e = Element.of("secret", "resource", v.resource().value(), "name", v.name());
             return v.value().map(x -> e.with("value", x)).orElse(e);
         }
-        if (verb instanceof Verb.KeepUser v) {
+
+        @Override
+        public Element keepUser(Verb.KeepUser v) {
             Element e = Element.of("user", "name", v.name());
             Element known = v.role().map(r -> e.with("role", r.word())).orElse(e);
             return v.digest().map(d -> known.with("digest", d)).orElse(known);
         }
-        if (verb instanceof Verb.AddNode v) {
+
+        @Override
+        public Element drain(Verb.Drain v) {
+            return Element.of("drain", "node", v.node().value());
+        }
+
+        @Override
+        public Element addNode(Verb.AddNode v) {
             return Element.of("add-node", "node", v.node().value(), "reached-at", String.join(" ", v.addresses()))
                     .with("user", v.user())
                     .with("client", v.client());
         }
-        if (verb instanceof Verb.RemoveNode v) {
+
+        @Override
+        public Element removeNode(Verb.RemoveNode v) {
             return Element.of("remove-node", "node", v.node().value(), "user", v.user(), "client", v.client());
         }
-        if (verb instanceof Verb.ChangeNodes v) {
+
+        @Override
+        public Element changeNodes(Verb.ChangeNodes v) {
             return Element.of("nodes", "user", v.user(), "client", v.client())
                     .and(v.change().element());
         }
-        if (verb instanceof Verb.Drain v) {
-            return Element.of("drain", "node", v.node().value());
+
+        @Override
+        public Element onBehalf(Verb.OnBehalf v) {
+            if (v.verb() instanceof Verb.OnBehalf) {
+                throw cannotEncode(v.verb());
+            }
+            return write(v.verb())
+                    .with("origin", v.origin())
+                    .with(CALLER, v.caller().name())
+                    .with(GROUPS, String.join("\n", v.caller().groups()));
         }
-        throw new IllegalStateException("cannot encode the request: " + verb);
+
+        private static IllegalStateException cannotEncode(Verb verb) {
+            return new IllegalStateException("cannot encode the request: " + verb);
+        }
     }
 
     static Verb verb(byte[] bytes) {

@@ -2,7 +2,6 @@ package org.systole.core.request;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.access.Access;
@@ -20,9 +19,6 @@ enum Duties {
             "/cib/configuration/nodes//nvpair[@name='standby' or @name='maintenance']",
             "/cib/configuration/crm_config//nvpair[@name='maintenance-mode']",
             "/cib/configuration/constraints/rsc_location[starts-with(@id, 'cli-')]");
-
-    /** What is said of a node until it ends. */
-    private static final Set<String> TRANSIENT = Set.of("standby", "maintenance");
 
     private final Role role;
     private final List<Element> permissions;
@@ -52,16 +48,8 @@ enum Duties {
     }
 
     /** Whether this is part of it; changes of the configuration are judged by what differs. */
-    boolean include(Verb verb) {
-        return this == OPERATOR
-                && (verb instanceof Verb.CleanUp
-                        || verb instanceof Verb.Fail
-                        || verb instanceof Verb.Drain
-                        || verb instanceof Verb.Fence
-                        || verb instanceof Verb.ConfirmDown
-                        || verb instanceof Verb.ReleaseBrake
-                        || verb instanceof Verb.ProveDevices
-                        || verb instanceof Verb.SetTransientAttribute set && TRANSIENT.contains(set.name()));
+    boolean include(AccessRules.Rule rule) {
+        return this == OPERATOR && rule.operators();
     }
 
     /** In a sentence. */

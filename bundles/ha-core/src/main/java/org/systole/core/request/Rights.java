@@ -1,8 +1,6 @@
 package org.systole.core.request;
 
 import java.util.Optional;
-import java.util.function.Predicate;
-import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
@@ -17,7 +15,7 @@ import org.systole.cib.verify.Secrets;
 /**
  * What a caller may read and do, by the cluster's document. Administrators may do everything. Where ACLs are not in
  * force, members of {@code haclient} may do everything but fence, and see no secrets, and users of the cluster what
- * {@link Duties} say; where they are, what their roles permit. {@code docs/access.md} has the table of verbs.
+ * {@link Duties} say; where they are, what their roles permit. {@link AccessRules} has the rule of each verb.
  */
 public final class Rights {
     /** Exit code of the field: insufficient privileges. */
@@ -25,12 +23,14 @@ public final class Rights {
 
     private final Caller caller;
     private final Element cib;
+    private final AccessRules rules;
     private final Optional<Duties> duties;
     private final Optional<Access> access;
 
     private Rights(Caller caller, Element cib) {
         this.caller = caller;
         this.cib = cib;
+        this.rules = new AccessRules(cib);
         Optional<Access> acls =
                 caller.administrator() ? Optional.empty() : Access.of(cib, caller.name(), caller.groups());
         this.duties = caller.administrator() || acls.isPresent() ? Optional.empty() : Duties.of(caller);
@@ -80,32 +80,24 @@ public final class Rights {
         if (duties.filter(Duties.VIEWER::equals).isPresent()) {
             return forbidden(Duties.VIEWER.refusal(caller.name()));
         }
-        if (verb instanceof Verb.ChangeConfiguration change) {
-            return configuration(change.request());
+        if (verb instanceof Verb.ChangeConfiguration change && access.isPresent()) {
+            return configuration(change.request(), access.get());
         }
+        AccessRules.Rule rule = verb.accept(rules);
         if (duties.isPresent()) {
-            return duties.get().include(verb)
+            return duties.get().include(rule)
                     ? Optional.empty()
                     : forbidden(duties.get().refusal(caller.name()));
         }
-        return access.isPresent() ? byRoles(verb, access.get()) : asMember(verb);
+        return access.isPresent() ? byRoles(rule, access.get()) : asMember(rule);
     }
 
     private static Optional<Answer.Refused> forbidden(String sentence) {
         return Optional.of(new Answer.Refused(FORBIDDEN, sentence));
     }
 
-    /** Whoever has a node fenced, or vouches that it is down, answers for its data. */
-    private Optional<Answer.Refused> asMember(Verb verb) {
-        boolean answersForData = verb instanceof Verb.Fence
-                || verb instanceof Verb.ConfirmDown
-                || verb instanceof Verb.ReleaseBrake
-                || verb instanceof Verb.KeepUser
-                || verb instanceof Verb.AddNode
-                || verb instanceof Verb.RemoveNode
-                || verb instanceof Verb.ChangeNodes
-                || verb instanceof Verb.ForgetFencings;
-        return member() && answersForData
+    private Optional<Answer.Refused> asMember(AccessRules.Rule rule) {
+        return member() && !rule.members()
                 ? forbidden("permission denied: " + caller.name()
                         + " may not fence nodes or manage nodes and users; this requires root,"
                         + " hacluster or, with enable-acl, an ACL role that allows it.")
@@ -123,54 +115,17 @@ public final class Rights {
     /** Whether secrets of the resource may be told: to administrators, and to whoever has a role to write it. */
     public boolean tells(ResourceId resource) {
         return caller.administrator()
-                || access.filter(by -> by.writes(resource(resource))).isPresent();
+                || access.filter(by -> by.writes(rules.resource(resource))).isPresent();
     }
 
     /** Each verb needs the right to write what it speaks of. */
-    private Optional<Answer.Refused> byRoles(Verb verb, Access by) {
-        if (verb instanceof Verb.SetTransientAttribute v) {
-            return need(by, node(v.node()));
+    private Optional<Answer.Refused> byRoles(AccessRules.Rule rule, Access by) {
+        if (rule.aclElements().isEmpty()) {
+            return forbidden("permission denied: no access rule allows " + caller.name() + " to make this request");
         }
-        if (verb instanceof Verb.TakeAttribute v) {
-            return need(by, node(v.node()));
-        }
-        if (verb instanceof Verb.Drain v) {
-            return need(by, node(v.node()));
-        }
-        if (verb instanceof Verb.CleanUp v) {
-            return need(by, resource(v.resource()));
-        }
-        if (verb instanceof Verb.Fail v) {
-            return need(by, resource(v.resource()));
-        }
-        if (verb instanceof Verb.KeepSecret v) {
-            return need(by, resource(v.resource()));
-        }
-        if (verb instanceof Verb.KeepUser) {
-            return need(by, cib);
-        }
-        if (verb instanceof Verb.ChangeTicket v) {
-            return need(by, ticket(v.change().ticket()));
-        }
-        if (verb instanceof Verb.Fence v) {
-            return need(by, node(v.node())).or(() -> need(by, fencing()));
-        }
-        if (verb instanceof Verb.ConfirmDown v) {
-            return need(by, node(v.node())).or(() -> need(by, fencing()));
-        }
-        if (verb instanceof Verb.ForgetFencings v) {
-            return need(by, v.node().map(this::node).orElseGet(this::nodes)).or(() -> need(by, fencing()));
-        }
-        if (verb instanceof Verb.ReleaseBrake
-                || verb instanceof Verb.AddNode
-                || verb instanceof Verb.RemoveNode
-                || verb instanceof Verb.ChangeNodes) {
-            return need(by, nodes()).or(() -> need(by, fencing()));
-        }
-        if (verb instanceof Verb.ProveDevices) {
-            return need(by, fencing());
-        }
-        return forbidden("permission denied: no access rule allows " + caller.name() + " to make this request");
+        return rule.aclElements().stream()
+                .flatMap(element -> need(by, element).stream())
+                .findFirst();
     }
 
     private Optional<Answer.Refused> need(Access by, Element element) {
@@ -181,46 +136,7 @@ public final class Rights {
                         + element.name() + (named ? " id=\"" + element.id() + "\"" : "") + ">.");
     }
 
-    private Element configuration() {
-        return cib.childOrEmpty("configuration");
-    }
-
-    /** The first that matches, else what it would be in. */
-    private static Element first(Element around, Predicate<Element> which) {
-        return around.descendants().filter(which).findFirst().orElse(around);
-    }
-
-    private Element nodes() {
-        return first(configuration(), e -> e.name().equals("nodes"));
-    }
-
-    private Element node(NodeId node) {
-        return first(nodes(), e -> e.attribute("uname", "").equals(node.value()));
-    }
-
-    private Element resource(ResourceId resource) {
-        String id = resource.value().replaceFirst(":\\d+$", "");
-        return first(
-                first(configuration(), e -> e.name().equals("resources")),
-                e -> e.id().equals(id) && e.name().matches("primitive|group|clone|master|bundle"));
-    }
-
-    private Element fencing() {
-        return first(configuration(), e -> e.name().equals("fencing-topology"));
-    }
-
-    private Element ticket(String ticket) {
-        Element status = cib.childOrEmpty("status");
-        return first(
-                first(status, e -> e.name().equals("tickets")),
-                e -> e.name().equals("ticket_state") && e.id().equals(ticket));
-    }
-
-    private Optional<Answer.Refused> configuration(CibRequest request) {
-        if (access.isEmpty()) {
-            return outsider();
-        }
-        Access by = access.get();
+    private Optional<Answer.Refused> configuration(CibRequest request, Access by) {
         Outcome outcome = CibChanges.apply(cib, request);
         if (outcome instanceof Outcome.Refused refused) {
             return Optional.of(new Answer.Refused(refused.exitCode(), told(request, refused.sentence())));

@@ -16,6 +16,51 @@ public sealed interface Verb {
     /** Who asks, for the audit record: user and program. */
     String origin();
 
+    /** Calls the visitor's method for this request type. */
+    <R> R accept(Visitor<R> visitor);
+
+    /**
+     * One method per request type. There are no default methods, so a new type does not compile until it has a handler,
+     * an encoding and an authorization rule. See {@code docs/checklists/new-request.md}.
+     */
+    interface Visitor<R> {
+        R changeConfiguration(ChangeConfiguration request);
+
+        R setTransientAttribute(SetTransientAttribute request);
+
+        R takeAttribute(TakeAttribute request);
+
+        R cleanUp(CleanUp request);
+
+        R fail(Fail request);
+
+        R fence(Fence request);
+
+        R confirmDown(ConfirmDown request);
+
+        R releaseBrake(ReleaseBrake request);
+
+        R forgetFencings(ForgetFencings request);
+
+        R proveDevices(ProveDevices request);
+
+        R changeTicket(ChangeTicket request);
+
+        R keepSecret(KeepSecret request);
+
+        R keepUser(KeepUser request);
+
+        R drain(Drain request);
+
+        R addNode(AddNode request);
+
+        R removeNode(RemoveNode request);
+
+        R changeNodes(ChangeNodes request);
+
+        R onBehalf(OnBehalf request);
+    }
+
     /**
      * A configuration change.
      *
@@ -25,6 +70,11 @@ public sealed interface Verb {
         /** Only if no agent refuses it. */
         public ChangeConfiguration(CibRequest request, String origin) {
             this(request, origin, false);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.changeConfiguration(this);
         }
     }
 
@@ -53,6 +103,11 @@ public sealed interface Verb {
         public SetTransientAttribute(NodeId node, String name, Optional<String> value, String origin) {
             this(node, name, value, origin, 0);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.setTransientAttribute(this);
+        }
     }
 
     /**
@@ -75,13 +130,28 @@ public sealed interface Verb {
                 NodeId node, String name, Optional<String> value, String origin, Optional<Duration> delay) {
             this(node, name, value, origin, delay, Optional.empty());
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.takeAttribute(this);
+        }
     }
 
     /** Forgets failures (and history) of a resource, everywhere or on one node, so that it is probed anew. */
-    record CleanUp(ResourceId resource, Optional<NodeId> node, String origin) implements Verb {}
+    record CleanUp(ResourceId resource, Optional<NodeId> node, String origin) implements Verb {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.cleanUp(this);
+        }
+    }
 
     /** Takes a resource for failed on a node where it is active, so that the cluster recovers it. */
-    record Fail(ResourceId resource, NodeId node, String origin) implements Verb {}
+    record Fail(ResourceId resource, NodeId node, String origin) implements Verb {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.fail(this);
+        }
+    }
 
     /**
      * Fences a node, {@code reboot} or {@code off}, or has its devices switch it {@code on}.
@@ -93,28 +163,63 @@ public sealed interface Verb {
         public Fence(NodeId node, String how, String reason, String origin) {
             this(node, how, reason, origin, 0);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.fence(this);
+        }
     }
 
     /** A human vouches that a node is down and runs nothing. */
-    record ConfirmDown(NodeId node, String origin) implements Verb {}
+    record ConfirmDown(NodeId node, String origin) implements Verb {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.confirmDown(this);
+        }
+    }
 
     /** Lets fencing go on although the safety brake holds it. */
-    record ReleaseBrake(String reason, String origin) implements Verb {}
+    record ReleaseBrake(String reason, String origin) implements Verb {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.releaseBrake(this);
+        }
+    }
 
     /** Forgets ended attempts to fence a node, or all. */
-    record ForgetFencings(Optional<NodeId> node, String origin) implements Verb {}
+    record ForgetFencings(Optional<NodeId> node, String origin) implements Verb {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.forgetFencings(this);
+        }
+    }
 
     /** Has every node look at its fencing devices, changing nothing. */
-    record ProveDevices(String origin) implements Verb {}
+    record ProveDevices(String origin) implements Verb {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.proveDevices(this);
+        }
+    }
 
     /** Changes what the site knows of a ticket. */
-    record ChangeTicket(TicketChange change, String origin) implements Verb {}
+    record ChangeTicket(TicketChange change, String origin) implements Verb {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.changeTicket(this);
+        }
+    }
 
     /** Keeps the value of a parameter beside the configuration, or forgets it. Its text form does not tell it. */
     record KeepSecret(ResourceId resource, String name, Optional<String> value, String origin) implements Verb {
         @Override
         public String toString() {
             return "secret " + name + " of " + resource;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.keepSecret(this);
         }
     }
 
@@ -129,10 +234,20 @@ public sealed interface Verb {
         public String toString() {
             return "user " + name;
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.keepUser(this);
+        }
     }
 
     /** Stops everything on a node and lets it leave cleanly. */
-    record Drain(NodeId node, String origin) implements Verb {}
+    record Drain(NodeId node, String origin) implements Verb {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.drain(this);
+        }
+    }
 
     /**
      * Lets a machine become a node.
@@ -148,6 +263,11 @@ public sealed interface Verb {
         public String origin() {
             return client + " for " + user;
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.addNode(this);
+        }
     }
 
     /** A node that is down belongs to the cluster no more. */
@@ -155,6 +275,11 @@ public sealed interface Verb {
         @Override
         public String origin() {
             return client + " for " + user;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.removeNode(this);
         }
     }
 
@@ -164,6 +289,11 @@ public sealed interface Verb {
         public String origin() {
             return client + " for " + user;
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.changeNodes(this);
+        }
     }
 
     /** Any of the others, asked by somebody who may not do everything: whoever carries it out judges it again. */
@@ -171,6 +301,11 @@ public sealed interface Verb {
         @Override
         public String origin() {
             return verb.origin();
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onBehalf(this);
         }
     }
 }

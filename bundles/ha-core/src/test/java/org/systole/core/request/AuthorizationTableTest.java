@@ -58,7 +58,9 @@ class AuthorizationTableTest {
         callers.put("viewer", Rights.of(VIEWER, cib));
         callers.put("outsider", Rights.of(OUTSIDER, cib));
 
-        assertThat(table(callers)).isEqualTo("""
+        assertThat(table(callers))
+                .isEqualTo(
+                        """
                         request               root administrator member member+operator operator viewer outsider
                         AddNode               yes  yes           -      -               -        -      -
                         ChangeConfiguration   yes  yes           yes    yes             -        -      -
@@ -78,7 +80,7 @@ class AuthorizationTableTest {
                         RemoveNode            yes  yes           -      -               -        -      -
                         SetTransientAttribute yes  yes           yes    yes             -        -      -
                         TakeAttribute         yes  yes           yes    yes             -        -      -
-                        OnBehalf Fence        yes  yes           yes    yes             -        -      -
+                        OnBehalf Fence        yes  yes           -      -               -        -      -
                         Set standby           yes  yes           yes    yes             yes      -      -
                         Set maintenance       yes  yes           yes    yes             yes      -      -
                         Take standby          yes  yes           yes    yes             -        -      -
@@ -107,7 +109,9 @@ class AuthorizationTableTest {
         callers.put("node+topology", writing(node, topology));
         callers.put("nodes+topology", writing("//nodes", topology));
 
-        assertThat(table(callers)).isEqualTo("""
+        assertThat(table(callers))
+                .isEqualTo(
+                        """
                         request               root member operator viewer outsider none cib resource ticket node nodes topology node+topology nodes+topology
                         AddNode               yes  -      -        -      -        -    yes -        -      -    -     -        -             yes
                         ChangeConfiguration   yes  -      -        -      -        -    yes yes      -      -    -     -        -             -

@@ -49,39 +49,13 @@ public final class PlanForecast implements Session.Forecast {
 
     @Override
     public String of(Snapshot now, Verb verb) throws Refusal {
-        if (verb instanceof Verb.CleanUp cleanUp) {
-            return cleanedUp(cleanUp);
+        Preview preview = verb.accept(new Previews(now.cib()));
+        if (preview instanceof Described described) {
+            return described.text();
         }
-        if (verb instanceof Verb.Fail fail) {
-            return "Dry run, nothing was changed.\n" + fail.resource() + " would be marked as failed on " + fail.node()
-                    + ". To see the consequences, run: crm_simulate -L -R -i " + fail.resource() + "_monitor_10000@"
-                    + fail.node() + "=1\n";
-        }
-        if (verb instanceof Verb.ReleaseBrake) {
-            return "Dry run, nothing was changed.\nNodes whose fencing is blocked by the circuit breaker would be"
-                    + " fenced.\n";
-        }
-        if (verb instanceof Verb.ProveDevices) {
-            return "Dry run, nothing was changed.\nEvery node would check"
-                    + " its fence devices without switching anything.\n";
-        }
-        if (verb instanceof Verb.ForgetFencings) {
-            return "Dry run, nothing was changed.\nCompleted fencing history would be cleared; no resource would be"
-                    + " affected.\n";
-        }
-        if (verb instanceof Verb.KeepSecret secret) {
-            return "Dry run, nothing was changed.\nEvery node would "
-                    + (secret.value().isPresent() ? "store" : "delete") + " the " + secret
-                    + "; no resource would be affected.\n";
-        }
-        if (verb instanceof Verb.KeepUser user) {
-            return "Dry run, nothing was changed.\nEvery node would "
-                    + (user.role().isPresent() || user.digest().isPresent() ? "store" : "delete") + " the " + user
-                    + "; no resource would be affected.\n";
-        }
-        Change change = change(now.cib(), verb);
+        Change change = ((Planned) preview).edit().apply();
         if (now.quorate()
-                && leaving(verb)
+                && change.leaving()
                         .filter(node -> !now.keepsQuorumWithout(node.value()))
                         .isPresent()) {
             return "Dry run, nothing was changed.\n" + change.sentence()
@@ -112,14 +86,6 @@ public final class PlanForecast implements Session.Forecast {
         return out.toString();
     }
 
-    /** The node whose vote the request takes away. */
-    private static Optional<NodeId> leaving(Verb verb) {
-        if (verb instanceof Verb.Fence fence && !fence.how().equals("on")) {
-            return Optional.of(fence.node());
-        }
-        return verb instanceof Verb.Drain drain ? Optional.of(drain.node()) : Optional.empty();
-    }
-
     /** What follows is not known before the probes have answered, so no plan is shown. */
     private static String cleanedUp(Verb.CleanUp cleanUp) {
         return "Dry run, nothing was changed.\nThe recorded state of " + cleanUp.resource()
@@ -130,18 +96,12 @@ public final class PlanForecast implements Session.Forecast {
 
     @Override
     public List<String> stopped(Snapshot now, Verb verb, Set<String> named) throws Refusal {
-        if (verb instanceof Verb.CleanUp
-                || verb instanceof Verb.Fail
-                || verb instanceof Verb.ReleaseBrake
-                || verb instanceof Verb.ProveDevices
-                || verb instanceof Verb.KeepSecret
-                || verb instanceof Verb.KeepUser
-                || verb instanceof Verb.ForgetFencings) {
+        if (!(verb.accept(new Previews(now.cib())) instanceof Planned planned)) {
             return List.of();
         }
         ResourceTree resources = new ResourceTree(now.cib());
         return Outage.between(
-                        plan(now, now.cib()), plan(now, change(now.cib(), verb).cib()))
+                        plan(now, now.cib()), plan(now, planned.edit().apply().cib()))
                 .stream()
                 .filter(o -> !(o.moves() && named.contains(o.where())))
                 .filter(o -> resources.path(o.resource().replaceFirst(":\\d+$", "")).stream()
@@ -182,49 +142,162 @@ public final class PlanForecast implements Session.Forecast {
         return nodes.isEmpty() ? "stopped" : nodes.stream().map(NodeId::value).collect(Collectors.joining(" "));
     }
 
-    /** The document after a change, and what changed in a sentence. */
-    private record Change(Element cib, String sentence) {}
+    /**
+     * The document after a change, and what changed in a sentence.
+     *
+     * @param leaving the node whose vote the request takes away
+     */
+    private record Change(Element cib, String sentence, Optional<NodeId> leaving) {
+        Change(Element cib, String sentence) {
+            this(cib, sentence, Optional.empty());
+        }
+    }
 
-    private static Change change(Element cib, Verb verb) throws Refusal {
-        if (verb instanceof Verb.ChangeConfiguration change) {
-            return configuration(cib, change);
+    /** How a dry run presents a request. */
+    private sealed interface Preview {}
+
+    /** A text without a plan. {@code --safe} never refuses such a request. */
+    private record Described(String text) implements Preview {}
+
+    /** The plan for the edited document is compared with the current plan. */
+    private record Planned(Edit edit) implements Preview {}
+
+    private interface Edit {
+        Change apply() throws Refusal;
+    }
+
+    /** The dry run of each request type. */
+    private record Previews(Element cib) implements Verb.Visitor<Preview> {
+        @Override
+        public Preview changeConfiguration(Verb.ChangeConfiguration request) {
+            return new Planned(() -> configuration(cib, request));
         }
-        if (verb instanceof Verb.SetTransientAttribute a) {
-            return new Change(
-                    StatusEdits.attribute(cib, a.node().value(), a.name(), a.value()),
-                    "Node " + a.node() + " would "
-                            + a.value().map(v -> "have " + a.name() + "=" + v).orElse("lose " + a.name())
-                            + " until it reboots.");
+
+        @Override
+        public Preview setTransientAttribute(Verb.SetTransientAttribute request) {
+            return new Planned(() -> new Change(
+                    StatusEdits.attribute(cib, request.node().value(), request.name(), request.value()),
+                    "Node " + request.node() + " would "
+                            + request.value()
+                                    .map(v -> "have " + request.name() + "=" + v)
+                                    .orElse("lose " + request.name())
+                            + " until it reboots."));
         }
-        if (verb instanceof Verb.ChangeTicket ticket) {
-            return new Change(
-                    StatusEdits.ticket(cib, ticket.change()),
-                    "Then " + ticket.change().sentence() + ".");
+
+        @Override
+        public Preview takeAttribute(Verb.TakeAttribute request) {
+            return unsupported();
         }
-        if (verb instanceof Verb.Fence fence && fence.how().equals("on")) {
-            return new Change(cib, "The devices of node " + fence.node() + " would unfence it.");
+
+        @Override
+        public Preview cleanUp(Verb.CleanUp request) {
+            return new Described(cleanedUp(request));
         }
-        if (verb instanceof Verb.Fence fence) {
-            return new Change(
-                    StatusEdits.down(cib, fence.node().value()),
-                    "Node " + fence.node() + " would be fenced (" + fence.how()
-                            + "); its resources would be lost there.");
+
+        @Override
+        public Preview fail(Verb.Fail request) {
+            return new Described("Dry run, nothing was changed.\n" + request.resource()
+                    + " would be marked as failed on " + request.node()
+                    + ". To see the consequences, run: crm_simulate -L -R -i " + request.resource() + "_monitor_10000@"
+                    + request.node() + "=1\n");
         }
-        if (verb instanceof Verb.ConfirmDown confirm) {
-            return new Change(
-                    StatusEdits.down(cib, confirm.node().value()),
-                    "Node " + confirm.node() + " would be marked as safely down.");
+
+        @Override
+        public Preview fence(Verb.Fence request) {
+            if (request.how().equals("on")) {
+                return new Planned(
+                        () -> new Change(cib, "The devices of node " + request.node() + " would unfence it."));
+            }
+            return new Planned(() -> new Change(
+                    StatusEdits.down(cib, request.node().value()),
+                    "Node " + request.node() + " would be fenced (" + request.how()
+                            + "); its resources would be lost there.",
+                    Optional.of(request.node())));
         }
-        if (verb instanceof Verb.RemoveNode remove) {
-            return new Change(cib, remove.node() + " would be removed from the cluster.");
+
+        @Override
+        public Preview confirmDown(Verb.ConfirmDown request) {
+            return new Planned(() -> new Change(
+                    StatusEdits.down(cib, request.node().value()),
+                    "Node " + request.node() + " would be marked as safely down."));
         }
-        if (verb instanceof Verb.ChangeNodes nodes) {
-            return new Change(cib, "Then " + nodes.change().sentence() + ".");
+
+        @Override
+        public Preview releaseBrake(Verb.ReleaseBrake request) {
+            return new Described(
+                    "Dry run, nothing was changed.\nNodes whose fencing is blocked by the circuit breaker would be"
+                            + " fenced.\n");
         }
-        Verb.Drain drain = (Verb.Drain) verb;
-        return new Change(
-                StatusEdits.attribute(cib, drain.node().value(), "standby", Optional.of("on")),
-                "Node " + drain.node() + " would stop all its resources and leave the cluster.");
+
+        @Override
+        public Preview forgetFencings(Verb.ForgetFencings request) {
+            return new Described(
+                    "Dry run, nothing was changed.\nCompleted fencing history would be cleared; no resource would be"
+                            + " affected.\n");
+        }
+
+        @Override
+        public Preview proveDevices(Verb.ProveDevices request) {
+            return new Described("Dry run, nothing was changed.\nEvery node would check"
+                    + " its fence devices without switching anything.\n");
+        }
+
+        @Override
+        public Preview changeTicket(Verb.ChangeTicket request) {
+            return new Planned(() -> new Change(
+                    StatusEdits.ticket(cib, request.change()),
+                    "Then " + request.change().sentence() + "."));
+        }
+
+        @Override
+        public Preview keepSecret(Verb.KeepSecret request) {
+            return new Described("Dry run, nothing was changed.\nEvery node would "
+                    + (request.value().isPresent() ? "store" : "delete") + " the " + request
+                    + "; no resource would be affected.\n");
+        }
+
+        @Override
+        public Preview keepUser(Verb.KeepUser request) {
+            return new Described("Dry run, nothing was changed.\nEvery node would "
+                    + (request.role().isPresent() || request.digest().isPresent() ? "store" : "delete") + " the "
+                    + request
+                    + "; no resource would be affected.\n");
+        }
+
+        @Override
+        public Preview drain(Verb.Drain request) {
+            return new Planned(() -> new Change(
+                    StatusEdits.attribute(cib, request.node().value(), "standby", Optional.of("on")),
+                    "Node " + request.node() + " would stop all its resources and leave the cluster.",
+                    Optional.of(request.node())));
+        }
+
+        @Override
+        public Preview addNode(Verb.AddNode request) {
+            return unsupported();
+        }
+
+        @Override
+        public Preview removeNode(Verb.RemoveNode request) {
+            return new Planned(() -> new Change(cib, request.node() + " would be removed from the cluster."));
+        }
+
+        @Override
+        public Preview changeNodes(Verb.ChangeNodes request) {
+            return new Planned(() -> new Change(cib, "Then " + request.change().sentence() + "."));
+        }
+
+        @Override
+        public Preview onBehalf(Verb.OnBehalf request) {
+            return request.verb().accept(this);
+        }
+
+        /** For request types that no command with {@code --dry-run} or {@code --safe} sends. */
+        private static Preview unsupported() {
+            return new Planned(() -> {
+                throw new Refusal(ExitCode.UNIMPLEMENTED, "Nothing was changed: this request has no dry run.");
+            });
+        }
     }
 
     private static Change configuration(Element cib, Verb.ChangeConfiguration change) throws Refusal {
