@@ -64,11 +64,6 @@ final class Announcer implements AutoCloseable {
         }
     }
 
-    /** Whether announcements of the address still go on. */
-    boolean announces(Address address) {
-        return running.containsKey(address);
-    }
-
     /** Ends them all; the addresses stay. */
     @Override
     public void close() {

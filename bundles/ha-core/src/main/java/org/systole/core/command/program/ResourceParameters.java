@@ -1,6 +1,5 @@
 package org.systole.core.command.program;
 
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -202,10 +201,5 @@ final class ResourceParameters {
         session.done("Deleted '" + parameter.resource().id() + "' option: id="
                 + pair.get().id() + " name=" + parameter.name);
         return code;
-    }
-
-    /** Names of the options for the cluster. */
-    static List<String> metaNames() {
-        return Arrays.asList(META.keySet().toArray(String[]::new));
     }
 }
