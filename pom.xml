@@ -19,6 +19,7 @@
   <modules>
     <module>tidy</module>
     <module>launcher</module>
+    <module>bundles/ha-support</module>
     <module>bundles/ha-api</module>
     <module>bundles/ha-cib</module>
     <module>bundles/ha-policy</module>
@@ -88,6 +89,7 @@
 
       <dependency><groupId>org.systole</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId><version>${project.version}</version></dependency>
@@ -211,6 +213,23 @@ Bundle-License: Apache-2.0
             </execution>
           </executions>
         </plugin>
+      <!-- bnd copies the classes of ha-support into each plug-in that embeds them; a stale copy would hide the current one. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>embedded-support</id>
+            <phase>initialize</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset><directory>${project.build.outputDirectory}/org/systole/support</directory></fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.13.0</version>

@@ -23,6 +23,7 @@
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.util.function</artifactId></dependency>
 
     <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId></dependency>

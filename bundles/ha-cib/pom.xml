@@ -18,5 +18,6 @@
 
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId></dependency>
   </dependencies>
 </project>

@@ -14,6 +14,7 @@
 
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>com.hierynomus</groupId><artifactId>sshj</artifactId></dependency>
     <dependency><groupId>com.hierynomus</groupId><artifactId>asn-one</artifactId></dependency>

@@ -41,6 +41,7 @@
       <useStrictFiltering>true</useStrictFiltering>
       <includes>
         <include>org.systole:ha-api</include>
+        <include>org.systole:ha-support</include>
         <include>org.systole:ha-cib</include>
         <include>org.systole:ha-policy</include>
         <include>org.systole:ha-core</include>

@@ -28,6 +28,7 @@ import org.systole.management.event.ClusterWatch;
 import org.systole.management.login.AdminPassword;
 import org.systole.management.login.Listener;
 import org.systole.management.login.Logins;
+import org.systole.support.DaemonThreads;
 
 /**
  * Shows the cluster as MBeans, on this process's MBean server and, for its users, over Jolokia and remote
@@ -95,8 +96,7 @@ public final class Management {
     /** @param calm when to begin */
     Management(Node node, Path base, Supplier<MBeanServer> server, Calm calm, Offer offer) {
         this.offer = offer;
-        this.opening = new Thread(() -> openWhen(calm, node, base, server), "systole-management");
-        opening.setDaemon(true);
+        this.opening = DaemonThreads.create(() -> openWhen(calm, node, base, server), "systole-management");
         opening.start();
     }
 

@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 import org.systole.management.login.HttpLogin;
 import org.systole.management.login.Listener;
 import org.systole.management.login.Logins;
+import org.systole.support.DaemonThreads;
 
 /** Metrics and health over HTTP. Only answers; nothing can be changed here. */
 final class Endpoint implements AutoCloseable {
@@ -59,12 +60,13 @@ final class Endpoint implements AutoCloseable {
             InetSocketAddress address, Optional<SSLContext> tls, Optional<Supplier<Logins>> logins, Watch watch)
             throws IOException {
         HttpServer http = Listener.server(address, tls);
-        ExecutorService workers =
-                new ThreadPoolExecutor(0, THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
-                    Thread thread = new Thread(task, "systole-metrics-answer");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+        ExecutorService workers = new ThreadPoolExecutor(
+                0,
+                THREADS,
+                10,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                DaemonThreads.factory("systole-metrics-answer"));
         http.setExecutor(workers);
         Endpoint endpoint = new Endpoint(http, workers, watch, logins);
         http.createContext("/", endpoint::answer);

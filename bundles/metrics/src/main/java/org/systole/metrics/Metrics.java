@@ -16,6 +16,7 @@ import org.systole.boot.NodeProcess;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.console.Patience;
 import org.systole.management.login.Logins;
+import org.systole.support.DaemonThreads;
 
 /**
  * Serves metrics and health of this node, with or without a cluster around it. The port is opened when the node has
@@ -57,8 +58,7 @@ public final class Metrics {
         this.settings = settings;
         this.cluster = cluster;
         this.watch = new Watch(cluster, Clock.systemUTC(), pauses);
-        this.thread = new Thread(this::run, "systole-metrics");
-        thread.setDaemon(true);
+        this.thread = DaemonThreads.create(this::run, "systole-metrics");
         settings.problems().forEach(p -> log.warn("SY-1817 {}", p));
         if (settings.port() != 0) {
             thread.start();

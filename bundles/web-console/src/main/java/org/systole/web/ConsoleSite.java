@@ -19,11 +19,11 @@ import org.systole.core.console.Insight;
 import org.systole.core.console.Order;
 import org.systole.management.event.EventLog;
 import org.systole.management.login.Logins;
+import org.systole.support.Json;
 import org.systole.web.http.Request;
 import org.systole.web.http.Response;
 import org.systole.web.http.WebServer;
 import org.systole.web.login.Entrance;
-import org.systole.web.show.Json;
 import org.systole.web.show.Live;
 import org.systole.web.show.Stories;
 
@@ -97,7 +97,7 @@ final class ConsoleSite implements WebServer.Site {
     }
 
     private static Response says(int status, String sentence) {
-        return Response.json(status, Json.of(Json.object("error", sentence)));
+        return Response.json(status, Json.HTML_SAFE.write(Json.object("error", sentence)));
     }
 
     private Response read(Request request) throws IOException {
@@ -164,7 +164,7 @@ final class ConsoleSite implements WebServer.Site {
     }
 
     private String session(Request request) {
-        return Json.of(Json.object(
+        return Json.HTML_SAFE.write(Json.object(
                 "node", console.view().node(),
                 "token", entrance.token(request),
                 "user", entrance.account(request).map(Account::name).orElse(""),

@@ -12,9 +12,9 @@ import org.systole.core.console.Insight;
 import org.systole.core.console.Order;
 import org.systole.core.console.Role;
 import org.systole.management.event.EventLog;
+import org.systole.support.Json;
 import org.systole.web.show.Configurations;
 import org.systole.web.show.Failover;
-import org.systole.web.show.Json;
 
 /**
  * What the screens behind the first one ask for: the configuration, what if, fencing and the last failover. Whatever
@@ -153,7 +153,7 @@ final class Screens {
         words.addAll(List.of("--output-as", "json"));
         Reply reply = runner.run(words, "");
         return reply.exitCode() == 0
-                ? Json.of(Json.object(
+                ? Json.HTML_SAFE.write(Json.object(
                         "command",
                         line,
                         "exit",
@@ -169,7 +169,7 @@ final class Screens {
 
     /** What a command said, and how it ended. */
     static String answer(String line, Reply reply) {
-        return Json.of(Json.object(
+        return Json.HTML_SAFE.write(Json.object(
                 "command", line,
                 "exit", reply.exitCode(),
                 "text", (reply.output() + reply.errors()).strip()));

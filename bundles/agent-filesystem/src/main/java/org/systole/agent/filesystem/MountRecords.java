@@ -1,12 +1,11 @@
 package org.systole.agent.filesystem;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -14,6 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.linux.Mount;
 import org.systole.api.linux.MountTable;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
 
 /**
  * Remembers which mount each resource has had since the machine booted. Its parameters do not always tell later: a link
@@ -62,10 +63,9 @@ record MountRecords(Path directory) {
         Path draft = Path.of(file(settings) + "~");
         try {
             Files.createDirectories(directory);
-            try (OutputStream out = Files.newOutputStream(draft)) {
-                values.store(out, null);
-            }
-            Files.move(draft, file(settings), StandardCopyOption.ATOMIC_MOVE);
+            ByteArrayOutputStream content = new ByteArrayOutputStream();
+            values.store(content, null);
+            AtomicFile.write(file(settings), draft, content.toByteArray(), Durability.NONE);
             return true;
         } catch (IOException e) {
             warn("written", settings, e);

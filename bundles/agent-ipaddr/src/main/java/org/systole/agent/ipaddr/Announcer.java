@@ -7,6 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.support.DaemonThreads;
 
 /**
  * Announces addresses in the background, one daemon thread per address while it lasts. Stopping an address ends its
@@ -30,8 +31,7 @@ final class Announcer implements AutoCloseable {
     void begin(Address address, Telling telling) throws InterruptedException {
         end(address);
         CountDownLatch ended = new CountDownLatch(1);
-        Thread thread = new Thread(() -> tell(address, telling, ended), "announce-" + address);
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.create(() -> tell(address, telling, ended), "announce-" + address);
         running.put(address, new Announcement(thread, ended));
         thread.start();
     }

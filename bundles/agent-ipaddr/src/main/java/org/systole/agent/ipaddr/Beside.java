@@ -8,6 +8,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.systole.api.process.OperationMark;
+import org.systole.support.DaemonThreads;
 
 /**
  * Work of an operation that goes on beside its thread, on a daemon thread of its own. Programs it runs carry the
@@ -23,9 +24,7 @@ final class Beside<T> implements AutoCloseable {
     static <T> Beside<T> begin(String name, Callable<T> work) {
         String mark = OperationMark.current().orElse("");
         FutureTask<T> task = new FutureTask<>(mark.isEmpty() ? work : () -> OperationMark.during(mark, work));
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start(task, name);
         return new Beside<>(task);
     }
 

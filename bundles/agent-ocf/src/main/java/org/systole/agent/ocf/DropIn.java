@@ -1,9 +1,11 @@
 package org.systole.agent.ocf;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
 
 /**
  * Has systemd leave a unit to the cluster while the cluster runs it. A file below systemd's runtime directory orders
@@ -43,8 +45,8 @@ final class DropIn {
             return false;
         }
         Files.createDirectories(directory);
-        Path made = Files.writeString(directory.resolve(".50-systole.new"), text);
-        Files.move(made, file, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.write(
+                file, directory.resolve(".50-systole.new"), text.getBytes(StandardCharsets.UTF_8), Durability.NONE);
         return true;
     }
 

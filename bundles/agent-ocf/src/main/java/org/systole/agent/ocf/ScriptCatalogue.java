@@ -18,6 +18,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent;
+import org.systole.support.DaemonThreads;
 
 /**
  * Keeps one service per script on this machine: directories are looked at when the bundle starts, and every two
@@ -65,11 +66,7 @@ public final class ScriptCatalogue {
     ScriptCatalogue(Services services, Surroundings surroundings) {
         this.services = services;
         this.surroundings = surroundings;
-        this.clock = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "systole-scripts");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.clock = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("systole-scripts"));
         look();
     }
 
@@ -155,9 +152,7 @@ public final class ScriptCatalogue {
 
     /** Taking a service away waits for the calls in it, which may take minutes. */
     private static void retire(Registered old) {
-        Thread thread = new Thread(old.remove(), "systole-script-gone");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start(old.remove(), "systole-script-gone");
     }
 
     private void tell(List<String> came, List<String> gone) {

@@ -1,8 +1,11 @@
 package org.systole.cib.report;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.systole.cib.Element;
+import org.systole.support.Json;
 
 /**
  * The XML report as JSON. Attributes become members: truth values and whole numbers as such, all else as strings.
@@ -31,83 +34,38 @@ public final class JsonText {
 
     /** The element as one JSON object on one line, ending with a line feed. */
     public static String of(Element root) {
-        StringBuilder out = new StringBuilder();
-        object(root, false, out);
-        return out.append('\n').toString();
+        return Json.PLAIN.write(object(root, false)) + "\n";
     }
 
     /** The element as an object that says in {@code "element"} what it is. */
-    public static String named(Element element) {
-        StringBuilder out = new StringBuilder();
-        object(element, true, out);
-        return out.toString();
+    public static Json.Members named(Element element) {
+        return object(element, true);
     }
 
-    private static void object(Element element, boolean named, StringBuilder out) {
-        out.append('{');
-        boolean[] first = {true};
+    private static Json.Members object(Element element, boolean named) {
+        List<Map.Entry<String, Object>> members = new ArrayList<>();
         if (named) {
-            member("element", element.name(), first, out);
+            members.add(member("element", element.name()));
         }
-        element.attributes().forEach((name, value) -> member(name, value, first, out));
+        element.attributes().forEach((name, value) -> members.add(member(name, value)));
         if (HOLDERS.contains(element.name()) && !element.children().isEmpty()) {
-            key("children", first, out);
-            array(element.children(), out);
+            members.add(Map.entry("children", array(element.children())));
         } else {
             for (Element child : element.children()) {
-                key(child.name(), first, out);
-                if (LISTS.contains(child.name())) {
-                    array(child.children(), out);
-                } else {
-                    object(child, false, out);
-                }
+                Object value = LISTS.contains(child.name()) ? array(child.children()) : object(child, false);
+                members.add(Map.entry(child.name(), value));
             }
         }
-        out.append('}');
+        return new Json.Members(members);
     }
 
-    private static void array(List<Element> elements, StringBuilder out) {
-        out.append('[');
-        for (int i = 0; i < elements.size(); i++) {
-            out.append(i == 0 ? "" : ",");
-            object(elements.get(i), true, out);
-        }
-        out.append(']');
+    private static List<Json.Members> array(List<Element> elements) {
+        return elements.stream().map(JsonText::named).toList();
     }
 
-    private static void key(String name, boolean[] first, StringBuilder out) {
-        out.append(first[0] ? "" : ",");
-        first[0] = false;
-        out.append(quoted(name)).append(':');
-    }
-
-    private static void member(String name, String value, boolean[] first, StringBuilder out) {
-        key(name, first, out);
+    private static Map.Entry<String, Object> member(String name, String value) {
         boolean bare = value.equals("true") || value.equals("false") || value.matches("-?(0|[1-9][0-9]{0,17})");
         boolean isName = name.equals("id") || name.equals("name") || name.equals("value") || name.equals("version");
-        out.append(bare && !isName ? value : quoted(value));
-    }
-
-    /** A JSON string. */
-    public static String quoted(String text) {
-        StringBuilder out = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                default -> {
-                    if (c < 0x20 || c == 0x7f || c == 0x2028 || c == 0x2029) {
-                        out.append(String.format("\\u%04x", (int) c));
-                    } else {
-                        out.append(c);
-                    }
-                }
-            }
-        }
-        return out.append('"').toString();
+        return Map.entry(name, bare && !isName ? new Json.Raw(value) : value);
     }
 }

@@ -24,6 +24,7 @@ import org.systole.cib.report.ClusterReport.FencingLine;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.Show.Part;
+import org.systole.support.Json;
 
 class ReportTest {
     private static final Path FILE = Path.of("src/test/resources/report/five.xml");
@@ -247,7 +248,7 @@ class ReportTest {
                 .startsWith("{\"api-version\":\"2.25\"")
                 .contains("\"nodes_configured\":{\"number\":5}", "\"online\":true", "\"element\":\"group\"")
                 .endsWith("}\n");
-        assertThat(JsonText.quoted("a\"b\\c\n\u0001\u2028")).isEqualTo("\"a\\\"b\\\\c\\n\\u0001\\u2028\"");
+        assertThat(Json.PLAIN.write("a\"b\\c\n\u0001\u2028")).isEqualTo("\"a\\\"b\\\\c\\n\\u0001\\u2028\"");
     }
 
     /** The original program shows the same document the same way, where it is installed. */

@@ -4,16 +4,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.cib.Nearest;
-import org.systole.cib.report.JsonText;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.ExitCode;
@@ -23,6 +22,7 @@ import org.systole.core.executor.OperationRunner;
 import org.systole.core.registry.Offers;
 import org.systole.launcher.PlugInHost;
 import org.systole.launcher.Refusal;
+import org.systole.support.Json;
 
 /** {@code systole agent}: calls one agent on this machine without a node. Its exit code is the agent's. */
 public final class AgentCommand {
@@ -115,7 +115,7 @@ public final class AgentCommand {
                 .filter(type -> words.agent().isEmpty() || (type + ":").startsWith(words.agent() + ":"))
                 .toList();
         if (words.json()) {
-            terminal.out("[" + found.stream().map(JsonText::quoted).collect(Collectors.joining(",")) + "]\n");
+            terminal.out(line(found));
         } else {
             found.forEach(type -> terminal.out(type + remark(type) + "\n"));
         }
@@ -136,13 +136,18 @@ public final class AgentCommand {
     private int call(Calls calls, Operation operation) {
         Answer answer = calls.call(operation, words.probe(), List.of());
         if (words.json()) {
-            terminal.out("{\"agent\":" + JsonText.quoted(words.agent()) + ",\"resource\":"
-                    + JsonText.quoted(words.resource()) + ",\"node\":" + JsonText.quoted(words.node()) + ","
-                    + answer.json().substring(1) + "\n");
+            Map<String, Object> json =
+                    Json.object("agent", words.agent(), "resource", words.resource(), "node", words.node());
+            json.putAll(answer.json());
+            terminal.out(line(json));
         } else {
             terminal.out(words.agent() + " " + answer.text());
         }
         return answer.exit();
+    }
+
+    private static String line(Object json) {
+        return Json.PLAIN.write(json) + "\n";
     }
 
     private int other(Calls calls) throws InterruptedException {
@@ -165,16 +170,14 @@ public final class AgentCommand {
             terminal.err(PROGRAM + "the measurement failed: " + wrong.get().text());
             return wrong.get().exit() == 0 ? 1 : wrong.get().exit();
         }
-        terminal.out(
-                words.json()
-                        ? "{\"agent\":" + JsonText.quoted(words.agent()) + ",\"rounds\":" + words.repeat() + ","
-                                + timing.json() + "}\n"
-                        : timing.text());
+        Map<String, Object> json = Json.object("agent", words.agent(), "rounds", words.repeat());
+        json.putAll(timing.json());
+        terminal.out(words.json() ? line(json) : timing.text());
         return 0;
     }
 
     private int check(Calls calls) {
-        List<String> printed = new ArrayList<>();
+        List<Map<String, Object>> printed = new ArrayList<>();
         List<Answer> answers = new Conformance(calls, answer -> {
                     printed.add(answer.json());
                     if (!words.json()) {
@@ -184,8 +187,8 @@ public final class AgentCommand {
                 .run();
         long wrong = answers.stream().filter(answer -> !answer.asExpected()).count();
         if (words.json()) {
-            terminal.out("{\"agent\":" + JsonText.quoted(words.agent()) + ",\"action\":\"check\",\"exit\":"
-                    + (wrong == 0 ? 0 : 1) + ",\"calls\":[" + String.join(",", printed) + "]}\n");
+            terminal.out(line(Json.object(
+                    "agent", words.agent(), "action", "check", "exit", wrong == 0 ? 0 : 1, "calls", printed)));
         } else {
             terminal.out(
                     wrong == 0

@@ -3,12 +3,13 @@ package org.systole.cli.agent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
-import org.systole.cib.report.JsonText;
 import org.systole.core.executor.OperationRunner;
+import org.systole.support.Json;
 
 /**
  * What an agent answered to one call.
@@ -51,18 +52,27 @@ record Answer(Operation operation, OperationRunner.Outcome outcome, List<Status>
         return text.toString();
     }
 
-    String json() {
-        String steps = result().steps().stream()
-                .map(step -> "{\"what\":" + JsonText.quoted(step.what()) + ",\"millis\":" + millis(step.took()) + "}")
-                .collect(Collectors.joining(","));
-        String right = expected.isEmpty()
-                ? ""
-                : ",\"expected\":" + expected.stream().map(Status::code).toList() + ",\"right\":" + asExpected();
-        return "{\"action\":" + JsonText.quoted(operation.key()) + ",\"exit\":" + exit() + ",\"status\":"
-                + JsonText.quoted(result().status().name().toLowerCase(Locale.ROOT)) + ",\"end\":"
-                + JsonText.quoted(outcome.end().name().toLowerCase(Locale.ROOT)) + ",\"reason\":"
-                + JsonText.quoted(result().reason()) + ",\"millis\":" + millis(outcome.took()) + right + ",\"steps\":["
-                + steps + "]}";
+    Map<String, Object> json() {
+        Map<String, Object> json = Json.object(
+                "action", operation.key(),
+                "exit", exit(),
+                "status", result().status().name().toLowerCase(Locale.ROOT),
+                "end", outcome.end().name().toLowerCase(Locale.ROOT),
+                "reason", result().reason(),
+                "millis", new Json.Raw(millis(outcome.took())));
+        if (!expected.isEmpty()) {
+            // The released output has a space after each comma of this array.
+            json.put(
+                    "expected",
+                    new Json.Raw(expected.stream().map(Status::code).toList().toString()));
+            json.put("right", asExpected());
+        }
+        json.put(
+                "steps",
+                result().steps().stream()
+                        .map(step -> Json.object("what", step.what(), "millis", new Json.Raw(millis(step.took()))))
+                        .toList());
+        return json;
     }
 
     private static String millis(Duration time) {

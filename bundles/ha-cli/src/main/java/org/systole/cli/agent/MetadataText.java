@@ -2,10 +2,10 @@ package org.systole.cli.agent;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import org.systole.api.agent.ResourceAgent.Metadata;
 import org.systole.api.agent.ResourceAgent.Operation;
-import org.systole.cib.report.JsonText;
+import org.systole.support.Json;
 
 /** What an agent says of itself, as JSON. */
 final class MetadataText {
@@ -18,17 +18,22 @@ final class MetadataText {
     }
 
     static String json(String agent, Metadata metadata) {
-        String parameters = metadata.parameters().stream()
-                .map(p -> "{\"name\":" + JsonText.quoted(p.name()) + ",\"required\":" + p.required() + ",\"secret\":"
-                        + p.secret() + ",\"default\":" + JsonText.quoted(p.defaultValue()) + ",\"description\":"
-                        + JsonText.quoted(p.description()) + "}")
-                .collect(Collectors.joining(","));
-        String actions = operations(metadata).stream()
-                .map(o -> JsonText.quoted(o.key()) + ":"
-                        + metadata.timeouts().get(o).toMillis())
-                .collect(Collectors.joining(","));
-        return "{\"agent\":" + JsonText.quoted(agent) + ",\"description\":"
-                + JsonText.quoted(metadata.shortDescription()) + ",\"parameters\":[" + parameters
-                + "],\"timeouts_millis\":{" + actions + "}}\n";
+        List<Map<String, Object>> parameters = metadata.parameters().stream()
+                .map(parameter -> Json.object(
+                        "name", parameter.name(),
+                        "required", parameter.required(),
+                        "secret", parameter.secret(),
+                        "default", parameter.defaultValue(),
+                        "description", parameter.description()))
+                .toList();
+        Map<String, Object> timeouts = Json.object();
+        operations(metadata)
+                .forEach(o -> timeouts.put(o.key(), metadata.timeouts().get(o).toMillis()));
+        Map<String, Object> json = Json.object(
+                "agent", agent,
+                "description", metadata.shortDescription(),
+                "parameters", parameters,
+                "timeouts_millis", timeouts);
+        return Json.PLAIN.write(json) + "\n";
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Status;
-import org.systole.cib.report.JsonText;
+import org.systole.support.Json;
 
 /**
  * Starts, looks at and stops a resource several times, and tells how long each took inside the agent. The first round
@@ -54,16 +54,16 @@ final class Timing {
                         .collect(Collectors.joining());
     }
 
-    String json() {
-        return ROUND.stream()
-                .map(o -> JsonText.quoted(o.key())
-                        + String.format(
-                                Locale.ROOT,
-                                ":{\"min\":%.1f,\"median\":%.1f,\"max\":%.1f}",
-                                at(o, 0),
-                                at(o, 0.5),
-                                at(o, 1)))
-                .collect(Collectors.joining(","));
+    Map<String, Object> json() {
+        Map<String, Object> json = Json.object();
+        for (Operation o : ROUND) {
+            json.put(o.key(), Json.object("min", rounded(o, 0), "median", rounded(o, 0.5), "max", rounded(o, 1)));
+        }
+        return json;
+    }
+
+    private Json.Raw rounded(Operation operation, double part) {
+        return new Json.Raw(String.format(Locale.ROOT, "%.1f", at(operation, part)));
     }
 
     /** The time in milliseconds that this part of the rounds kept. */

@@ -19,6 +19,7 @@ import org.systole.core.command.words.ExitCode;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.fencing.FencingDevices;
 import org.systole.core.registry.AgentDocument;
+import org.systole.support.DaemonThreads;
 
 /** Entry point of {@code systole fence-device}; the first argument is the directory of the distribution. */
 public final class FenceDevice {
@@ -62,8 +63,7 @@ public final class FenceDevice {
 
     /** Waits for the plug-ins' own end only a moment, as one of them may hang. */
     private static void close(DeployedDrivers drivers) {
-        Thread closing = new Thread(drivers::close, "closing");
-        closing.setDaemon(true);
+        Thread closing = DaemonThreads.create(drivers::close, "closing");
         closing.start();
         try {
             TimeUnit.NANOSECONDS.timedJoin(closing, FAREWELL.toNanos());

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.systole.api.agent.ResourceAgent.Step;
 import org.systole.api.fencing.FencingDriver.PowerState;
-import org.systole.cib.report.JsonText;
+import org.systole.support.Json;
 
 /**
  * How it ended, for people and for programs.
@@ -109,32 +109,23 @@ record Report(
 
     /** One JSON object on one line. */
     String json() {
-        return "{\"type\":" + JsonText.quoted(order.type())
-                + ",\"action\":" + JsonText.quoted(order.action().word())
-                + ",\"plugs\":"
-                + list(order.plugs().stream().map(JsonText::quoted).toList())
-                + ",\"result\":" + JsonText.quoted(result.word())
-                + ",\"exit_code\":" + result.code()
-                + ",\"verified\":" + verified
-                + ",\"state\":" + JsonText.quoted(state())
-                + ",\"observed\":" + object(observed, Report::word)
-                + ",\"names\":" + object(names, name -> name)
-                + ",\"reason\":" + JsonText.quoted(reason)
-                + ",\"steps\":"
-                + list(steps.stream()
-                        .map(step ->
-                                "{\"what\":" + JsonText.quoted(step.what()) + ",\"milliseconds\":" + millis(step) + "}")
-                        .toList())
-                + "}\n";
-    }
-
-    private static String list(List<String> values) {
-        return "[" + String.join(",", values) + "]";
-    }
-
-    private static <T> String object(SortedMap<String, T> map, java.util.function.Function<T, String> value) {
-        return map.entrySet().stream()
-                .map(e -> JsonText.quoted(e.getKey()) + ":" + JsonText.quoted(value.apply(e.getValue())))
-                .collect(Collectors.joining(",", "{", "}"));
+        Map<String, Object> states = Json.object();
+        observed.forEach((plug, state) -> states.put(plug, word(state)));
+        List<Map<String, Object>> timedSteps = steps.stream()
+                .map(step -> Json.object("what", step.what(), "milliseconds", millis(step)))
+                .toList();
+        Map<String, Object> json = Json.object(
+                "type", order.type(),
+                "action", order.action().word(),
+                "plugs", order.plugs(),
+                "result", result.word(),
+                "exit_code", result.code(),
+                "verified", verified,
+                "state", state(),
+                "observed", states,
+                "names", names,
+                "reason", reason,
+                "steps", timedSteps);
+        return Json.PLAIN.write(json) + "\n";
     }
 }

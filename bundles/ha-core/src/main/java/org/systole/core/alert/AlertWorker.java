@@ -33,6 +33,7 @@ import org.systole.core.command.TestMessages.Told;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.Offers.Lease;
 import org.systole.core.replication.ReplicatedLog.Position;
+import org.systole.support.DaemonThreads;
 
 /**
  * Delivers events as the {@code <alerts>} section says. The path of an alert whose last part is the type of a deployed
@@ -357,11 +358,7 @@ public final class AlertWorker implements AutoCloseable {
     }
 
     private static ScheduledThreadPoolExecutor newThread(String name) {
-        ScheduledThreadPoolExecutor queue = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledThreadPoolExecutor queue = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory(name));
         queue.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         queue.setRemoveOnCancelPolicy(true);
         queue.setKeepAliveTime(10, TimeUnit.SECONDS);

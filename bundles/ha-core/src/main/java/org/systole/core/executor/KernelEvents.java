@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.support.DaemonThreads;
 
 /**
  * Hears from the kernel that a process has ended (pidfd), or that a device, an address (netlink) or a mount has
@@ -54,9 +55,7 @@ final class KernelEvents implements AutoCloseable {
             builder.environment().clear();
             Process begun = builder.start();
             program = begun;
-            Thread reader = new Thread(() -> read(begun, heard), "systole-kernel-events");
-            reader.setDaemon(true);
-            reader.start();
+            DaemonThreads.start(() -> read(begun, heard), "systole-kernel-events");
         } catch (IOException e) {
             giveUp(e.toString());
         }

@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.support.DaemonThreads;
 
 /**
  * Waits on a member for the machine that was invited: looks first whether it fits, has the cluster take it, and hands
@@ -30,7 +31,7 @@ public final class Reception implements AutoCloseable {
     private final ServerSocket door;
     private final Token token;
     private final long end;
-    private final Thread thread = new Thread(this::run, "systole-reception");
+    private final Thread thread = DaemonThreads.create(this::run, "systole-reception");
 
     /** What the cluster says and does. */
     public interface Household {
@@ -72,7 +73,6 @@ public final class Reception implements AutoCloseable {
             throw new IOException("port " + port + " of " + address + " cannot be opened: " + e.getMessage(), e);
         }
         Reception reception = new Reception(household, door, Token.at(address, door.getLocalPort()), open);
-        reception.thread.setDaemon(true);
         reception.thread.start();
         return reception;
     }

@@ -1,13 +1,9 @@
 package org.systole.core.membership;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -15,6 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.systole.api.linux.KernelFile;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Incarnation;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
 
 /**
  * Makes this node's incarnations. The uuid in {@code var/node-uuid} is minted once for each machine; the boot is the
@@ -154,17 +152,7 @@ public final class IncarnationSource {
 
     private void write(Path file, String text) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        try (FileChannel out = FileChannel.open(
-                temporary, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            ByteBuffer bytes = ByteBuffer.wrap((text + "\n").getBytes(StandardCharsets.UTF_8));
-            while (bytes.hasRemaining()) {
-                out.write(bytes);
-            }
-            out.force(true);
-        }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(var, StandardOpenOption.READ)) {
-            directory.force(true);
-        }
+        AtomicFile.write(
+                file, temporary, (text + "\n").getBytes(StandardCharsets.UTF_8), Durability.FILE_AND_DIRECTORY);
     }
 }

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -35,6 +33,9 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;
 import org.systole.core.state.Incarnation;
 import org.systole.core.state.LogLevel;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
+import org.systole.support.DaemonThreads;
 
 /**
  * Has each event of the log told once, whoever coordinates. Every node reads the same events off the entries. The
@@ -51,13 +52,7 @@ final class AlertRounds implements AutoCloseable {
     private final Supplier<Leadership> leadership;
     private final Dispatch dispatch;
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-                Thread made = new Thread(task, "systole-alerts");
-                made.setDaemon(true);
-                return made;
-            },
-            new ThreadPoolExecutor.DiscardPolicy());
+            1, DaemonThreads.factory("systole-alerts"), new ThreadPoolExecutor.DiscardPolicy());
 
     /** The term in which this node has heard the others, and sends. */
     private volatile long sending = -1;
@@ -251,13 +246,7 @@ final class AlertRounds implements AutoCloseable {
         try {
             Files.createDirectories(file.getParent());
             Path fresh = file.resolveSibling("alerts.told.new");
-            Files.writeString(
-                    fresh,
-                    marks,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.DSYNC);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.write(file, fresh, marks.getBytes(StandardCharsets.UTF_8), Durability.DATA);
             kept = marks;
             warned = false;
         } catch (IOException e) {

@@ -20,6 +20,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.heartbeat.Lookouts;
 import org.systole.core.membership.Membership;
+import org.systole.support.DaemonThreads;
 
 /**
  * Brings the changes that were asked for at one node to all. A node asks another by saying up to where it knows those
@@ -41,11 +42,8 @@ final class AuditRounds implements AuditTrail, AutoCloseable {
 
     private final AuditFiles files;
     private final Dispatch dispatch;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread made = new Thread(task, "systole-audit");
-        made.setDaemon(true);
-        return made;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-audit"));
 
     // All of the thread alone.
     private final Set<NodeId> waiting = new LinkedHashSet<>();

@@ -40,6 +40,7 @@ import org.systole.core.node.ParameterCheck.Question;
 import org.systole.core.node.ParameterCheck.Sheet;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.RenderedCib;
+import org.systole.support.DaemonThreads;
 
 /**
  * Asks, before a change of the configuration is committed, the agents of the nodes that may run what it changes. Nodes
@@ -63,11 +64,7 @@ final class ChangeCheck {
     private static final List<String> CHECKED = List.of("resources", "rsc_defaults", "nodes");
 
     /** They end by themselves when no change has come for a minute. */
-    private final Executor threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "systole-change-check");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final Executor threads = Executors.newCachedThreadPool(DaemonThreads.factory("systole-change-check"));
 
     private final RenderedCib rendered = new RenderedCib();
     private final NodeId self;

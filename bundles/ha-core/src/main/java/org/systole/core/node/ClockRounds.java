@@ -26,6 +26,7 @@ import org.systole.core.controller.Event;
 import org.systole.core.heartbeat.Lookouts;
 import org.systole.core.membership.Membership;
 import org.systole.core.state.NodeRecord;
+import org.systole.support.DaemonThreads;
 
 /**
  * Asks the nodes in view what their wall clocks show, when they come and every few seconds. The answer is taken
@@ -56,11 +57,8 @@ final class ClockRounds implements AutoCloseable {
     private final LongSupplier wallMillis;
     private final Consumer<Event> tell;
     private final AtomicInteger unanswered = new AtomicInteger();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread made = new Thread(task, "systole-clocks");
-        made.setDaemon(true);
-        return made;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-clocks"));
 
     /** The nodes in view, in the order in which they are asked next; of the thread alone. */
     private final Deque<NodeId> turn = new ArrayDeque<>();

@@ -16,6 +16,7 @@ import org.systole.cib.view.FenceDevice;
 import org.systole.cib.view.FenceDevices;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.state.NodeRecord;
+import org.systole.support.DaemonThreads;
 
 /**
  * What is out of the ordinary about the drivers of configured devices. Asking a driver may run a program, so only those
@@ -31,11 +32,8 @@ final class DriverTraits implements AutoCloseable {
     private final Supplier<SortedSet<String>> disks;
     private final Runnable changed;
     private final Map<String, SortedSet<String>> said = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "systole-driver-traits");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-driver-traits"));
     private Element seen;
     private boolean complete = true;
     private long looks;

@@ -24,6 +24,7 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.state.Incarnation;
 import org.systole.core.transport.KeyRotation;
 import org.systole.core.transport.Messenger;
+import org.systole.support.DaemonThreads;
 
 /**
  * Reads {@code authkeys} again while the node runs, and talks with the members about their keys as long as something is
@@ -41,11 +42,8 @@ final class KeyRounds implements AutoCloseable {
     private final Membership membership;
     private final Consumer<KeyRing> use;
     private final KeyRotation rotation;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread made = new Thread(task, "systole-keys");
-        made.setDaemon(true);
-        return made;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-keys"));
     private Reading taken;
     private Reading last;
     /** Whom the last round asked; empty before the first. */

@@ -29,6 +29,7 @@ import org.systole.core.node.ParameterCheck.Finding;
 import org.systole.core.node.ParameterCheck.Question;
 import org.systole.core.node.ParameterCheck.Sheet;
 import org.systole.core.state.KeptSecrets;
+import org.systole.support.DaemonThreads;
 
 /**
  * Has this node's agents check parameters: those that do the work themselves first, as they answer at once, then the
@@ -47,11 +48,8 @@ final class LocalCheck implements AutoCloseable {
     private final Predicate<String> byProgram;
     private final Function<String, Optional<FencingDriver.Metadata>> drivers;
     private volatile Supplier<KeptSecrets> secrets = () -> KeptSecrets.NONE;
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
-        Thread thread = new Thread(task, "systole-check");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads =
+            Executors.newFixedThreadPool(THREADS, DaemonThreads.factory("systole-check"));
 
     /**
      * @param byProgram whether the agent of a type is a program on disk

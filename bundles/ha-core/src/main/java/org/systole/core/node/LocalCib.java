@@ -1,22 +1,16 @@
 package org.systole.core.node;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -31,6 +25,9 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.legacy.LegacyImport;
 import org.systole.core.state.ClusterState;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
+import org.systole.support.DaemonThreads;
 
 /**
  * The configuration as a file, {@code var/cib.xml}, for people, backups and a cluster that must be begun anew. It only
@@ -54,11 +51,7 @@ final class LocalCib implements AutoCloseable {
     private final AtomicReference<ClusterState> newest = new AtomicReference<>();
     private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
             1,
-            work -> {
-                Thread made = new Thread(work, "systole-local-cib");
-                made.setDaemon(true);
-                return made;
-            },
+            DaemonThreads.factory("systole-local-cib"),
             // What comes after the end is not written.
             new ThreadPoolExecutor.DiscardPolicy());
 
@@ -215,21 +208,7 @@ final class LocalCib implements AutoCloseable {
     /** Replaces a file in one step; readable by its owner only, because a configuration holds fencing secrets. */
     private static void replace(Path file, byte[] bytes) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.deleteIfExists(temporary);
-        try (FileChannel out = FileChannel.open(
-                temporary,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            ByteBuffer buffer = ByteBuffer.wrap(bytes);
-            while (buffer.hasRemaining()) {
-                out.write(buffer);
-            }
-            out.force(true);
-        }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-            directory.force(true);
-        }
+        AtomicFile.writeOwnerOnly(file, temporary, bytes, Durability.FILE_AND_DIRECTORY);
     }
 
     private static String digest(byte[] bytes) {

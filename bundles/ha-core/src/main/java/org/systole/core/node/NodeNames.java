@@ -1,11 +1,12 @@
 package org.systole.core.node;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.systole.api.model.NodeId;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
 
 /**
  * The names of the nodes where pcs looks for them: in the form of {@code corosync.conf}, in a file that {@code systole
@@ -28,7 +29,7 @@ final class NodeNames {
                     .append(i + 1)
                     .append("\n    }\n");
         }
-        Path made = Files.writeString(base.resolve("." + FILE + ".new"), text.append("}\n"));
-        Files.move(made, base.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        byte[] content = text.append("}\n").toString().getBytes(StandardCharsets.UTF_8);
+        AtomicFile.write(base.resolve(FILE), base.resolve("." + FILE + ".new"), content, Durability.NONE);
     }
 }

@@ -23,6 +23,8 @@ import org.systole.cib.Xml;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PlanRecords.Made;
 import org.systole.core.command.session.Packed;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
 
 /**
  * The plans a node has made, in {@code var/plans}: what each was made of, as {@code pe-input-N.bz2}, where a node is
@@ -117,9 +119,7 @@ final class PlanFiles {
     }
 
     private void write(Path file, byte[] content) throws IOException {
-        Path temporary = directory.resolve("new.tmp");
-        Files.write(temporary, content);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFile.write(file, directory.resolve("new.tmp"), content, Durability.NONE);
     }
 
     private void index(String line) throws IOException {

@@ -18,6 +18,7 @@ import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord;
 import org.systole.policy.Plan;
 import org.systole.policy.SnapshotInput;
+import org.systole.support.DaemonThreads;
 
 /**
  * Sees every plan this node makes and every operation it carries out, and has those that are news written, on a thread
@@ -38,11 +39,7 @@ final class PlanKeeper implements AutoCloseable {
             0,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(WAITING),
-            work -> {
-                Thread made = new Thread(work, "systole-plans");
-                made.setDaemon(true);
-                return made;
-            },
+            DaemonThreads.factory("systole-plans"),
             new ThreadPoolExecutor.DiscardPolicy());
 
     /** Of the thread that writes. */

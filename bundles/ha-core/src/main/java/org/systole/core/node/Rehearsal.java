@@ -13,6 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.controller.ImaginedLoss;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
+import org.systole.support.DaemonThreads;
 
 /**
  * Plans, while the cluster is calm, what would be done if another node were lost, and throws the plans away. A JVM runs
@@ -37,8 +38,7 @@ final class Rehearsal implements AutoCloseable {
 
     private final Supplier<NodeSnapshot> now;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread rehearsal = new Thread(task, "systole-rehearsal");
-        rehearsal.setDaemon(true);
+        Thread rehearsal = DaemonThreads.create(task, "systole-rehearsal");
         rehearsal.setPriority(Thread.MIN_PRIORITY);
         return rehearsal;
     });

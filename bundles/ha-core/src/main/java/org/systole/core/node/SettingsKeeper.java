@@ -1,12 +1,6 @@
 package org.systole.core.node;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +25,9 @@ import org.systole.core.settings.TimeLines;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodesChanges;
 import org.systole.core.state.Roll;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
+import org.systole.support.DaemonThreads;
 
 /**
  * Keeps this node's {@code ha.cf}, where it begins, and the names for pcs true when nodes come and go or watch each
@@ -46,13 +43,7 @@ final class SettingsKeeper implements AutoCloseable {
     private final Consumer<Collection<NodeId>> belonging;
     private final Timekeeper times;
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
-            1,
-            work -> {
-                Thread made = new Thread(work, "systole-settings");
-                made.setDaemon(true);
-                return made;
-            },
-            new ThreadPoolExecutor.DiscardPolicy());
+            1, DaemonThreads.factory("systole-settings"), new ThreadPoolExecutor.DiscardPolicy());
 
     private volatile Wanted newest = new Wanted(new TreeSet<>(), new Roll(new TreeSet<>(), new TreeMap<>()), false, 0);
     private volatile Optional<String> problem = Optional.empty();
@@ -123,15 +114,8 @@ final class SettingsKeeper implements AutoCloseable {
             List<String> next = lines(before, nodes, roll);
             if (!next.equals(before)) {
                 Files.copy(file, base.resolve("ha.cf.before"), StandardCopyOption.REPLACE_EXISTING);
-                Path made = base.resolve(".ha.cf.new");
-                try (FileChannel channel = FileChannel.open(made, CREATE, TRUNCATE_EXISTING, WRITE)) {
-                    ByteBuffer text = StandardCharsets.UTF_8.encode(String.join("\n", next) + "\n");
-                    while (text.hasRemaining()) {
-                        channel.write(text);
-                    }
-                    channel.force(true);
-                }
-                Files.move(made, file, StandardCopyOption.ATOMIC_MOVE);
+                byte[] content = (String.join("\n", next) + "\n").getBytes(StandardCharsets.UTF_8);
+                AtomicFile.write(file, base.resolve(".ha.cf.new"), content, Durability.FILE);
                 log.info("{} was updated; it lists the nodes {}", file, nodes);
             }
             NodeNames.write(base, List.copyOf(nodes));

@@ -1,6 +1,7 @@
 package org.systole.core.node;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -8,8 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +32,9 @@ import org.systole.cib.Xml;
 import org.systole.cib.change.Alterations;
 import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.state.ClusterState;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
+import org.systole.support.DaemonThreads;
 
 /**
  * Keeps each version of the configuration in a file of its own, {@code var/versions/CLUSTER/ADMIN_EPOCH.EPOCH.gz}: a
@@ -60,11 +62,7 @@ final class VersionFiles implements ConfigurationVersions, AutoCloseable {
             0,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            work -> {
-                Thread made = new Thread(work, "systole-versions");
-                made.setDaemon(true);
-                return made;
-            },
+            DaemonThreads.factory("systole-versions"),
             new ThreadPoolExecutor.DiscardPolicy());
 
     private ClusterState before = ClusterState.empty();
@@ -104,17 +102,12 @@ final class VersionFiles implements ConfigurationVersions, AutoCloseable {
             }
             Files.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            Path temporary = directory.resolve("new.tmp");
-            Files.deleteIfExists(temporary);
-            try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(
-                    Files.createFile(
-                            temporary,
-                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
-                    StandardOpenOption.WRITE))) {
+            ByteArrayOutputStream content = new ByteArrayOutputStream();
+            try (OutputStream out = new GZIPOutputStream(content)) {
                 out.write((Xml.compact(element(version)) + "\n").getBytes(StandardCharsets.UTF_8));
                 out.write(Xml.compact(state.configuration()).getBytes(StandardCharsets.UTF_8));
             }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.writeOwnerOnly(file, directory.resolve("new.tmp"), content.toByteArray(), Durability.NONE);
             removeOldest(version.version());
         } catch (IOException e) {
             report.accept("Version " + state.version() + " of the configuration could not be saved in " + file + " ("

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.systole.core.command.NodeReports.Wanted;
+import org.systole.support.DaemonThreads;
 
 /**
  * Answers nodes that ask for this node's part: first with its length, then piece by piece, so that no message is large.
@@ -101,7 +102,7 @@ public final class PreparedParts {
             return CompletableFuture.failedFuture(new IOException("it is busy with other reports"));
         }
         CompletableFuture<byte[]> part = new CompletableFuture<>();
-        Thread thread = new Thread(
+        DaemonThreads.start(
                 () -> {
                     try {
                         part.complete(maker.apply(wanted));
@@ -113,8 +114,6 @@ public final class PreparedParts {
                     }
                 },
                 "systole-report");
-        thread.setDaemon(true);
-        thread.start();
         return part;
     }
 

@@ -10,6 +10,7 @@ import org.jgroups.Event;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_SOCK2;
 import org.jgroups.stack.IpAddress;
+import org.systole.support.DaemonThreads;
 
 /**
  * Notices by their connections that processes end. These go over the first network alone, so nobody whom only another
@@ -29,11 +30,7 @@ final class ConnectionWatch extends FD_SOCK2 {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            work -> {
-                Thread thread = new Thread(work, "systole-neighbour");
-                thread.setDaemon(true);
-                return thread;
-            },
+            DaemonThreads.factory("systole-neighbour"),
             new ThreadPoolExecutor.DiscardPolicy());
 
     ConnectionWatch(Detours detours, Predicate<Address> relayed) {

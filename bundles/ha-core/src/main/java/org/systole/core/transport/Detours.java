@@ -13,6 +13,7 @@ import org.jgroups.Address;
 import org.jgroups.protocols.TP;
 import org.jgroups.stack.IpAddress;
 import org.systole.core.heartbeat.Detector.Detour;
+import org.systole.support.DaemonThreads;
 
 /**
  * Ways around the first network. What the group communication sends to a node that the first network does not reach
@@ -73,9 +74,7 @@ final class Detours implements AutoCloseable {
             }
             DatagramSocket socket = new DatagramSocket(own);
             sockets.put(network, socket);
-            Thread thread = new Thread(() -> receive(socket), "systole-detour-" + network);
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start(() -> receive(socket), "systole-detour-" + network);
             use(present);
         } catch (IOException e) {
             Heartbeats.log.warn(

@@ -9,6 +9,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.systole.core.heartbeat.Detector.Look;
+import org.systole.support.DaemonThreads;
 
 /**
  * Sees whether a machine's kernel answers: an ICMP echo, or for a node that may not send one, the refusal of a closed
@@ -20,12 +21,8 @@ final class KernelLooks implements AutoCloseable {
 
     private final Runnable ended;
     private final Queue<Ended> results = new ConcurrentLinkedQueue<>();
-    private final ThreadPoolExecutor lookers =
-            new ThreadPoolExecutor(0, MOST, 15, TimeUnit.SECONDS, new SynchronousQueue<>(), work -> {
-                Thread thread = new Thread(work, "systole-look");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private final ThreadPoolExecutor lookers = new ThreadPoolExecutor(
+            0, MOST, 15, TimeUnit.SECONDS, new SynchronousQueue<>(), DaemonThreads.factory("systole-look"));
 
     /** How a look ended. */
     record Ended(Look look, boolean answered) {}

@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
 
 /**
  * Epochs in {@code var/seal-epochs}, one {@code SENDER EPOCH} per line. An own epoch is at least the wall clock's
@@ -50,8 +51,7 @@ final class SealFile implements SealMemory {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.writeString(temporary, text, StandardCharsets.UTF_8);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.write(file, temporary, text.toString().getBytes(StandardCharsets.UTF_8), Durability.NONE);
         } catch (IOException e) {
             report("cannot be written", e);
         }

@@ -21,6 +21,7 @@ import org.systole.management.bean.CallingUser;
 import org.systole.management.login.HttpLogin;
 import org.systole.management.login.Listener;
 import org.systole.management.login.Logins;
+import org.systole.support.DaemonThreads;
 
 /** MBeans over HTTP, by Jolokia, for whoever may see all of the cluster. */
 public final class JolokiaEndpoint implements AutoCloseable {
@@ -52,11 +53,12 @@ public final class JolokiaEndpoint implements AutoCloseable {
             throws IOException {
         HttpServer http = Listener.server(address, tls);
         ExecutorService workers = new ThreadPoolExecutor(
-                THREADS, THREADS, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING), task -> {
-                    Thread thread = new Thread(task, "systole-jolokia");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                THREADS,
+                THREADS,
+                10,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(WAITING),
+                DaemonThreads.factory("systole-jolokia"));
         http.setExecutor(workers);
         JolokiaServer jolokia = new Server(http, logins);
         jolokia.start(false);

@@ -25,6 +25,7 @@ import org.systole.core.console.Console;
 import org.systole.core.console.Instruments;
 import org.systole.management.event.ClusterWatch;
 import org.systole.management.event.Event;
+import org.systole.support.DaemonThreads;
 
 /**
  * Keeps the MBeans in step with the configuration: one for each node and resource there is, none for those that are
@@ -58,11 +59,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
                 0,
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(WAITING),
-                task -> {
-                    Thread thread = new Thread(task, "systole-management-notify");
-                    thread.setDaemon(true);
-                    return thread;
-                },
+                DaemonThreads.factory("systole-management-notify"),
                 new ThreadPoolExecutor.DiscardOldestPolicy());
         this.events = Notices.ofEvents(notifier);
         this.last = watch.view();

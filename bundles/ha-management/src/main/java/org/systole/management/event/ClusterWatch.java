@@ -12,6 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
+import org.systole.support.DaemonThreads;
 
 /**
  * Takes a view of the cluster again and again, keeps the newest, and tells listeners what changed. One thread of its
@@ -48,11 +49,7 @@ public final class ClusterWatch implements AutoCloseable {
     public ClusterWatch(Console console) {
         this.console = console;
         this.view = first(console);
-        this.thread = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread watch = new Thread(task, "systole-management-watch");
-            watch.setDaemon(true);
-            return watch;
-        });
+        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-management-watch"));
     }
 
     /** A node that did not start has nothing to show; it says why and ends by itself. */

@@ -24,6 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.Notifier;
+import org.systole.support.DaemonThreads;
 
 /** Sends each event as a plain-text message to one address or to several with commas between. */
 @Component(service = Notifier.class, property = Notifier.TYPE + "=email")
@@ -45,9 +46,8 @@ public final class EmailNotifier implements Notifier {
     public Delivery deliver(Request request) throws InterruptedException {
         TrackedSockets sockets = new TrackedSockets();
         CompletableFuture<Delivery> ended = new CompletableFuture<>();
-        Thread worker = new Thread(() -> work(request, sockets, ended), "notify-email");
+        Thread worker = DaemonThreads.create(() -> work(request, sockets, ended), "notify-email");
         worker.setContextClassLoader(EmailNotifier.class.getClassLoader()); // where the library finds its own parts
-        worker.setDaemon(true);
         worker.start();
         long limit = Math.max(1, request.timeout().toMillis());
         try {

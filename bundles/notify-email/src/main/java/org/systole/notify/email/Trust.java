@@ -11,6 +11,7 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
+import org.systole.support.PemTrustStore;
 
 /** Whose certificates are believed. */
 final class Trust {
@@ -23,22 +24,7 @@ final class Trust {
      */
     static SSLSocketFactory sockets(String caFile) {
         try {
-            if (caFile.isEmpty()) {
-                return SSLContext.getDefault().getSocketFactory();
-            }
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            try (InputStream in = Files.newInputStream(Path.of(caFile))) {
-                int number = 0;
-                for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                    store.setCertificateEntry("ca-" + number++, each);
-                }
-            }
-            TrustManagerFactory believed = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            believed.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, believed.getTrustManagers(), null);
-            return context.getSocketFactory();
+            return PemTrustStore.context(caFile).getSocketFactory();
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(
                     "parameter smtp_ca_file=" + caFile + " cannot be used: " + e.getMessage()

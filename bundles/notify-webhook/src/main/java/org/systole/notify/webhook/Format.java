@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.systole.api.notify.ClusterEvent;
+import org.systole.support.Json;
 
 /** What a receiver wants to read. In chat rooms users' text stays text: it calls nobody and marks nothing up. */
 enum Format {

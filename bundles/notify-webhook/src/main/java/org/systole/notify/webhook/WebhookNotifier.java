@@ -25,6 +25,7 @@ import org.osgi.service.component.annotations.Component;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.Notifier;
+import org.systole.support.Json;
 
 /**
  * Posts each event as JSON to the URL that is the recipient. A site's own notifier of this type comes before it.
@@ -65,7 +66,7 @@ public final class WebhookNotifier implements Notifier {
     }
 
     private static HttpRequest message(Target target, Request request) {
-        String body = Json.text(target.format().body(request.event(), target.chat()));
+        String body = Json.SURROGATE_SAFE.write(target.format().body(request.event(), target.chat()));
         HttpRequest.Builder message = HttpRequest.newBuilder(target.url())
                 .header("Content-Type", "application/json; charset=utf-8")
                 .header("User-Agent", "Systole")

@@ -26,6 +26,7 @@ import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.ClusterEvent.Kind;
 import org.systole.api.notify.Notifier.Delivery;
 import org.systole.api.notify.Notifier.Request;
+import org.systole.support.Json;
 
 class WebhookNotifierTest {
     private static final String PASSWORD = "changeit";
@@ -191,7 +192,7 @@ class WebhookNotifierTest {
         for (int i = 0; i < 2000; i++) {
             StringBuilder text = new StringBuilder();
             random.ints(random.nextInt(12), 0, 0x3000).forEach(c -> text.append((char) (c < 0x2000 ? c % 128 : c)));
-            String json = Json.text(text.toString());
+            String json = Json.SURROGATE_SAFE.write(text.toString());
             assertThat(json).matches("\"([^\"\\\\\\p{Cntrl}]|\\\\[\"\\\\]|\\\\u[0-9a-f]{4})*\"");
         }
     }

@@ -28,6 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.process.Deadline;
 import org.systole.strip.Trouble;
+import org.systole.support.DaemonThreads;
 
 /**
  * A shell on a device, for one thread. The SSH library blocks in ways that an interrupt does not end, so it works on
@@ -278,9 +279,8 @@ public final class Terminal implements AutoCloseable {
     }
 
     private static void background(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
+        Thread thread = DaemonThreads.create(work, name);
         thread.setContextClassLoader(Terminal.class.getClassLoader());
-        thread.setDaemon(true);
         thread.start();
     }
 }

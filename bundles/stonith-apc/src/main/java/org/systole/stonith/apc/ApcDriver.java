@@ -17,6 +17,7 @@ import org.systole.api.process.Ticker;
 import org.systole.strip.Strip;
 import org.systole.strip.StripRequest;
 import org.systole.strip.Trouble;
+import org.systole.support.DaemonThreads;
 
 /**
  * Fences by APC strips: rack PDUs of both generations, MasterSwitch and MasterSwitch plus. Takes the parameters of
@@ -89,7 +90,7 @@ public final class ApcDriver implements FencingDriver {
     /** A name is looked up on a thread of its own, because a look-up cannot be interrupted. */
     private static InetAddress resolve(String name, Deadline deadline) throws Trouble, InterruptedException {
         CompletableFuture<InetAddress> found = new CompletableFuture<>();
-        Thread thread = new Thread(
+        DaemonThreads.start(
                 () -> {
                     try {
                         found.complete(InetAddress.getByName(name));
@@ -98,8 +99,6 @@ public final class ApcDriver implements FencingDriver {
                     }
                 },
                 "resolve-" + name);
-        thread.setDaemon(true);
-        thread.start();
         try {
             return found.get(Math.max(1, deadline.left().toMillis()), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {

@@ -17,6 +17,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.fencing.FencingDriver;
+import org.systole.support.DaemonThreads;
 
 /**
  * Registers a driver for each program that is installed, and looks again every ten seconds: what is installed later is
@@ -37,11 +38,7 @@ public final class Registration {
     private final BundleContext context;
     private final InstalledPrograms programs;
     private final Map<String, ServiceRegistration<FencingDriver>> registered = new TreeMap<>();
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "installed-fencing-programs");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("installed-fencing-programs"));
 
     @Activate
     public Registration(BundleContext context, @Reference InstalledPrograms programs) {

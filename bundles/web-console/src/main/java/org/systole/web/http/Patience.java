@@ -5,17 +5,15 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.systole.support.DaemonThreads;
 
 /**
  * Ends connections whose other end does not read or write: a thread that is interrupted while it waits for a socket
  * closes it. Has a thread of its own only while somebody is waited for.
  */
 final class Patience implements AutoCloseable {
-    private final ScheduledThreadPoolExecutor alarms = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "systole-console-patience");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledThreadPoolExecutor alarms =
+            new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("systole-console-patience"));
 
     private final ThreadLocal<Watch> current = new ThreadLocal<>();
 

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.support.DaemonThreads;
 
 /**
  * Serves browsers. Who asks slowly or does not read is dropped; streams have room of their own, so that however many
@@ -54,11 +55,7 @@ public final class WebServer implements AutoCloseable {
                 5,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(), // as many as there are connections; the start script limits these
-                task -> {
-                    Thread thread = new Thread(task, "systole-console");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                DaemonThreads.factory("systole-console"));
         workers.allowCoreThreadTimeOut(true);
         http.setExecutor(task -> workers.execute(() -> patience.during(limit, task)));
         http.createContext("/", exchange -> answer(exchange, site));

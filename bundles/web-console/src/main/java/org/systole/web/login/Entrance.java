@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.systole.core.console.Accounts.Account;
 import org.systole.management.login.Logins;
+import org.systole.support.Json;
 import org.systole.web.http.Request;
 import org.systole.web.http.Response;
 import org.systole.web.login.Tickets.Purpose;
 import org.systole.web.login.Tickets.Ticket;
-import org.systole.web.show.Json;
 
 /** Lets people in, and lets only pages of this console ask for changes. */
 public final class Entrance {
@@ -58,7 +58,7 @@ public final class Entrance {
     }
 
     private static Response says(int status, String sentence) {
-        return Response.json(status, Json.of(Json.object("error", sentence)));
+        return Response.json(status, Json.HTML_SAFE.write(Json.object("error", sentence)));
     }
 
     /** Cookies do not tell ports apart, and several consoles may be reached by one address through tunnels. */

@@ -15,6 +15,7 @@ import org.systole.core.console.Insight.Overview;
 import org.systole.core.console.Insight.Presence;
 import org.systole.core.console.Insight.Problem;
 import org.systole.core.console.Order;
+import org.systole.support.Json;
 
 /**
  * The cluster at one moment, in parts of JSON. What stands in {@code open} holds names and states, never parameters,
@@ -46,22 +47,27 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
     static Board of(Overview overview, Outlook.Known known) {
         ClusterView view = overview.view();
         Map<String, String> open = new HashMap<>();
-        open.put("cluster", Json.of(cluster(view)));
-        open.put("nodes", Json.of(view.nodes().stream().map(Board::node).toList()));
-        open.put("problems", Json.of(problems(overview, false)));
-        open.put("doing", Json.of(view.plan().steps()));
+        open.put("cluster", Json.HTML_SAFE.write(cluster(view)));
+        open.put(
+                "nodes",
+                Json.HTML_SAFE.write(view.nodes().stream().map(Board::node).toList()));
+        open.put("problems", Json.HTML_SAFE.write(problems(overview, false)));
+        open.put("doing", Json.HTML_SAFE.write(view.plan().steps()));
         List<String> roots = new ArrayList<>();
         for (ResourceView resource : view.resources()) {
             if (resource.parent().isEmpty()) {
                 roots.add(resource.id());
             }
-            open.put("resource " + resource.id(), Json.of(resource(overview, resource, known)));
+            open.put("resource " + resource.id(), Json.HTML_SAFE.write(resource(overview, resource, known)));
         }
-        open.put("resources", Json.of(roots));
+        open.put("resources", Json.HTML_SAFE.write(roots));
         Map<String, String> closed = new HashMap<>();
-        closed.put("problems", Json.of(problems(overview, true)));
-        closed.put("failures", Json.of(view.failures().stream().map(Board::cut).toList()));
-        closed.put("change", Json.of(Json.object("version", view.configuration(), "by", view.changedBy())));
+        closed.put("problems", Json.HTML_SAFE.write(problems(overview, true)));
+        closed.put(
+                "failures",
+                Json.HTML_SAFE.write(view.failures().stream().map(Board::cut).toList()));
+        closed.put(
+                "change", Json.HTML_SAFE.write(Json.object("version", view.configuration(), "by", view.changedBy())));
         return new Board(open, closed, overview.open());
     }
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.systole.support.Json;
 
 /** What one page has been told, so that it is told only what is new. */
 final class Changes {

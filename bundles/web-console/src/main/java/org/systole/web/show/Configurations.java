@@ -10,17 +10,18 @@ import org.systole.core.console.Insight.Finding;
 import org.systole.core.console.Insight.Guard;
 import org.systole.core.console.Insight.Review;
 import org.systole.core.console.Insight.Text;
+import org.systole.support.Json;
 
 /** The configuration, its past and its fencing devices as JSON. */
 public final class Configurations {
     private Configurations() {}
 
     public static String of(Text text) {
-        return Json.of(Json.object("version", text.version(), "text", text.xml()));
+        return Json.HTML_SAFE.write(Json.object("version", text.version(), "text", text.xml()));
     }
 
     public static String of(Review review) {
-        return Json.of(Json.object(
+        return Json.HTML_SAFE.write(Json.object(
                 "findings",
                         review.findings().stream().map(Configurations::finding).toList(),
                 "differences", review.differences()));
@@ -38,7 +39,7 @@ public final class Configurations {
 
     /** Newest first, as they come. */
     public static String of(List<Change> changes) {
-        return Json.of(changes.stream()
+        return Json.HTML_SAFE.write(changes.stream()
                 .map(c -> Json.object(
                         "version", c.version(),
                         "at", c.at(),
@@ -51,7 +52,7 @@ public final class Configurations {
 
     /** @param history newest first */
     public static String of(Fencing fencing, List<FencingView> history) {
-        return Json.of(Json.object(
+        return Json.HTML_SAFE.write(Json.object(
                 "enabled", fencing.enabled(),
                 "nodes", fencing.nodes().stream().map(Configurations::covered).toList(),
                 "problems", fencing.problems(),

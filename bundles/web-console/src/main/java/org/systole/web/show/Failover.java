@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.ClusterView.ResourceView;
 import org.systole.management.event.Event;
+import org.systole.support.Json;
 
 /**
  * The last time that services were lost with their node, phase by phase, as the events tell it. Times are in
@@ -114,7 +115,7 @@ public record Failover(String node, long noticed, List<Phase> phases, Map<String
     }
 
     public String json() {
-        return Json.of(Json.object(
+        return Json.HTML_SAFE.write(Json.object(
                 "node",
                 node,
                 "noticed",

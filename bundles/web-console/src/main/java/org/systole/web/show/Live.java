@@ -8,6 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.console.Insight;
 import org.systole.core.console.Insight.Overview;
+import org.systole.support.DaemonThreads;
+import org.systole.support.Json;
 
 /**
  * Keeps the newest board for those who look. Its two threads run only while somebody does, and nobody who looks keeps
@@ -64,7 +66,7 @@ public final class Live implements AutoCloseable {
                 if (now != seen) {
                     message.putAll(changes.to(all || guests ? now.seenBy(all) : Map.of()));
                 }
-                page.send(now == seen ? "tick" : "change", Json.of(message));
+                page.send(now == seen ? "tick" : "change", Json.HTML_SAFE.write(message));
                 seen = now;
                 if (brief && seen != null && System.nanoTime() - end > 0) {
                     return;
@@ -114,8 +116,7 @@ public final class Live implements AutoCloseable {
     }
 
     private static Thread begin(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.create(work, name);
         thread.setPriority(Thread.MIN_PRIORITY);
         thread.start();
         return thread;

@@ -9,6 +9,7 @@ import org.systole.core.console.Insight.Constraint;
 import org.systole.core.console.Insight.Operation;
 import org.systole.core.console.Insight.Story;
 import org.systole.management.event.Event;
+import org.systole.support.Json;
 
 /** What the page asks for when somebody wants to know more; for administrators only. */
 public final class Stories {
@@ -16,7 +17,7 @@ public final class Stories {
 
     /** One resource in full. */
     public static String of(Story story) {
-        return Json.of(Json.object(
+        return Json.HTML_SAFE.write(Json.object(
                 "id", story.id(),
                 "operations",
                         story.operations().stream().map(Stories::operation).toList(),
@@ -44,7 +45,7 @@ public final class Stories {
 
     /** Events, newest last. */
     public static String of(List<Event> events) {
-        return Json.of(events.stream()
+        return Json.HTML_SAFE.write(events.stream()
                 .map(e -> Json.object(
                         "id", e.id(), "at", e.at(), "type", e.type(), "object", e.object(), "message", e.message()))
                 .toList());

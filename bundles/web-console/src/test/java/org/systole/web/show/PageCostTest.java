@@ -7,6 +7,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.systole.core.command.service.NodeInsight;
+import org.systole.support.Json;
 
 /** Prints what a page of a large cluster costs its node; the figures stand in docs/scale.md. */
 @Tag("soak")
@@ -18,7 +19,7 @@ class PageCostTest {
     private final NodeInsight insight = new NodeInsight(cluster);
 
     private String seen(Changes changes) {
-        return Json.of(
+        return Json.HTML_SAFE.write(
                 changes.to(Board.of(insight.overview(), Outlook.Known.NOTHING).seenBy(true)));
     }
 

@@ -1,12 +1,13 @@
 package org.systole.core.command.session;
 
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.report.JsonText;
 import org.systole.core.command.words.Codes;
 import org.systole.core.command.words.ExitCode;
+import org.systole.support.Json;
 
 /**
  * The answer of any command for programs: {@code <pacemaker-result>}, API version 2.25, or the same as JSON. What a
@@ -63,13 +64,18 @@ record ResultDocument(String request, List<Element> elements, String text, ExitC
     }
 
     String json() {
-        String results = elements.stream().map(JsonText::named).collect(Collectors.joining(","));
-        return "{\"api-version\":" + JsonText.quoted(VERSION) + ",\"request\":" + JsonText.quoted(request)
-                + (elements.isEmpty() ? "" : ",\"results\":[" + results + "]")
-                + (elements.isEmpty() && !text.isEmpty() ? ",\"output\":" + JsonText.quoted(text) : "")
-                + ",\"status\":{\"code\":" + number() + ",\"message\":" + JsonText.quoted(meaning())
-                + (failed() ? ",\"errors\":[" + JsonText.quoted(errors.strip()) + "]" : "")
-                + "}}\n";
+        Map<String, Object> document = Json.object("api-version", VERSION, "request", request);
+        if (!elements.isEmpty()) {
+            document.put("results", elements.stream().map(JsonText::named).toList());
+        } else if (!text.isEmpty()) {
+            document.put("output", text);
+        }
+        Map<String, Object> status = Json.object("code", code.number(), "message", meaning());
+        if (failed()) {
+            status.put("errors", List.of(errors.strip()));
+        }
+        document.put("status", status);
+        return Json.PLAIN.write(document) + "\n";
     }
 
     private boolean failed() {

@@ -17,10 +17,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import jdk.net.ExtendedSocketOptions;
 import jdk.net.UnixDomainPrincipal;
 import org.slf4j.Logger;
@@ -29,6 +27,7 @@ import org.systole.api.process.CommandRunner;
 import org.systole.core.command.Caller;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.words.ExitCode;
+import org.systole.support.DaemonThreads;
 
 /**
  * Serves commands on the node's unix socket, {@code BASE/run/control.sock}: to the node's own user, root, and to the
@@ -78,27 +77,23 @@ public final class CommandServer implements AutoCloseable {
         this.commands = commands;
         this.limits = limits;
         this.workers = new ThreadPoolExecutor(
-                0, limits.workers(), 10, TimeUnit.SECONDS, new SynchronousQueue<>(), threads("systole-command-"));
+                0,
+                limits.workers(),
+                10,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                DaemonThreads.numberedFactory("systole-command-"));
         this.refusals = new ThreadPoolExecutor(
                 0,
                 1,
                 10,
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(WAITING_FOR_REFUSAL),
-                threads("systole-command-busy-"));
+                DaemonThreads.numberedFactory("systole-command-busy-"));
         // A caller that comes while this closes is closed with it, so its watch is not needed any more.
         this.watchdog = new ScheduledThreadPoolExecutor(
-                1, threads("systole-command-watchdog-"), new ThreadPoolExecutor.DiscardPolicy());
+                1, DaemonThreads.numberedFactory("systole-command-watchdog-"), new ThreadPoolExecutor.DiscardPolicy());
         this.watchdog.setRemoveOnCancelPolicy(true);
-    }
-
-    private static ThreadFactory threads(String name) {
-        AtomicInteger count = new AtomicInteger();
-        return task -> {
-            Thread thread = new Thread(task, name + count.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 
     /**
@@ -116,7 +111,8 @@ public final class CommandServer implements AutoCloseable {
         server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         server.bind(UnixDomainSocketAddress.of(socket));
         place.open();
-        Thread acceptor = threads("systole-command-accept-").newThread(this::accept);
+        Thread acceptor =
+                DaemonThreads.numberedFactory("systole-command-accept-").newThread(this::accept);
         acceptor.start();
         log.debug("serving commands socket={}", socket);
     }

@@ -1,0 +1,26 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.systole</groupId>
+    <artifactId>systole</artifactId>
+    <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>ha-support</artifactId>
+  <name>Systole: support library</name>
+  <description>Small classes that need only the JDK. The core and management share this bundle; a plug-in embeds a private copy.</description>
+
+  <build>
+    <plugins>
+      <!-- Here the classes are the originals. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution><id>embedded-support</id><phase>none</phase></execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
