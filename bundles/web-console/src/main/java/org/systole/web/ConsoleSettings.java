@@ -1,16 +1,12 @@
 package org.systole.web;
 
-import java.io.IOException;
-import java.io.StringReader;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
-import org.systole.api.text.FileText;
+import org.systole.management.login.ManagementConfig;
 
 /**
  * Settings of the page, from {@code BASE/management.conf}; the file may be missing.
@@ -32,7 +28,6 @@ record ConsoleSettings(
         boolean guests,
         List<String> problems) {
     static final int PORT = 7630;
-    private static final int LAST_PORT = 65535;
     private static final String LOOPBACK = "127.0.0.1";
     private static final Set<String> KNOWN = new TreeSet<>(List.of(
             "console.port",
@@ -48,15 +43,25 @@ record ConsoleSettings(
     }
 
     static ConsoleSettings of(Path file) {
-        Properties read = new Properties();
-        if (Files.exists(file)) {
-            try {
-                read.load(new StringReader(String.join("\n", FileText.lines(Files.readAllBytes(file)))));
-            } catch (IOException | IllegalArgumentException e) {
-                read.clear(); // management says why it cannot be read
-            }
+        // The management bundle reports a file that cannot be read.
+        ManagementConfig config = ManagementConfig.readOrEmpty(file);
+        config.checkNames(name -> name.startsWith("console."), KNOWN);
+        String certificate = config.text("console.certificate", "");
+        String key = config.text("console.key", "");
+        if (certificate.isEmpty() != key.isEmpty()) {
+            config.addProblem(
+                    "console.certificate and console.key must be set together; using a self-signed certificate");
+            certificate = "";
+            key = "";
         }
-        return new Reading(file, read).settings();
+        return new ConsoleSettings(
+                config.port("console.port", PORT),
+                readAddress(config),
+                certificate,
+                key,
+                readNodes(config),
+                config.isAllowed("console.guests"),
+                config.problems());
     }
 
     /** Whether only this machine can reach it. */
@@ -64,77 +69,26 @@ record ConsoleSettings(
         return address.startsWith("127.");
     }
 
-    private static final class Reading {
-        private final Path file;
-        private final Properties read;
-        private final List<String> problems = new ArrayList<>();
-
-        Reading(Path file, Properties read) {
-            this.file = file;
-            this.read = read;
+    /** Only numbers: a name would have to be looked up, and may lead elsewhere. Nodes speak IPv4. */
+    private static String readAddress(ManagementConfig config) {
+        String value = config.text("console.address", LOOPBACK);
+        if (value.matches("((25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})(\\.(?!$)|$)){4}")) {
+            return value;
         }
+        config.addProblem("console.address=" + value + " is not an IPv4 address (such as 10.0.0.1, or 0.0.0.0 for all"
+                + " addresses); using " + LOOPBACK);
+        return LOOPBACK;
+    }
 
-        ConsoleSettings settings() {
-            read.stringPropertyNames().stream()
-                    .filter(n -> n.startsWith("console.") && !KNOWN.contains(n))
-                    .sorted()
-                    .forEach(n -> problem("unknown setting " + n + "; valid settings: " + String.join(", ", KNOWN)));
-            String certificate = value("console.certificate", "");
-            String key = value("console.key", "");
-            if (certificate.isEmpty() != key.isEmpty()) {
-                problem("console.certificate and console.key must be set together; using a self-signed certificate");
-                certificate = "";
-                key = "";
+    private static List<String> readNodes(ManagementConfig config) {
+        List<String> nodes = new ArrayList<>();
+        for (String url : config.text("console.nodes", "").split("[\\s,]+")) {
+            if (url.matches("https?://([A-Za-z0-9._-]+|\\[[0-9a-fA-F:]+])(:[0-9]{1,5})?")) {
+                nodes.add(URI.create(url).toString());
+            } else if (!url.isEmpty()) {
+                config.addProblem("console.nodes: " + url + " is not a console URL (such as https://node1:7630)");
             }
-            return new ConsoleSettings(port(), address(), certificate, key, nodes(), guests(), problems);
         }
-
-        private void problem(String what) {
-            problems.add(file + ": " + what);
-        }
-
-        private String value(String name, String usual) {
-            return read.getProperty(name, usual).strip();
-        }
-
-        private int port() {
-            String value = value("console.port", String.valueOf(PORT));
-            if (value.matches("[0-9]{1,5}") && Integer.parseInt(value) <= LAST_PORT) {
-                return Integer.parseInt(value);
-            }
-            problem("console.port=" + value + " is not a port from 0 to " + LAST_PORT + "; using " + PORT);
-            return PORT;
-        }
-
-        /** Only numbers: a name would have to be looked up, and may lead elsewhere. Nodes speak IPv4. */
-        private String address() {
-            String value = value("console.address", LOOPBACK);
-            if (value.matches("((25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})(\\.(?!$)|$)){4}")) {
-                return value;
-            }
-            problem("console.address=" + value + " is not an IPv4 address (such as 10.0.0.1, or 0.0.0.0 for all"
-                    + " addresses); using " + LOOPBACK);
-            return LOOPBACK;
-        }
-
-        private boolean guests() {
-            String value = value("console.guests", "yes");
-            if (!value.matches("yes|no")) {
-                problem("console.guests=" + value + " is invalid (expected yes or no); using no");
-            }
-            return value.equals("yes");
-        }
-
-        private List<String> nodes() {
-            List<String> nodes = new ArrayList<>();
-            for (String url : value("console.nodes", "").split("[\\s,]+")) {
-                if (url.matches("https?://([A-Za-z0-9._-]+|\\[[0-9a-fA-F:]+])(:[0-9]{1,5})?")) {
-                    nodes.add(URI.create(url).toString());
-                } else if (!url.isEmpty()) {
-                    problem("console.nodes: " + url + " is not a console URL (such as https://node1:7630)");
-                }
-            }
-            return nodes;
-        }
+        return nodes;
     }
 }
