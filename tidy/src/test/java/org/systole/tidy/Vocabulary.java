@@ -13,9 +13,7 @@ import java.util.regex.Pattern;
 final class Vocabulary {
     private record Rule(Pattern pattern, String replacement) {
         Rule(String words, String replacement) {
-            this(
-                    Pattern.compile("(?i)(?<![\\w/-])(?:" + words.replace(" ", "\\s+") + ")(?![\\w-])"),
-                    replacement);
+            this(Pattern.compile("(?i)(?<![\\w/-])(?:" + words.replace(" ", "\\s+") + ")(?![\\w-])"), replacement);
         }
     }
 

@@ -1,0 +1,64 @@
+package org.systole.tidy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** The bundles use {@code ha-support} for daemon threads and for replacing files, instead of their own code. */
+class SupportLibraryTest {
+    private static final Pattern DAEMON = Pattern.compile("\\bsetDaemon\\b");
+    private static final Pattern RENAME = Pattern.compile("\\bFiles\\s*(\\.|::)\\s*move\\b|\\brenameTo\\b");
+
+    /** Returns the name of the file once for each match in the product code of the bundles. */
+    private static List<String> uses(Pattern pattern) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (Path file : Source.files()) {
+            if (Source.root().relativize(file).toString().matches("bundles/[^/]+/src/main/.*\\.java")) {
+                pattern.matcher(Files.readString(file))
+                        .results()
+                        .forEach(match -> names.add(file.getFileName().toString()));
+            }
+        }
+        return names;
+    }
+
+    @Test
+    void daemonThreadsComeFromOneFactory() throws IOException {
+        assertThat(uses(DAEMON))
+                .as("use DaemonThreads, or EssentialThread if the node cannot work without the thread")
+                .containsExactlyInAnyOrder(
+                        "DaemonThreads.java",
+                        "EssentialThread.java",
+                        // The plug-in API is published without dependencies.
+                        "Bounded.java",
+                        "Command.java",
+                        "Drain.java");
+    }
+
+    @Test
+    void filesAreReplacedThroughAtomicFile() throws IOException {
+        assertThat(uses(RENAME))
+                .as("use AtomicFile to replace a file; list any other rename here, with its reason")
+                .containsExactlyInAnyOrder(
+                        "AtomicFile.java",
+                        // Raft storage needs an interface into which tests can inject faults.
+                        "FileOperations.java",
+                        // Writes two files before it renames either, and rolls back on failure.
+                        "NodeDirectory.java",
+                        "NodeDirectory.java",
+                        // keytool writes the temporary file.
+                        "Certificates.java",
+                        // These rotate or quarantine existing files.
+                        "AuditFiles.java",
+                        "DamagedLogs.java",
+                        "FileAudit.java",
+                        "NewNode.java",
+                        "PlanFiles.java");
+    }
+}
