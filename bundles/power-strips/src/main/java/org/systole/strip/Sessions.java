@@ -56,6 +56,23 @@ public final class Sessions<C extends Sessions.Session> implements AutoCloseable
     }
 
     /**
+     * Logs in and runs the first exchange. Any failure closes the session, because the caller then has no strip to
+     * close, and the device accepts only one session.
+     */
+    public <T> T connect(Deadline deadline, Talk<C, T> talk) throws Trouble, InterruptedException {
+        boolean connected = false;
+        try {
+            T result = talk(deadline, talk);
+            connected = true;
+            return result;
+        } finally {
+            if (!connected) {
+                close();
+            }
+        }
+    }
+
+    /**
      * Gives an order in the session.
      *
      * @return what the talk returned, or false when the session broke: whether the order was heard, a reading will tell

@@ -33,18 +33,9 @@ final class ConsoleStrip implements Strip {
     static ConsoleStrip open(Login login, Duration loginTimeout, Ticker ticker, Deadline deadline)
             throws Trouble, InterruptedException {
         ConsoleStrip strip = new ConsoleStrip(login, loginTimeout, ticker);
-        boolean opened = false;
-        try {
-            String dialect =
-                    strip.sessions.talk(deadline, session -> session.console().description());
-            strip.description += ", " + dialect;
-            opened = true;
-            return strip;
-        } finally {
-            if (!opened) {
-                strip.close();
-            }
-        }
+        String dialect = strip.sessions.connect(deadline, session -> session.console().description());
+strip.description += ", " + dialect;
+return strip;
     }
 
     @Override

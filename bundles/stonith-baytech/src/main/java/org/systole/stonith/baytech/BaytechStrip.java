@@ -41,16 +41,8 @@ final class BaytechStrip implements Strip {
     static BaytechStrip open(BaytechDevice device, Ticker ticker, Deadline deadline)
             throws Trouble, InterruptedException {
         BaytechStrip strip = new BaytechStrip(device, ticker);
-        boolean opened = false;
-        try {
-            strip.sessions.talk(deadline, conversation -> conversation);
-            opened = true;
-            return strip;
-        } finally {
-            if (!opened) {
-                strip.close();
-            }
-        }
+        strip.sessions.connect(deadline, conversation -> conversation);
+return strip;
     }
 
     @Override
