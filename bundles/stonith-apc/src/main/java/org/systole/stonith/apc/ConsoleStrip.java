@@ -33,9 +33,10 @@ final class ConsoleStrip implements Strip {
     static ConsoleStrip open(Login login, Duration loginTimeout, Ticker ticker, Deadline deadline)
             throws Trouble, InterruptedException {
         ConsoleStrip strip = new ConsoleStrip(login, loginTimeout, ticker);
-        String dialect = strip.sessions.connect(deadline, session -> session.console().description());
-strip.description += ", " + dialect;
-return strip;
+        String dialect =
+                strip.sessions.connect(deadline, session -> session.console().description());
+        strip.description += ", " + dialect;
+        return strip;
     }
 
     @Override

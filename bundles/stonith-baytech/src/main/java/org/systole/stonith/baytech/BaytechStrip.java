@@ -42,7 +42,7 @@ final class BaytechStrip implements Strip {
             throws Trouble, InterruptedException {
         BaytechStrip strip = new BaytechStrip(device, ticker);
         strip.sessions.connect(deadline, conversation -> conversation);
-return strip;
+        return strip;
     }
 
     @Override

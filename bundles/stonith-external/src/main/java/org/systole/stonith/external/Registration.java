@@ -38,7 +38,8 @@ public final class Registration {
     private final BundleContext context;
     private final InstalledPrograms programs;
     private final Map<String, ServiceRegistration<FencingDriver>> registered = new TreeMap<>();
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("installed-fencing-programs"));
+    private final ScheduledExecutorService looks =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("installed-fencing-programs"));
 
     @Activate
     public Registration(BundleContext context, @Reference InstalledPrograms programs) {
