@@ -19,6 +19,7 @@
   <modules>
     <module>tidy</module>
     <module>launcher</module>
+    <module>bundles/ha-support</module>
     <module>bundles/ha-api</module>
     <module>bundles/ha-cib</module>
     <module>bundles/ha-policy</module>
@@ -56,8 +57,6 @@
     <bnd.version>7.3.0</bnd.version>
     <felix.framework.version>7.0.5</felix.framework.version>
     <felix.scr.version>2.2.18</felix.scr.version>
-    <felix.configadmin.version>1.9.26</felix.configadmin.version>
-    <felix.fileinstall.version>3.7.4</felix.fileinstall.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <snmp4j.version>3.13.1</snmp4j.version>
@@ -90,6 +89,7 @@
 
       <dependency><groupId>org.systole</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId><version>${project.version}</version></dependency>
@@ -116,15 +116,12 @@
 
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.framework</artifactId><version>${felix.framework.version}</version></dependency>
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.scr</artifactId><version>${felix.scr.version}</version></dependency>
-      <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.configadmin</artifactId><version>${felix.configadmin.version}</version></dependency>
-      <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.fileinstall</artifactId><version>${felix.fileinstall.version}</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><version>8.0.0</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>osgi.annotation</artifactId><version>8.1.0</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component</artifactId><version>1.5.1</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><version>1.5.1</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.util.promise</artifactId><version>1.3.0</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.util.function</artifactId><version>1.2.0</version></dependency>
-      <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.cm</artifactId><version>1.6.1</version></dependency>
 
       <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><version>${jgroups.version}</version></dependency>
       <dependency><groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId><version>${jgroups-raft.version}</version></dependency>
@@ -216,6 +213,23 @@ Bundle-License: Apache-2.0
             </execution>
           </executions>
         </plugin>
+      <!-- bnd copies the classes of ha-support into each plug-in that embeds them; a stale copy would hide the current one. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>embedded-support</id>
+            <phase>initialize</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset><directory>${project.build.outputDirectory}/org/systole/support</directory></fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.13.0</version>
