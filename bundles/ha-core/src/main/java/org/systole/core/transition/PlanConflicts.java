@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -30,8 +29,8 @@ public final class PlanConflicts {
      * puts after an operation on a resource that has not changed since.
      */
     public static boolean exist(Plan plan, ClusterState base, ClusterState now) {
-        SortedSet<ResourceId> changed = new TreeSet<>();
-        SortedSet<String> begun = new TreeSet<>();
+        Set<ResourceId> changed = new TreeSet<>();
+        Set<String> begun = new TreeSet<>();
         for (NodeRecord node : now.nodes().values()) {
             NodeRecord before = base.node(node.node());
             for (ResourceId resource : node.changedSince(before)) {
@@ -56,7 +55,7 @@ public final class PlanConflicts {
     }
 
     private static boolean waitsForUnchanged(Plan plan, Deque<Integer> required, Set<ResourceId> changed) {
-        SortedSet<Integer> seen = new TreeSet<>(required);
+        Set<Integer> seen = new TreeSet<>(required);
         while (!required.isEmpty()) {
             Plan.Step step = plan.steps().get(required.remove());
             if (step.action() instanceof Action.ResourceAction action
