@@ -17,12 +17,17 @@
   </licenses>
 
   <modules>
-    <module>tidy</module>
+    <module>testing/architecture-tests</module>
     <module>launcher</module>
     <module>bundles/ha-support</module>
     <module>bundles/ha-api</module>
     <module>bundles/ha-cib</module>
     <module>bundles/ha-policy</module>
+    <module>bundles/ha-state</module>
+    <module>bundles/ha-controller</module>
+    <module>bundles/ha-cluster</module>
+    <module>bundles/ha-admin</module>
+    <module>bundles/ha-commands</module>
     <module>bundles/ha-core</module>
     <module>bundles/ha-management</module>
     <module>bundles/web-console</module>
@@ -32,7 +37,7 @@
     <module>bundles/agent-filesystem</module>
     <module>bundles/agent-pvfs2</module>
     <module>bundles/agent-ocf</module>
-    <module>bundles/power-strips</module>
+    <module>bundles/pdu-support</module>
     <module>bundles/stonith-apc</module>
     <module>bundles/stonith-baytech</module>
     <module>bundles/stonith-external</module>
@@ -40,12 +45,12 @@
     <module>bundles/notify-webhook</module>
     <module>bundles/notify-snmp</module>
     <module>bundles/notify-command</module>
-    <module>testkit</module>
-    <module>simulator</module>
-    <module>powerstrip</module>
+    <module>testing/testkit</module>
+    <module>testing/simulator</module>
+    <module>testing/pdu-simulator</module>
     <module>packaging</module>
     <module>distribution</module>
-    <module>testbed</module>
+    <module>testing/testbed</module>
     <module>itests</module>
   </modules>
 
@@ -92,6 +97,11 @@
       <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>ha-state</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>ha-controller</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>ha-cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>ha-admin</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>ha-management</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>web-console</artifactId><version>${project.version}</version></dependency>
@@ -101,7 +111,7 @@
       <dependency><groupId>org.systole</groupId><artifactId>agent-filesystem</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>agent-pvfs2</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>agent-ocf</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.systole</groupId><artifactId>power-strips</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>pdu-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>stonith-apc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>stonith-baytech</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>stonith-external</artifactId><version>${project.version}</version></dependency>
@@ -111,7 +121,7 @@
       <dependency><groupId>org.systole</groupId><artifactId>notify-command</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>testbed</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.systole</groupId><artifactId>powerstrip</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>pdu-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>packaging</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.framework</artifactId><version>${felix.framework.version}</version></dependency>
@@ -268,6 +278,15 @@ Bundle-License: Apache-2.0
             <manifestFile>${project.build.outputDirectory}/META-INF/MANIFEST.MF</manifestFile>
           </archive>
         </configuration>
+        <executions>
+          <!-- A module whose test fixtures other modules use binds this to a phase. -->
+          <execution>
+            <id>test-fixtures</id>
+            <phase>none</phase>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>

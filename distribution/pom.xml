@@ -26,6 +26,11 @@
     <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-state</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-controller</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-cluster</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-admin</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-management</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>web-console</artifactId></dependency>

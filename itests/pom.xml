@@ -49,7 +49,7 @@
     <dependency><groupId>javax.inject</groupId><artifactId>javax.inject</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.ops4j.pax.exam</groupId><artifactId>pax-exam-link-mvn</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.ops4j.pax.url</groupId><artifactId>pax-url-aether</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.systole</groupId><artifactId>powerstrip</artifactId><scope>test</scope>
+    <dependency><groupId>org.systole</groupId><artifactId>pdu-simulator</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

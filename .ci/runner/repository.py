@@ -6,6 +6,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 
+_POMS = ("*/pom.xml", "bundles/*/pom.xml", "testing/*/pom.xml")
+
 
 class SetupError(Exception):
     """The checkout or the machine is not in a state in which tests can run."""
@@ -32,7 +34,7 @@ def source_files(root: Path) -> list[str]:
 
 def modules(root: Path) -> list[Path]:
     """Returns the directories of the Maven modules."""
-    return sorted(pom.parent for pattern in ("*/pom.xml", "bundles/*/pom.xml") for pom in root.glob(pattern))
+    return sorted(pom.parent for pattern in _POMS for pom in root.glob(pattern))
 
 
 def read_table(file: Path) -> dict[str, str]:

@@ -12,7 +12,8 @@
   <name>Systole: command-line tools</name>
 
   <dependencies>
-    <!-- The programs themselves; of ha-core only the command packages, so the engine's libraries stay at home. -->
+    <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId></dependency>
+    <!-- For calling agents and writing a report without a running node, which needs no JGroups. -->
     <dependency>
       <groupId>org.systole</groupId>
       <artifactId>ha-core</artifactId>
@@ -22,6 +23,8 @@
     </dependency>
     <!-- Where an agent is called by hand, a framework without a node finds it. -->
     <dependency><groupId>org.systole</groupId><artifactId>launcher</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-state</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -12,20 +12,24 @@
   <name>Systole: node core</name>
 
   <properties>
-    <!-- Many of these tests wait for timeouts of real nodes, and most other modules wait for this one. -->
-    <forkCount>3</forkCount>
-    <!-- The longest tests, in transport and replication, start first. -->
-    <surefire.runOrder>reversealphabetical</surefire.runOrder>
+    <!-- Many of these tests wait for timeouts of real nodes. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
-    <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-controller</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-cluster</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-admin</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>launcher</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId></dependency>
-    <dependency><groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-state</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-controller</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-cluster</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
+    <!-- Some tests run commands against a real node. -->
+    <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -12,7 +12,7 @@
   <name>Systole: JMX and Jolokia</name>
 
   <dependencies>
-    <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-admin</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>launcher</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>

@@ -12,7 +12,7 @@
   <name>Systole: Prometheus metrics and health checks</name>
 
   <dependencies>
-    <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-admin</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-management</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>launcher</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>

@@ -16,10 +16,10 @@
     <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.systole</groupId><artifactId>power-strips</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>pdu-support</artifactId></dependency>
     <dependency><groupId>org.snmp4j</groupId><artifactId>snmp4j</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.systole</groupId><artifactId>powerstrip</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>pdu-simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -12,11 +12,12 @@
   <name>Systole: web console</name>
 
   <dependencies>
-    <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-admin</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-management</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>launcher</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -44,6 +44,11 @@
         <include>org.systole:ha-support</include>
         <include>org.systole:ha-cib</include>
         <include>org.systole:ha-policy</include>
+        <include>org.systole:ha-state</include>
+        <include>org.systole:ha-controller</include>
+        <include>org.systole:ha-cluster</include>
+        <include>org.systole:ha-admin</include>
+        <include>org.systole:ha-commands</include>
         <include>org.systole:ha-core</include>
       </includes>
     </dependencySet>

@@ -34,7 +34,10 @@ export LC_ALL="$utf8"
 # Small and quick to start; a node that runs out of memory ends, so that the others notice.
 common="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xshare:auto -Dfile.encoding=UTF-8"
 core=$home/bundle/20-core
-client=$home/lib/ha-cli.jar:$core/ha-core.jar:$core/ha-policy.jar:$core/ha-cib.jar:$core/ha-api.jar:$core/ha-support.jar
+client=$home/lib/ha-cli.jar
+for bundle in "$core"/*.jar; do
+    client=$client:$bundle
+done
 platform=$home/lib/launcher.jar:$home/lib/org.apache.felix.framework.jar:$home/lib/slf4j-api.jar
 
 # What a node loads, as the JVM reads it quickest. Under another Java, or with other jars, it is left aside unasked.

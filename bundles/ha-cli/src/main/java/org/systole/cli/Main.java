@@ -25,7 +25,7 @@ import org.systole.core.command.program.PlanForecast;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.socket.Conversation;
-import org.systole.core.command.words.ExitCode;
+import org.systole.core.command.ExitCode;
 
 /** Entry point of every command: the first argument is the name it was called by. */
 public final class Main {

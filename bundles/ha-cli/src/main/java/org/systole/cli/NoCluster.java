@@ -10,8 +10,8 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.FencingTools;
-import org.systole.core.command.words.ExitCode;
-import org.systole.core.replication.ReplicatedLog.Leadership;
+import org.systole.core.command.ExitCode;
+import org.systole.core.model.Leadership;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.NodeReports;
-import org.systole.core.replication.ReplicatedLog.Leadership;
+import org.systole.core.model.Leadership;
 import org.systole.core.report.NodeFolder;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.core.console.Accounts.Account;
 import org.systole.core.console.Console;
 import org.systole.core.console.Patience;
-import org.systole.core.console.Role;
+import org.systole.core.model.Role;
 import org.systole.management.bean.FakeInstruments;
 import org.systole.management.event.FakeConsole;
 import org.systole.management.login.FakeAccounts;

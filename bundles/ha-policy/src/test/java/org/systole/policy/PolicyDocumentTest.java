@@ -108,7 +108,12 @@ class PolicyDocumentTest {
 
     private static List<String> known() throws IOException {
         List<String> known = new ArrayList<>();
-        for (Path root : List.of(Path.of("src"), Path.of("../ha-cib/src/main"), Path.of("../ha-core/src/main"))) {
+        for (Path root : List.of(
+                Path.of("src"),
+                Path.of("../ha-cib/src/main"),
+                Path.of("../ha-state/src/main"),
+                Path.of("../ha-controller/src/main"),
+                Path.of("../ha-core/src/main"))) {
             try (Stream<Path> files = Files.walk(root)) {
                 files.map(f -> f.getFileName().toString())
                         .filter(f -> f.endsWith(".java"))

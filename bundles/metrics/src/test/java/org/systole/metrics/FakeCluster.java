@@ -15,7 +15,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.Measures;
-import org.systole.core.replication.ReplicatedLog.Leadership;
+import org.systole.core.model.Leadership;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 

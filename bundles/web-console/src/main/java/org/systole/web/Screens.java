@@ -10,7 +10,7 @@ import org.systole.core.console.Accounts.Account;
 import org.systole.core.console.Console.Reply;
 import org.systole.core.console.Insight;
 import org.systole.core.console.Order;
-import org.systole.core.console.Role;
+import org.systole.core.model.Role;
 import org.systole.management.event.EventLog;
 import org.systole.support.Json;
 import org.systole.web.show.Configurations;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.console.Accounts.Account;
 import org.systole.core.console.Console.Call;
-import org.systole.core.console.Role;
+import org.systole.core.model.Role;
 import org.systole.management.event.EventLog;
 import org.systole.management.login.AdminPassword;
 import org.systole.management.login.Logins;

@@ -90,7 +90,9 @@ class ReleasedInterfacesIT {
     /** The beans' methods, and those of the values they return. */
     private static SortedSet<String> beans(Path distribution) throws IOException, ClassNotFoundException {
         Path beans = distribution.resolve("bundle/30-management/ha-management.jar");
-        Path values = distribution.resolve("bundle/20-core/ha-core.jar");
+        // The released versions have these classes in ha-core.
+        Path admin = distribution.resolve("bundle/20-core/ha-admin.jar");
+        Path values = Files.exists(admin) ? admin : admin.resolveSibling("ha-core.jar");
         SortedSet<String> members = new TreeSet<>();
         try (URLClassLoader classes = new URLClassLoader(
                 new URL[] {beans.toUri().toURL(), values.toUri().toURL()})) {

@@ -26,7 +26,7 @@ import org.systole.testkit.AgentCalls;
 final class StandIn implements AutoCloseable {
     static final Duration LONG = Duration.ofSeconds(30);
     private static final Path PROGRAMS =
-            Path.of("../../testkit/pvfs2-standin").toAbsolutePath().normalize();
+            Path.of("../../testing/testkit/pvfs2-standin").toAbsolutePath().normalize();
 
     final Path dir;
     final int port;

@@ -15,7 +15,7 @@ import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.cib.Nearest;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.DidYouMean;
-import org.systole.core.command.words.ExitCode;
+import org.systole.core.command.ExitCode;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.executor.OperationLedger;
 import org.systole.core.executor.OperationRunner;

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriverFinder;
-import org.systole.core.command.words.ExitCode;
+import org.systole.core.command.ExitCode;
 import org.systole.core.registry.Offers;
 import org.systole.launcher.PlugInHost;
 import org.systole.launcher.Refusal;

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.process.Ticker;
-import org.systole.core.command.words.ExitCode;
+import org.systole.core.command.ExitCode;
 import org.systole.core.command.words.UsageError;
-import org.systole.core.fencing.FencingDevices;
+import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.registry.AgentDocument;
 import org.systole.support.DaemonThreads;
 

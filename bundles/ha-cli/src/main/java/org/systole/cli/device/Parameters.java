@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.systole.api.fencing.FencingDriver.Metadata;
 import org.systole.api.text.FileText;
-import org.systole.core.command.words.ExitCode;
-import org.systole.core.fencing.FencingParameters;
-import org.systole.core.fencing.FencingParameters.Problem;
+import org.systole.core.command.ExitCode;
+import org.systole.core.fencing.config.FencingParameters;
+import org.systole.core.fencing.config.FencingParameters.Problem;
 
 /**
  * The parameters of the device as they were given: words, files, and the standard input. Later ones win over earlier

@@ -1,6 +1,6 @@
 package org.systole.cli.device;
 
-import org.systole.core.command.words.ExitCode;
+import org.systole.core.command.ExitCode;
 
 /** What was given cannot be used; the message is one line for the operator and holds no secret. */
 final class Wrong extends Exception {

@@ -14,7 +14,7 @@ import org.systole.cib.patch.PlainPatch;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.session.Texts;
-import org.systole.core.command.words.ExitCode;
+import org.systole.core.command.ExitCode;
 import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;

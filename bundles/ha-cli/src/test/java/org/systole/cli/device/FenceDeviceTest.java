@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.fencing.FencingDriver;
-import org.systole.core.command.words.ExitCode;
+import org.systole.core.command.ExitCode;
 
 class FenceDeviceTest {
     @TempDir

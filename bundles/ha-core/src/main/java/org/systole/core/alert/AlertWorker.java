@@ -30,9 +30,9 @@ import org.systole.cib.view.Alert;
 import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.command.TestMessages.Told;
+import org.systole.core.model.Position;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.Offers.Lease;
-import org.systole.core.replication.ReplicatedLog.Position;
 import org.systole.support.DaemonThreads;
 
 /**

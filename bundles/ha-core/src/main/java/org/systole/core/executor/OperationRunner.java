@@ -25,6 +25,7 @@ import org.systole.api.agent.ShowsLife;
 import org.systole.api.process.GivenUp;
 import org.systole.api.process.OperationMark;
 import org.systole.api.process.Ticker;
+import org.systole.core.host.Processors;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.Offers.Lease;
 import org.systole.core.thread.EssentialThread;

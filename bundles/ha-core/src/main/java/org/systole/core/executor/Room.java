@@ -3,6 +3,7 @@ package org.systole.core.executor;
 import java.time.Duration;
 import java.util.List;
 import org.systole.api.process.Ticker;
+import org.systole.core.host.Processors;
 
 /**
  * How many calls may be under way at once. As a rule two for each processor: more of them take just as long, and time

@@ -11,7 +11,7 @@ import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
 import org.systole.api.model.NodeId;
-import org.systole.core.fencing.FencingDevices.Device;
+import org.systole.core.fencing.config.FencingDevices.Device;
 
 /**
  * Whether a device lets this node in and which nodes' outlets can be read; switches nothing.

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongBinaryOperator;
-import org.systole.core.fencing.FencingDevices.Device;
+import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Fencing;
 

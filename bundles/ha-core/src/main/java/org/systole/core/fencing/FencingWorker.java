@@ -23,7 +23,7 @@ import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
 import org.systole.api.model.NodeId;
-import org.systole.core.fencing.FencingDevices.Device;
+import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.Fencing;
 

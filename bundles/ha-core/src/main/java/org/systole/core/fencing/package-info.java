@@ -1,6 +1,6 @@
 /**
- * Fencing: which device can fence whom, which node drives it, and driving it. The choice is pure; {@code
- * FencingWorker} is the edge that calls drivers. It may use the registries, the state and the settings.
- * Start reading at {@link org.systole.core.fencing.FencingDevices}.
+ * Executes fencing: calls the drivers, checks devices and feeds the watchdog. Uses the registries, the state and the
+ * settings.
+ * Start reading at {@link org.systole.core.fencing.FencingWorker}.
  */
 package org.systole.core.fencing;

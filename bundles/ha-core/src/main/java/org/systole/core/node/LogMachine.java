@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
-import org.systole.core.replication.ReplicatedLog.Position;
+import org.systole.core.model.Position;
 import org.systole.core.replication.ReplicatedLog.StateMachine;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
@@ -16,7 +16,7 @@ import org.systole.core.state.StateCodec;
 import org.systole.core.state.Verdict;
 
 /** Applies the log to the cluster's state and hands each new state on. Called on the log's thread. */
-final class LogMachine implements StateMachine {
+public final class LogMachine implements StateMachine {
     private static final Logger log = LoggerFactory.getLogger(LogMachine.class);
 
     private final BiConsumer<Position, ClusterState> listener;
@@ -24,7 +24,7 @@ final class LogMachine implements StateMachine {
     private ClusterState state = ClusterState.empty();
 
     /** @param listener told each new state with its position; must only queue */
-    LogMachine(BiConsumer<Position, ClusterState> listener) {
+    public LogMachine(BiConsumer<Position, ClusterState> listener) {
         this.listener = listener;
     }
 

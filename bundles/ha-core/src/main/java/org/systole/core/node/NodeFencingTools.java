@@ -9,7 +9,7 @@ import org.systole.api.fencing.FencingDriver.Metadata;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.FencingTools;
-import org.systole.core.fencing.FencingDevices;
+import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReports;
 

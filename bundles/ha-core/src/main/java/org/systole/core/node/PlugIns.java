@@ -17,7 +17,7 @@ import org.systole.core.registry.AgentDocument;
 import org.systole.core.registry.Offers;
 
 /** The plug-ins of this node and what calls them. */
-final class PlugIns implements AutoCloseable {
+public final class PlugIns implements AutoCloseable {
     private static final String DRIVER = "stonith:";
     private static final Duration DESCRIPTION_LIMIT = Duration.ofSeconds(15);
 
@@ -29,7 +29,7 @@ final class PlugIns implements AutoCloseable {
     private final AlertWorker alerts;
     private final List<Runnable> listeners = new ArrayList<>();
 
-    PlugIns(
+    public PlugIns(
             Offers<ResourceAgent> agents,
             Offers<FencingDriver> drivers,
             Offers<Notifier> notifiers,

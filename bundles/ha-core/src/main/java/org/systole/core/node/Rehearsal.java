@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.ImaginedLoss;
+import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.support.DaemonThreads;

@@ -41,17 +41,54 @@ import org.systole.core.fencing.MachineReset;
 import org.systole.core.fencing.SbdWatch;
 import org.systole.core.fencing.Watchdog;
 import org.systole.core.membership.StallWatchdog;
+import org.systole.core.model.Incarnation;
+import org.systole.core.node.alert.AlertRounds;
+import org.systole.core.node.alert.NetworkNews;
+import org.systole.core.node.bootstrap.SeedSearch;
+import org.systole.core.node.health.LogTrouble;
+import org.systole.core.node.health.Stalls;
+import org.systole.core.node.health.StatusExchange;
+import org.systole.core.node.history.AuditFiles;
+import org.systole.core.node.history.AuditRounds;
+import org.systole.core.node.history.LocalCib;
+import org.systole.core.node.history.MergedPlans;
+import org.systole.core.node.history.PlanFiles;
+import org.systole.core.node.history.PlanKeeper;
+import org.systole.core.node.history.VersionFiles;
+import org.systole.core.node.membership.Hosting;
+import org.systole.core.node.membership.Outliving;
+import org.systole.core.node.operation.AgentAttributes;
+import org.systole.core.node.operation.LocalOperations;
+import org.systole.core.node.operation.NodeAgents;
+import org.systole.core.node.report.LiveFacts;
+import org.systole.core.node.report.ReportRounds;
+import org.systole.core.node.rpc.ClusterLink;
+import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.rpc.LeaderRequests;
+import org.systole.core.node.rpc.OwnChanges;
+import org.systole.core.node.rpc.RequestRouter;
+import org.systole.core.node.rpc.RequestTextCheck;
+import org.systole.core.node.rpc.Requester;
+import org.systole.core.node.rpc.VerbCodec;
+import org.systole.core.node.snapshot.ClusterTime;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.node.snapshot.SnapshotCache;
+import org.systole.core.node.sync.ClockRounds;
+import org.systole.core.node.sync.SettingsKeeper;
+import org.systole.core.node.sync.Tempo;
+import org.systole.core.node.validation.ChangeCheck;
+import org.systole.core.node.validation.LocalCheck;
+import org.systole.core.node.validation.ParameterCheck;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterUsers;
-import org.systole.core.state.Incarnation;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
-final class RunningNode implements ClusterAccess, AutoCloseable {
+public final class RunningNode implements ClusterAccess, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RunningNode.class);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
 
@@ -118,7 +155,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
     }
 
     /** @param stepLimit how long the controller may take for one step before the node leaves the view */
-    RunningNode(
+    public RunningNode(
             NodeSettings settings,
             ClusterLink link,
             PlugIns plugIns,
@@ -239,7 +276,7 @@ final class RunningNode implements ClusterAccess, AutoCloseable {
     }
 
     /** Begins to take part. */
-    void start() {
+    public void start() {
         link.messenger().answerWith(this::answer);
         plugIns.listen(this::offer);
         loop.start();

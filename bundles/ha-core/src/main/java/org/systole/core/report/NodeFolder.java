@@ -20,7 +20,7 @@ import org.systole.cib.Xml;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.command.NodeReports.PackedFile;
 import org.systole.core.command.NodeReports.Wanted;
-import org.systole.core.command.session.Packed;
+import org.systole.core.host.Packed;
 
 /**
  * A node's part of a report, made of its directory and of what the running node adds. What is small comes first; logs

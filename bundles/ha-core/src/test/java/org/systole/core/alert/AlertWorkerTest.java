@@ -17,8 +17,8 @@ import org.systole.api.notify.Notifier;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.command.TestMessages.Told;
+import org.systole.core.model.Position;
 import org.systole.core.registry.Offers;
-import org.systole.core.replication.ReplicatedLog.Position;
 
 class AlertWorkerTest {
     private final List<Notifier.Request> sent = new CopyOnWriteArrayList<>();

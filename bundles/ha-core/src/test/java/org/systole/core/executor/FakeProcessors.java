@@ -1,5 +1,7 @@
 package org.systole.core.executor;
 
+import org.systole.core.host.Processors;
+
 /** Four, for which nobody else asks at first. */
 final class FakeProcessors implements Processors {
     volatile int wanted;

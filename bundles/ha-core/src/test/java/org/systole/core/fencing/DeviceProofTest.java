@@ -13,6 +13,7 @@ import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
 import org.systole.api.model.NodeId;
+import org.systole.core.fencing.config.FencingDevices;
 
 class DeviceProofTest {
     private static final List<NodeId> CLUSTER =

@@ -10,10 +10,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.model.Incarnation;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.Incarnation;
 import org.systole.core.state.IntentId;
 
 class FencingDelayTest {

@@ -22,11 +22,12 @@ import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.model.NodeId;
 import org.systole.api.process.Ticker;
+import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.model.Incarnation;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Fencing.Outcome;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.Incarnation;
 import org.systole.core.state.IntentId;
 
 class FencingWorkerTest {

@@ -20,7 +20,7 @@ import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.patch.CibPatch;
-import org.systole.core.command.words.ExitCode;
+import org.systole.core.command.ExitCode;
 
 /** A change that a command reports as done is in the cluster's state. */
 class AcknowledgedChangesTest {

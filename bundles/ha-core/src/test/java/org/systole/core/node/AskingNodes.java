@@ -14,38 +14,39 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.Membership;
-import org.systole.core.state.Incarnation;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.View;
 import org.systole.core.transport.Messenger;
 
 /** Nodes of one view whose questions arrive at once; remembers who asked whom. */
-final class AskingNodes implements Membership {
+public final class AskingNodes implements Membership {
     private final List<NodeId> names;
     private final Map<NodeId, BiFunction<NodeId, byte[], CompletableFuture<byte[]>>> answerers =
             new ConcurrentHashMap<>();
     private final Set<List<NodeId>> pairs = ConcurrentHashMap.newKeySet();
 
-    AskingNodes(int count) {
+    public AskingNodes(int count) {
         names = IntStream.range(0, count)
                 .mapToObj(n -> new NodeId("n" + (10 + n)))
                 .toList();
     }
 
     /** In the order of the view. */
-    List<NodeId> names() {
+    public List<NodeId> names() {
         return names;
     }
 
     /** Who has asked whom. */
-    Set<List<NodeId>> pairs() {
+    public Set<List<NodeId>> pairs() {
         return Set.copyOf(pairs);
     }
 
     /** @param answerer gets a question without its kind */
-    void answer(NodeId node, BiFunction<NodeId, byte[], CompletableFuture<byte[]>> answerer) {
+    public void answer(NodeId node, BiFunction<NodeId, byte[], CompletableFuture<byte[]>> answerer) {
         answerers.put(node, answerer);
     }
 
-    Messenger messenger(NodeId self) {
+    public Messenger messenger(NodeId self) {
         return new Messenger() {
             @Override
             public CompletableFuture<byte[]> ask(NodeId node, byte[] question, Duration timeout) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Xml;
-import org.systole.core.command.words.ExitCode;
+import org.systole.core.command.ExitCode;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 

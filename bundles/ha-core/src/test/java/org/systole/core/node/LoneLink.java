@@ -13,12 +13,16 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.Membership;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.Position;
+import org.systole.core.model.View;
+import org.systole.core.node.rpc.ClusterLink;
 import org.systole.core.replication.ReplicatedLog;
-import org.systole.core.state.Incarnation;
 import org.systole.core.transport.Messenger;
 
 /** A cluster of one node whose log is a list, and whose disk can be said to be full or broken. */
-final class LoneLink implements ClusterLink, Membership, Messenger, ReplicatedLog {
+public final class LoneLink implements ClusterLink, Membership, Messenger, ReplicatedLog {
     private final NodeId self;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final AtomicInteger lives = new AtomicInteger(1);
@@ -32,7 +36,7 @@ final class LoneLink implements ClusterLink, Membership, Messenger, ReplicatedLo
     private final Semaphore taking = new Semaphore(1);
     private long index;
 
-    LoneLink(NodeId self) {
+    public LoneLink(NodeId self) {
         this.self = self;
     }
 

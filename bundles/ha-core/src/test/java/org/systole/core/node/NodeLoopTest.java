@@ -20,14 +20,14 @@ import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
 import org.systole.core.controller.NodeController;
 import org.systole.core.controller.PolicyBrain;
-import org.systole.core.membership.Membership.View;
 import org.systole.core.membership.StallWatchdog;
-import org.systole.core.replication.ReplicatedLog.Leadership;
-import org.systole.core.replication.ReplicatedLog.Position;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.Position;
+import org.systole.core.model.View;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Incarnation;
 
 class NodeLoopTest {
     private static final NodeId N1 = new NodeId("n1");

@@ -10,14 +10,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Xml;
-import org.systole.core.console.Votes;
-import org.systole.core.membership.Membership.View;
-import org.systole.core.replication.ReplicatedLog.Leadership;
-import org.systole.core.replication.ReplicatedLog.Position;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.Position;
+import org.systole.core.model.View;
+import org.systole.core.model.Votes;
+import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Incarnation;
 
 class RehearsalTest {
     private static final List<NodeId> NODES =

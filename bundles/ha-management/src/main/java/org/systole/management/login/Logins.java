@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.console.Accounts;
 import org.systole.core.console.Accounts.Account;
-import org.systole.core.console.Role;
+import org.systole.core.model.Role;
 
 /**
  * Lets in the users of the cluster, and {@code admin}, whom each node knows by a password of its own. The same for

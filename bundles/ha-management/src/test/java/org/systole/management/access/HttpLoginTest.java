@@ -23,7 +23,7 @@ import java.util.concurrent.Phaser;
 import javax.security.auth.Subject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.systole.core.console.Role;
+import org.systole.core.model.Role;
 import org.systole.management.bean.CallingUser;
 import org.systole.management.login.AdminPassword;
 import org.systole.management.login.FakeAccounts;

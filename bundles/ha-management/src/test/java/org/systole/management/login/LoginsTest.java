@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.console.Accounts.Account;
-import org.systole.core.console.Role;
+import org.systole.core.model.Role;
 
 class LoginsTest {
     @TempDir

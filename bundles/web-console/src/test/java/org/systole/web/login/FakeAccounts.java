@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.systole.core.console.Accounts;
-import org.systole.core.console.Role;
+import org.systole.core.model.Role;
 
 /** Users whose passwords are as they are written here. */
 public final class FakeAccounts implements Accounts {

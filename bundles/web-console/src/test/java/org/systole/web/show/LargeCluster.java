@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
-import org.systole.core.replication.ReplicatedLog.Leadership;
+import org.systole.core.model.Leadership;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 

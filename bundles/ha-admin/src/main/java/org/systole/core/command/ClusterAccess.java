@@ -1,0 +1,283 @@
+package org.systole.core.command;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.cib.view.EvaluationTime;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.Votes;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
+import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.NodeRecord;
+import org.systole.policy.Plan;
+
+/** What commands see of the running node: its last snapshot, and a way to ask the cluster for a change. */
+public interface ClusterAccess {
+    /** The last immutable snapshot; never blocks, never null. */
+    Snapshot snapshot();
+
+    /**
+     * Asks the coordinator for a change and waits, off the caller's thread, until it is committed or refused. While
+     * nobody leads the cluster it waits for a leader.
+     *
+     * @param timeout after this the answer is {@link Answer.Unknown}, or {@link Answer.Refused} if no leader came
+     */
+    CompletableFuture<Answer> submit(Verb verb, Duration timeout);
+
+    /**
+     * The attributes of each node that end with its life, by name: private ones too, behind {@link NodeRecord#PRIVATE},
+     * and what this node has taken in and not yet seen written.
+     */
+    default SortedMap<NodeId, SortedMap<String, String>> attributes() {
+        SortedMap<NodeId, SortedMap<String, String>> all = new TreeMap<>();
+        snapshot().cib().childOrEmpty("status").children("node_state").forEach(state -> {
+            SortedMap<String, String> own = new TreeMap<>();
+            state.children("transient_attributes")
+                    .flatMap(t -> t.children("instance_attributes"))
+                    .flatMap(i -> i.children("nvpair"))
+                    .forEach(p -> own.putIfAbsent(p.attribute("name", ""), p.attribute("value", "")));
+            all.put(new NodeId(state.attribute("uname", state.id())), own);
+        });
+        return all;
+    }
+
+    /** Cluster time, where the cluster is; the machine's own where no node runs. */
+    default Clock clock() {
+        return Clock.systemDefaultZone();
+    }
+
+    /** The value kept for a parameter that the configuration only refers to. */
+    default Optional<String> secret(ResourceId resource, String name) {
+        return Optional.empty();
+    }
+
+    /** Who comes in by a password. */
+    default ClusterUsers users() {
+        return ClusterUsers.NONE;
+    }
+
+    /**
+     * What an agent of the node that answers says of itself, as a {@code <resource-agent>} document; may run a program
+     * for it.
+     *
+     * @param agent {@code class:provider:type}, or {@code stonith:type}
+     * @return empty if this node has no such agent
+     */
+    default Optional<String> describe(String agent) {
+        return Optional.empty();
+    }
+
+    /** The fencing drivers of the node that answers; none where no node runs. */
+    default FencingTools fencing() {
+        return FencingTools.NONE;
+    }
+
+    /** The agents of the node that answers, to be called past the cluster. */
+    default LocalAgents agents() {
+        return LocalAgents.NONE;
+    }
+
+    /** Lets new machines in, at the node that answers. */
+    default Invitations invitations() {
+        return Invitations.NONE;
+    }
+
+    /** Goes on without a majority that is lost for ever, from the node that answers. */
+    default LostMajority lostMajority() {
+        return LostMajority.NONE;
+    }
+
+    /** The plans that were carried out, as the nodes that are here remember them. */
+    default PlanRecords plans() {
+        return PlanRecords.NONE;
+    }
+
+    /** The versions of the configuration that the node that answers has seen; none where no node runs. */
+    default ConfigurationVersions versions() {
+        return ConfigurationVersions.NONE;
+    }
+
+    /** Who asked for which change, at any node. */
+    default AuditTrail audit() {
+        return AuditTrail.NONE;
+    }
+
+    /** What nodes hand over for a report. */
+    default NodeReports reports() {
+        return NodeReports.NONE;
+    }
+
+    /** The notifiers of the node that answers. */
+    default TestMessages testMessages() {
+        return TestMessages.NONE;
+    }
+
+    /** What the node that answers measures; never blocks. */
+    default Measures measures() {
+        return Measures.NONE;
+    }
+
+    /**
+     * The cluster as this node knows it.
+     *
+     * @param cib the whole {@code <cib>} as {@code cibadmin -Q} prints it
+     * @param quorate whether this node is in a majority that follows a proven leader
+     * @param present the nodes in this node's view
+     * @param plan the newest plan of this node, if it has made one; every node can plan for reading
+     * @param agents agents each node offers, as {@code class:provider:type}
+     * @param fencing the newest fencing records, oldest first
+     * @param problems what keeps this node from taking part, in sentences; empty when all is well
+     * @param excerpt why no report can be made of the document, where the caller sees too little of it
+     * @param votes as the log counts them
+     * @param time at which the node evaluates date rules; empty where no node runs
+     */
+    record Snapshot(
+            NodeId self,
+            Element cib,
+            Leadership leadership,
+            boolean quorate,
+            SortedSet<NodeId> present,
+            Optional<Plan> plan,
+            SortedMap<NodeId, SortedSet<String>> agents,
+            List<FencingRecord> fencing,
+            List<String> problems,
+            Optional<String> excerpt,
+            Votes votes,
+            Optional<EvaluationTime> time) {
+        /** Where each node of the document has a vote. */
+        public Snapshot(
+                NodeId self,
+                Element cib,
+                Leadership leadership,
+                boolean quorate,
+                SortedSet<NodeId> present,
+                Optional<Plan> plan,
+                SortedMap<NodeId, SortedSet<String>> agents,
+                List<FencingRecord> fencing,
+                List<String> problems,
+                Optional<String> excerpt) {
+            this(
+                    self,
+                    cib,
+                    leadership,
+                    quorate,
+                    present,
+                    plan,
+                    agents,
+                    fencing,
+                    problems,
+                    excerpt,
+                    votes(cib, present),
+                    Optional.empty());
+        }
+
+        private static Votes votes(Element cib, SortedSet<NodeId> present) {
+            List<NodeId> members = cib.childOrEmpty("configuration")
+                    .childOrEmpty("nodes")
+                    .children("node")
+                    .filter(n -> n.attribute("type", "member").equals("member"))
+                    .map(n -> new NodeId(n.attribute("uname", n.id())))
+                    .toList();
+            return new Votes((int) members.stream().filter(present::contains).count(), members.size());
+        }
+
+        /** Of the whole document. */
+        public Snapshot(
+                NodeId self,
+                Element cib,
+                Leadership leadership,
+                boolean quorate,
+                SortedSet<NodeId> present,
+                Optional<Plan> plan,
+                SortedMap<NodeId, SortedSet<String>> agents,
+                List<FencingRecord> fencing,
+                List<String> problems) {
+            this(self, cib, leadership, quorate, present, plan, agents, fencing, problems, Optional.empty());
+        }
+
+        /** The leader, if there is quorum. */
+        public Optional<NodeId> coordinator() {
+            return leadership.leader().filter(leader -> quorate);
+        }
+
+        /** Whether a majority would be left if this node were lost. */
+        public boolean keepsQuorumWithout(String node) {
+            return votes.margin() >= (present.contains(new NodeId(node)) ? 1 : 0);
+        }
+
+        /** The same with this plan. */
+        public Snapshot withPlan(Plan made) {
+            return new Snapshot(
+                    self,
+                    cib,
+                    leadership,
+                    quorate,
+                    present,
+                    Optional.of(made),
+                    agents,
+                    fencing,
+                    problems,
+                    excerpt,
+                    votes,
+                    time);
+        }
+
+        /** The same with another document. */
+        public Snapshot withCib(Element other) {
+            return new Snapshot(
+                    self, other, leadership, quorate, present, plan, agents, fencing, problems, excerpt, votes, time);
+        }
+
+        /** The same with other votes. */
+        public Snapshot withVotes(Votes counted) {
+            return new Snapshot(
+                    self, cib, leadership, quorate, present, plan, agents, fencing, problems, excerpt, counted, time);
+        }
+
+        /** The same with the time for date rules. */
+        public Snapshot withTime(Optional<EvaluationTime> at) {
+            return new Snapshot(
+                    self, cib, leadership, quorate, present, plan, agents, fencing, problems, excerpt, votes, at);
+        }
+
+        /** The time for date rules: that of the node, or else this machine's. */
+        public EvaluationTime evaluationTime() {
+            return time.orElseGet(() -> EvaluationTime.of(Instant.now(), ZoneId.systemDefault()));
+        }
+    }
+
+    /**
+     * One fencing, for the history.
+     *
+     * @param target the node fenced
+     * @param how reboot or off
+     * @param device id of the device used; empty before one was chosen
+     * @param executor the node that drove the device
+     * @param outcome pending, confirmed, failed, unknown, overtaken
+     * @param reason cause, then what came of it
+     * @param requester who asked for it
+     * @param started wall time in seconds since the epoch when it was decided
+     * @param ended the same when it ended; 0 while pending
+     */
+    record FencingRecord(
+            NodeId target,
+            String how,
+            String device,
+            String executor,
+            String outcome,
+            String reason,
+            String requester,
+            long started,
+            long ended) {}
+}

@@ -1,0 +1,158 @@
+package org.systole.core.membership;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.systole.api.linux.KernelFile;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.Incarnation;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
+
+/**
+ * Makes this node's incarnations. The uuid in {@code var/node-uuid} is minted once for each machine; the boot is the
+ * kernel's boot id with the start time of pid 1 (field 22 of {@code /proc/1/stat}, in clock ticks), because all
+ * namespaces of a machine share one boot id; the counter stands in {@code var/incarnation} and is on disk before it is
+ * used.
+ */
+public final class IncarnationSource {
+    private static final int START_TIME_AFTER_NAME = 19;
+    private static final String UUID_FILE = "node-uuid";
+    private static final String NAME_FILE = "node-name";
+    private static final String MACHINE_FILE = "node-machine";
+
+    /** Where firmware and hypervisors identify the machine, below {@code /sys}. */
+    private static final List<String> MACHINE_IDS = List.of(
+            "class/dmi/id/product_uuid", "firmware/devicetree/base/vm,uuid", "firmware/devicetree/base/serial-number");
+
+    private final Path var;
+    private final Path proc;
+    private final Path sys;
+    private final AtomicLong recorded = new AtomicLong();
+
+    /** @param var the node's {@code var} directory; made when missing */
+    public IncarnationSource(Path var) {
+        this(var, Path.of("/proc"), Path.of("/sys"));
+    }
+
+    IncarnationSource(Path var, Path proc, Path sys) {
+        this.sys = sys;
+        this.var = var;
+        this.proc = proc;
+    }
+
+    /**
+     * A new incarnation, with a higher counter than any before: for a new JVM, or for a node that comes back after
+     * acting alone.
+     *
+     * @throws IOException when the files cannot be read or written, or do not hold what this class wrote
+     */
+    public synchronized Incarnation next() throws IOException {
+        Files.createDirectories(var);
+        long counter = Math.max(counter(), recorded.get()) + 1;
+        write(var.resolve("incarnation"), Long.toString(counter));
+        return new Incarnation(uuid(), boot(), counter);
+    }
+
+    /** The log has this counter for the node. The file has a lower one after a restore from a backup. Never waits. */
+    public void recorded(long counter) {
+        recorded.accumulateAndGet(counter, Math::max);
+    }
+
+    /**
+     * Writes down whose directory this is. Under another name its log would vote without what that node acknowledged.
+     *
+     * @throws IOException if it is another node's
+     */
+    public synchronized void claim(NodeId self) throws IOException {
+        Path file = Files.createDirectories(var).resolve(NAME_FILE);
+        if (!Files.exists(file)) {
+            write(file, self.value());
+        }
+        String owner = Files.readString(file).strip();
+        if (!owner.equals(self.value())) {
+            throw new IOException(var + " was written by " + owner + ", but this node is " + self
+                    + ". If the disk was cloned, remove " + var
+                    + ": the node then fetches all data from the other nodes. If the machine was renamed, restore"
+                    + " its name, or run 'systole replace " + owner + " "
+                    + self + "' on another node");
+        }
+    }
+
+    /** Forgets which node this was: the next one to start here is a new one, of any name. */
+    public synchronized void disown() throws IOException {
+        Files.deleteIfExists(var.resolve(UUID_FILE));
+        Files.deleteIfExists(var.resolve(NAME_FILE));
+    }
+
+    private String uuid() throws IOException {
+        Path file = var.resolve(UUID_FILE);
+        Path machineFile = var.resolve(MACHINE_FILE);
+        String machine = machine();
+        String recordedMachine =
+                Files.exists(machineFile) ? Files.readString(machineFile).strip() : "";
+        // The same uuid in a new boot proves that the previous boot has ended. A copy of the disk must not claim that.
+        boolean moved = !recordedMachine.isEmpty() && !recordedMachine.equals(machine);
+        if (moved || !Files.exists(file)) {
+            write(file, UUID.randomUUID().toString());
+        }
+        if (!recordedMachine.equals(machine)) {
+            write(machineFile, machine);
+        }
+        String text = Files.readString(file).strip();
+        try {
+            return UUID.fromString(text).toString();
+        } catch (IllegalArgumentException e) {
+            throw new IOException(
+                    file + " contains '" + text
+                            + "', which is not a UUID. If this node's disk was cloned or edited, remove the file: the node"
+                            + " is then treated as new",
+                    e);
+        }
+    }
+
+    /** The machine's ID, which unlike {@code /etc/machine-id} is not on its disk; empty if it has none. */
+    private String machine() {
+        return MACHINE_IDS.stream()
+                .flatMap(path -> KernelFile.text(sys.resolve(path)).stream())
+                .map(id -> id.replace("\0", "").strip().toLowerCase(Locale.ROOT))
+                .findFirst()
+                .orElse("");
+    }
+
+    private long counter() throws IOException {
+        Path file = var.resolve("incarnation");
+        if (!Files.exists(file)) {
+            return 0;
+        }
+        String text = Files.readString(file).strip();
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw new IOException(
+                    file + " contains '" + text
+                            + "', which is not a number; write a number higher than any that this node has used, such as"
+                            + " the seconds since 1970",
+                    e);
+        }
+    }
+
+    private String boot() throws IOException {
+        String id = Files.readString(proc.resolve("sys/kernel/random/boot_id")).strip();
+        String stat = Files.readString(proc.resolve("1/stat"));
+        // The name in parentheses may contain anything, so count from the last parenthesis.
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+        return id + "-" + fields[START_TIME_AFTER_NAME];
+    }
+
+    private void write(Path file, String text) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        AtomicFile.write(
+                file, temporary, (text + "\n").getBytes(StandardCharsets.UTF_8), Durability.FILE_AND_DIRECTORY);
+    }
+}

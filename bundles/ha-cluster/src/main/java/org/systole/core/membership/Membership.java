@@ -1,0 +1,25 @@
+package org.systole.core.membership;
+
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.View;
+
+/**
+ * Which nodes this node can talk to at present. A view is not a lease and proves nothing about the cluster: only the
+ * log's term does.
+ */
+public interface Membership {
+    /** The newest view; the local node alone before the first. */
+    View view();
+
+    /** Tells the listener the present view and every later one, on the transport's thread; must only queue. */
+    void listen(Consumer<View> listener);
+
+    /**
+     * Tells the listener, again and again while it lasts, of members that the view should have lost: they are silent,
+     * or have gone on without this node; and once if that shows only when it is over. On the transport's thread;
+     * must only queue.
+     */
+    default void onDoubt(Consumer<SortedSet<NodeId>> listener) {}
+}

@@ -1,0 +1,102 @@
+package org.systole.core.transport;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.systole.api.model.NodeId;
+import org.systole.core.TestPorts;
+import org.systole.core.membership.JoinGuard;
+import org.systole.core.model.Incarnation;
+import org.systole.core.settings.KeyRing;
+import org.systole.core.settings.NodeSettings;
+import org.systole.core.settings.NodeSettings.Transport;
+
+/** Channels of nodes n1, n2, ... in this process, each on a loopback address of its own. */
+final class TestChannels {
+    private final List<NodeId> nodes;
+    private final List<String> addresses;
+    private final Path base;
+    private final boolean multicast;
+    private final int port = TestPorts.next();
+
+    TestChannels(Path base, boolean multicast) {
+        this(base, multicast, 3);
+    }
+
+    TestChannels(Path base, boolean multicast, int size) {
+        this.nodes = IntStream.rangeClosed(1, size)
+                .mapToObj(i -> new NodeId("n" + i))
+                .toList();
+        this.addresses =
+                IntStream.rangeClosed(1, size).mapToObj(i -> "127.0.3." + i).toList();
+        this.base = base;
+        this.multicast = multicast;
+    }
+
+    /** A channel, what it heard, and the lines it said of refused messages. */
+    record End(ClusterChannel channel, List<String> heard, List<String> refused) {
+        int members() {
+            return channel.view() == null ? 0 : channel.view().size();
+        }
+
+        void send(End to, String text) throws IOException {
+            channel.send(to.channel.address(), text.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    static KeyRing keys(int active, String... seeds) {
+        TreeMap<Integer, byte[]> keys = new TreeMap<>();
+        for (int i = 0; i < seeds.length; i++) {
+            if (!seeds[i].isEmpty()) {
+                keys.put(i + 1, seeds[i].getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return new KeyRing(active, keys);
+    }
+
+    End connect(int node, KeyRing keys) throws IOException {
+        return connect(node, keys, channel -> {});
+    }
+
+    End connect(int node, KeyRing keys, Consumer<ClusterChannel> beforeConnecting) throws IOException {
+        NodeId self = nodes.get(node - 1);
+        NodeSettings settings = new NodeSettings(
+                self,
+                nodes,
+                base.resolve(self.value()),
+                Duration.ofMillis(500),
+                Duration.ofSeconds(5),
+                Duration.ofSeconds(10),
+                multicast
+                        ? new Transport.Multicast("lo", "127.0.3." + node, "239.192.0.77", port, 1)
+                        : new Transport.Unicast("", addresses, port),
+                keys);
+        MemberAddress address = new MemberAddress(
+                self,
+                new Incarnation(UUID.randomUUID().toString(), "boot", 1),
+                UUID.randomUUID().toString());
+        List<String> refused = new CopyOnWriteArrayList<>();
+        End end = new End(
+                new ClusterChannel(settings, address, new JoinGuard(self, () -> nodes), List.of(), refused::add),
+                new CopyOnWriteArrayList<>(),
+                refused);
+        end.channel().onMessage((from, bytes) -> end.heard().add(new String(bytes, StandardCharsets.UTF_8)));
+        beforeConnecting.accept(end.channel());
+        end.channel().connect();
+        return end;
+    }
+
+    static Map<String, Integer> views(List<End> ends) {
+        Map<String, Integer> views = new TreeMap<>();
+        ends.forEach(end -> views.put(String.valueOf(end.channel().address()), end.members()));
+        return views;
+    }
+}

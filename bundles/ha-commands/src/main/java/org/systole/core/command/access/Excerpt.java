@@ -1,0 +1,128 @@
+package org.systole.core.command.access;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.cib.Element;
+import org.systole.cib.verify.Secrets;
+import org.systole.core.command.ClusterAccess.FencingRecord;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.model.Leadership;
+
+/**
+ * What is left of a snapshot for somebody who may read only a part of its document. With a resource that is hidden its
+ * history is, too. A report of the rest is made where nothing else of the state is hidden: without a node's status, for
+ * one, the node would look as if it were down.
+ */
+final class Excerpt {
+    private static final Set<String> REPORTED = Set.of("crm_config", "nodes", "resources");
+
+    private final Set<String> hidden;
+
+    private Excerpt(Set<String> hidden) {
+        this.hidden = hidden;
+    }
+
+    /** @param readable what the caller may read of the document */
+    static Snapshot of(Snapshot whole, Element readable, String caller) {
+        Set<String> hidden = resources(whole.cib());
+        hidden.removeAll(resources(readable));
+        Excerpt excerpt = new Excerpt(hidden);
+        Element left = excerpt.withoutTraces(readable);
+        boolean sayable = excerpt.state(excerpt.withoutTraces(whole.cib())).equals(excerpt.state(left));
+        return sayable
+                ? excerpt.reported(whole, left, caller).withTime(whole.time())
+                : new Snapshot(
+                        whole.self(),
+                        left,
+                        new Leadership(whole.leadership().term(), Optional.empty(), false),
+                        whole.quorate(),
+                        new TreeSet<>(Set.of(whole.self())),
+                        Optional.empty(),
+                        new TreeMap<>(),
+                        List.of(),
+                        List.of(),
+                        Optional.of("permission denied: " + caller
+                                + " may read only a part of the cluster's state, so a status report would"
+                                + " be incorrect; use cibadmin --query to print the readable part."));
+    }
+
+    /** Sentences may speak of anything, so those of the cluster are left out. */
+    private Snapshot reported(Snapshot whole, Element left, String caller) {
+        List<FencingRecord> fencing = whole.fencing().stream()
+                .map(f -> new FencingRecord(
+                        f.target(),
+                        f.how(),
+                        hidden.contains(f.device()) ? "" : f.device(),
+                        f.executor(),
+                        f.outcome(),
+                        "",
+                        "",
+                        f.started(),
+                        f.ended()))
+                .toList();
+        String sentence = caller + " may read only a part of the configuration; the rest is omitted";
+        return new Snapshot(
+                whole.self(),
+                left,
+                whole.leadership(),
+                whole.quorate(),
+                whole.present(),
+                Optional.empty(),
+                whole.agents(),
+                fencing,
+                List.of(sentence),
+                Optional.empty());
+    }
+
+    private static boolean isResource(Element element) {
+        return element.name().matches("primitive|group|clone|master|bundle");
+    }
+
+    private static Set<String> resources(Element cib) {
+        return cib.childOrEmpty("configuration")
+                .childOrEmpty("resources")
+                .descendants()
+                .filter(Excerpt::isResource)
+                .map(Element::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private Element withoutTraces(Element cib) {
+        return cib.mapChildren(section -> section.name().equals("status") ? withoutTrace(section) : section);
+    }
+
+    private Element withoutTrace(Element element) {
+        return element.mapChildren(child -> isTrace(child) ? null : withoutTrace(child));
+    }
+
+    private boolean isTrace(Element element) {
+        return switch (element.name()) {
+            case "lrm_resource" -> hidden.contains(element.id().replaceFirst(":\\d+$", ""));
+            case "nvpair" -> hidden.contains(element.attribute("name", "")
+                    .replaceFirst("^(fail-count|last-failure|master)-", "")
+                    .replaceFirst("[:#].*$", ""));
+            default -> false;
+        };
+    }
+
+    /** What reports are made of, without parameters and what is hidden as a whole. */
+    private List<Element> state(Element cib) {
+        Stream<Element> sections =
+                cib.childOrEmpty("configuration").children().stream().filter(s -> REPORTED.contains(s.name()));
+        return Stream.concat(sections, cib.children("status"))
+                .map(Secrets::masked)
+                .map(s -> s.name().equals("resources") ? bare(s) : s)
+                .filter(s -> !s.children().isEmpty())
+                .toList();
+    }
+
+    private Element bare(Element element) {
+        return element.mapChildren(c ->
+                c.name().equals("instance_attributes") || isResource(c) && hidden.contains(c.id()) ? null : bare(c));
+    }
+}

@@ -1,0 +1,132 @@
+package org.systole.core.command.program;
+
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Command;
+import org.systole.core.command.session.Printout;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.session.Terminal;
+import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.Syntax;
+import org.systole.core.command.words.UsageError;
+import org.systole.core.request.NotAllowed;
+
+/** Runs a command line: the first word is the program. Thread-safe. */
+public final class Commands {
+    private final Map<String, Command> programs = new TreeMap<>();
+    private final Session.Surroundings surroundings;
+    private final Bugs bugs;
+
+    /** Takes note of a command that ended in a way nobody thought of. */
+    public interface Bugs {
+        void report(String program, RuntimeException bug);
+    }
+
+    public Commands(Session.Surroundings surroundings, Bugs bugs) {
+        this.surroundings = surroundings;
+        this.bugs = bugs;
+        all().forEach(c -> programs.put(c.syntax().program(), c));
+    }
+
+    /** Every program there is. */
+    public static List<Command> all() {
+        return List.of(
+                new AttrdUpdater(),
+                new Cibadmin(),
+                new Cibsecret(),
+                new CrmAttribute(),
+                new CrmDiff(),
+                new CrmError(),
+                new CrmFailcount(),
+                new CrmMaster(),
+                new CrmMon(),
+                new CrmNode(),
+                new CrmReport(),
+                new CrmResource(),
+                new CrmRule(),
+                new CrmSimulate(),
+                new CrmStandby(),
+                new CrmTicket(),
+                new CrmVerify(),
+                new Crmadmin(),
+                new Iso8601(),
+                new StonithAdmin(),
+                new Systole());
+    }
+
+    /**
+     * Runs it to the end; the caller's files and screen are the terminal's.
+     *
+     * @param line the program, then its words
+     */
+    public ExitCode run(List<String> line, Terminal terminal) {
+        if (line.isEmpty() || line.get(0).isEmpty()) {
+            terminal.err("no command given; available commands: " + String.join(", ", programs.keySet()) + "\n");
+            return ExitCode.USAGE;
+        }
+        Command command = programs.get(line.get(0));
+        if (command == null) {
+            terminal.err("There is no command '" + line.get(0) + "'."
+                    + DidYouMean.hint(line.get(0), List.copyOf(programs.keySet())) + "\n");
+            return ExitCode.USAGE;
+        }
+        return run(command, line, terminal);
+    }
+
+    private ExitCode run(Command command, List<String> line, Terminal terminal) {
+        try {
+            Syntax syntax = command.syntax().withOutput();
+            Parsed words = syntax.parse(line.subList(1, line.size()));
+            if (command.syntax().knows("output-as") || !Printout.wanted(words)) {
+                return run(command, syntax, new Session(surroundings, terminal, line, words));
+            }
+            Printout printout = Printout.of(terminal, words);
+            ExitCode code = run(command, syntax, new Session(surroundings, printout, line, words));
+            printout.end(line, code);
+            return code;
+        } catch (UsageError e) {
+            terminal.err(line.get(0) + ": " + e.getMessage() + "\n");
+            return ExitCode.USAGE;
+        } catch (Refusal e) {
+            terminal.err(line.get(0) + ": " + e.getMessage() + "\n");
+            return e.code();
+        }
+    }
+
+    private ExitCode run(Command command, Syntax syntax, Session session) {
+        String program = session.program();
+        try {
+            if (session.words().has("help") || session.words().has("help-all")) {
+                session.print(syntax.help());
+                return ExitCode.OK;
+            }
+            if (session.words().has("version")) {
+                session.answer(program + " " + Product.NAME_AND_VERSION, Product.element());
+                return ExitCode.OK;
+            }
+            return command.run(session);
+        } catch (UsageError e) {
+            session.warn(program + ": " + e.getMessage());
+            return ExitCode.USAGE;
+        } catch (Refusal e) {
+            session.warn(program + ": " + e.getMessage());
+            return e.code();
+        } catch (NotAllowed e) {
+            session.warn(program + ": " + e.getMessage());
+            return ExitCode.NOT_ALLOWED;
+        } catch (UncheckedIOException e) {
+            // The caller went away in the middle; whoever holds the connection knows what to do.
+            throw e;
+        } catch (RuntimeException e) {
+            // A bug must not take the server thread with it, and the operator gets a sentence, not a stack.
+            bugs.report(program, e);
+            session.warn(program + ": internal error (a bug in Systole): " + e);
+            return ExitCode.SOFTWARE;
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package org.systole.core.command.program;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.systole.cib.CibVersion;
+import org.systole.cib.Element;
+import org.systole.cib.Xml;
+import org.systole.cib.change.Alterations;
+import org.systole.cib.report.Show;
+import org.systole.core.command.ConfigurationVersions;
+import org.systole.core.command.ConfigurationVersions.Version;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.UsageError;
+
+/** {@code systole config}: the versions the configuration has had, and the way back to one. */
+final class ConfigurationHistory {
+    private static final int SHOWN = 60;
+
+    /** One thing to do with them. */
+    private interface Task {
+        ExitCode run(ConfigurationHistory history) throws Refusal, UsageError;
+    }
+
+    private static final Map<String, Task> TASKS = new TreeMap<>(Map.of(
+            "history", ConfigurationHistory::list,
+            "show", ConfigurationHistory::show,
+            "diff", ConfigurationHistory::difference,
+            "rollback", ConfigurationHistory::rollback,
+            "blame", ConfigurationHistory::blame));
+
+    private final Session session;
+    private final List<Version> versions;
+
+    private ConfigurationHistory(Session session) {
+        this.session = session;
+        this.versions = session.versions().all();
+    }
+
+    static ExitCode run(Session session) throws Refusal, UsageError {
+        String word = session.words().operand(1, "the subcommand (" + String.join(", ", TASKS.keySet()) + ")");
+        Task task = TASKS.get(word);
+        if (task == null) {
+            throw new UsageError(
+                    "unknown config subcommand '" + word + "'." + DidYouMean.hint(word, List.copyOf(TASKS.keySet())));
+        }
+        return task.run(new ConfigurationHistory(session));
+    }
+
+    private ExitCode list() {
+        int first = session.words().has("all") ? 0 : Math.max(0, versions.size() - SHOWN);
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("VERSION", "WHEN", "WHO", "WITH", "WHAT", "WHY"));
+        versions.subList(first, versions.size()).forEach(v -> rows.add(row(v)));
+        session.print(Columns.of(rows));
+        return ExitCode.OK;
+    }
+
+    private List<String> row(Version v) {
+        Show show =
+                new Show(Set.of(), session.clock().instant(), session.clock().getZone());
+        String what = v.what().isEmpty() ? "(the previous version is not stored on this node)" : v.what();
+        return List.of(name(v.version()), show.time(v.at()), v.user(), v.client(), what, v.reason());
+    }
+
+    /** The last part of a version counts changes of the status and says nothing here. */
+    static String name(CibVersion version) {
+        return version.adminEpoch() + "." + version.epoch();
+    }
+
+    private ExitCode show() throws Refusal, UsageError {
+        session.print(Xml.print(configuration(2)));
+        return ExitCode.OK;
+    }
+
+    private ExitCode difference() throws Refusal, UsageError {
+        Element before = Element.of("cib").and(configuration(2));
+        boolean toNow = session.words().operands().size() < 4;
+        Element after = toNow ? session.cib() : Element.of("cib").and(configuration(3));
+        List<String> lines = Alterations.lines(before, after);
+        lines.forEach(session::println);
+        if (lines.isEmpty()) {
+            session.println("There is no difference.");
+        }
+        return ExitCode.OK;
+    }
+
+    private ExitCode rollback() throws Refusal, UsageError {
+        ConfigurationEdit.make(session, session.cib().childOrEmpty("configuration"), configuration(2));
+        return ExitCode.OK;
+    }
+
+    /** Who changed an object last, then who did before, newest first. */
+    private ExitCode blame() throws Refusal, UsageError {
+        String id = session.words().operand(2, "the id of an object");
+        List<List<String>> rows = new ArrayList<>();
+        for (int i = versions.size() - 1; i >= 0; i--) {
+            Version version = versions.get(i);
+            boolean named = List.of(version.what().split(", ")).stream().anyMatch(o -> o.endsWith(" " + id));
+            if (named) {
+                rows.add(row(version));
+            }
+        }
+        if (rows.isEmpty()) {
+            boolean there = session.cib().descendants().anyMatch(e -> e.id().equals(id));
+            throw new Refusal(
+                    ExitCode.NO_SUCH_OBJECT,
+                    there
+                            ? "'" + id + "' was not changed in any version stored on this node."
+                            : "There is no object '" + id + "' in the configuration or in this node's history.");
+        }
+        session.print(Columns.of(rows));
+        return ExitCode.OK;
+    }
+
+    private Element configuration(int operand) throws Refusal, UsageError {
+        return configuration(session.versions(), session.words().operand(operand, "the version"));
+    }
+
+    /**
+     * The {@code <configuration>} of a version.
+     *
+     * @param given as the history names it, or with the third number that {@code cibadmin -Q} shows beside it
+     */
+    static Element configuration(ConfigurationVersions versions, String given) throws Refusal {
+        List<Version> all = versions.all();
+        CibVersion version = all.stream()
+                .map(Version::version)
+                .filter(v ->
+                        given.equals(name(v)) || given.startsWith(name(v) + ".") && given.matches("\\d+\\.\\d+\\.\\d+"))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(ExitCode.NO_SUCH_OBJECT, unknown(all, given)));
+        return versions.configuration(version)
+                .orElseThrow(() -> new Refusal(
+                        ExitCode.NO_SUCH_OBJECT, "Version " + name(version) + " cannot be read on this node."));
+    }
+
+    private static String unknown(List<Version> all, String given) {
+        return "This node has no version '" + given + "'"
+                + (all.isEmpty()
+                        ? "; it has no stored versions."
+                        : "; it has versions " + name(all.get(0).version()) + " to "
+                                + name(all.get(all.size() - 1).version()) + ", see systole config history.");
+    }
+}

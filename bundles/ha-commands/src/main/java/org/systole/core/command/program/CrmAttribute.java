@@ -1,0 +1,131 @@
+package org.systole.core.command.program;
+
+import java.util.List;
+import java.util.Optional;
+import org.systole.cib.CibRequest.Operation;
+import org.systole.cib.Element;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Command;
+import org.systole.core.command.session.Pairs;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.Option;
+import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.Syntax;
+import org.systole.core.command.words.UsageError;
+
+/** {@code crm_attribute}: attributes of nodes, and options of the cluster. */
+final class CrmAttribute implements Command {
+    private static final List<String> SECTIONS =
+            List.of("crm_config", "rsc_defaults", "op_defaults", "nodes", "status");
+
+    @Override
+    public Syntax syntax() {
+        return new Syntax(
+                "crm_attribute",
+                "shows and changes cluster options and node attributes",
+                List.of(
+                        "-n NAME -G | -v VALUE | -D",
+                        "-t rsc_defaults|op_defaults -n NAME -G | -v VALUE | -D",
+                        "-N NODE [-z] -n NAME -G | -v VALUE | -D [-l reboot|forever]",
+                        "-N NODE -P PATTERN -G | -v VALUE | -D -l reboot",
+                        "--promotion [RESOURCE] -G | -v VALUE | -D"),
+                List.of(
+                        Option.value('n', "name", "NAME", "the option or attribute"),
+                        Option.flag('G', "query", "print the value"),
+                        Option.value('v', "update", "VALUE", "set the value; value++ and value+=N increment it"),
+                        Option.flag('D', "delete", "delete the option or attribute"),
+                        Option.value('N', "node", "NODE", "an attribute of this node"),
+                        Option.value('U', "uname", "NODE", "same as --node (Heartbeat's spelling)"),
+                        Option.value('l', "lifetime", "TIME", "for node attributes: forever (default) or reboot"),
+                        Option.value(
+                                'p',
+                                "promotion",
+                                "[RESOURCE]",
+                                "the resource's promotion score on the node; an agent can omit RESOURCE"),
+                        Option.flag('z', "utilization", "a utilization attribute (node capacity)"),
+                        Option.value('P', "pattern", "REGEX", "all node attributes whose name matches"),
+                        Option.value('t', "type", "SECTION", "crm_config (default), rsc_defaults or op_defaults"),
+                        Option.value('s', "set-name", "ID", "the set with this id"),
+                        Option.value('i', "id", "ID", "the nvpair with this XML id, instead of a name"),
+                        Option.value('d', "default", "VALUE", "value to print if it is not set"),
+                        Option.flag('q', "quiet", "print the value only"),
+                        Option.flag('Q', "quiet", "same as -q (older spelling)"),
+                        Common.FORCE,
+                        Common.LONG_TIMEOUT,
+                        Common.REASON,
+                        Common.DRY_RUN,
+                        Common.VERBOSE),
+                List.of(
+                        "crm_attribute -n no-quorum-policy -G",
+                        "crm_attribute -n maintenance-mode -v true",
+                        "crm_attribute -N node1 -n rack -v 7"));
+    }
+
+    @Override
+    public ExitCode run(Session session) throws Refusal, UsageError {
+        Parsed words = session.words();
+        if (!words.operands().isEmpty()) {
+            throw new UsageError("unexpected argument '" + words.operands().get(0) + "'; specify the name with -n");
+        }
+        PairById pair = new PairById(session, words.value("id").orElse(""));
+        boolean creates = words.has("id") && words.has("update") && words.has("name") && !pair.exists();
+        if (words.has("id") && !creates) {
+            return words.has("update")
+                    ? pair.set(words.value("update").orElse(""))
+                    : words.has("delete") ? pair.delete() : pair.print();
+        }
+        if (words.has("promotion")) {
+            return NodeAttributes.promotion(session, words.value("promotion").filter(r -> !r.isEmpty()));
+        }
+        Optional<String> node = words.value("node").or(() -> words.value("uname"));
+        boolean ofNode = node.isPresent() || words.has("utilization") || words.has("lifetime") && !words.has("type");
+        String section = words.value("type").orElse(ofNode ? "nodes" : "crm_config");
+        if (!SECTIONS.contains(section)) {
+            throw new UsageError("there is no section '" + section + "'." + DidYouMean.hint(section, SECTIONS));
+        }
+        if (ofNode || section.equals("nodes") || section.equals("status")) {
+            return new NodeAttributes(session, section.equals("status") ? "reboot" : "forever").run();
+        }
+        return ofCluster(session, section);
+    }
+
+    static ExitCode print(Session session, String scope, String name, Optional<String> value) throws Refusal {
+        Parsed words = session.words();
+        String found = value.or(() -> words.value("default"))
+                .orElseThrow(
+                        () -> new Refusal(ExitCode.NO_SUCH_OBJECT, "There is no '" + name + "' in " + scope + "."));
+        session.answer(
+                words.has("quiet") ? found : "scope=" + scope + "  name=" + name + " value=" + found,
+                Element.of("attribute", "name", name, "value", found, "scope", scope));
+        return ExitCode.OK;
+    }
+
+    private static ExitCode ofCluster(Session session, String section) throws Refusal, UsageError {
+        Parsed words = session.words();
+        String name = words.need("name");
+        Element holder = session.cib().childOrEmpty("configuration").childOrEmpty(section);
+        boolean options = section.equals("crm_config");
+        String set = options ? "cluster_property_set" : "meta_attributes";
+        String setId = words.value("set-name").orElse(options ? "cib-bootstrap-options" : section + "-options");
+        Pairs pairs = new Pairs(holder, set, setId);
+        if (words.has("update")) {
+            return new PairUpdate(session, Operation.MODIFY_OR_CREATE, value -> Element.of(section)
+                            .and(pairs.setting(name, value)))
+                    .submit(words.value("update").orElse(""), pairs.value(name));
+        }
+        Optional<Element> pair = pairs.pair(name);
+        if (!words.has("delete")) {
+            return print(session, section, name, pairs.value(name));
+        }
+        if (pair.isEmpty()) {
+            session.remark("There is no '" + name + "' in " + section + "; nothing to do.");
+            return ExitCode.OK;
+        }
+        ExitCode code = session.change(
+                Operation.DELETE, Element.of("nvpair", "id", pair.get().id()));
+        session.done("Deleted " + section + " option: id=" + pair.get().id() + " name=" + name);
+        return code;
+    }
+}

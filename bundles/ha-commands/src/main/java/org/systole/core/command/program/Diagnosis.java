@@ -1,0 +1,44 @@
+package org.systole.core.command.program;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.systole.cib.report.ClusterReport;
+import org.systole.cib.verify.Finding;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.Steps;
+import org.systole.core.command.session.Session;
+
+/** Everything an expert would look at first: state, failures, what the plan cannot do, what the configuration lacks. */
+final class Diagnosis {
+    private Diagnosis() {}
+
+    static ExitCode print(Session session) {
+        Snapshot snapshot = session.snapshot();
+        ClusterReport report = Reports.of(snapshot);
+        List<String> found = new ArrayList<>(Reports.problems(snapshot, report));
+        report.failures()
+                .forEach(f ->
+                        found.add(f.operation().task() + " of " + f.resource() + " on " + f.node() + " failed with '"
+                                + f.operation().rcText() + "'"
+                                + (f.operation().reason().isEmpty()
+                                        ? ""
+                                        : ", " + f.operation().reason())
+                                + "; after fixing the cause, run: crm_resource --cleanup -r " + f.resource()));
+        snapshot.plan().ifPresent(plan -> {
+            plan.steps().stream()
+                    .filter(s -> !s.blocked().isEmpty() && !Steps.text(s).isEmpty())
+                    .forEach(s -> found.add("cannot " + Steps.text(s) + ": " + s.blocked()));
+            found.addAll(plan.warnings());
+        });
+        CrmVerify.live(session).stream()
+                .filter(f -> f.severity() != Finding.Severity.INFO)
+                .map(Finding::toString)
+                .forEach(found::add);
+        found.stream().distinct().forEach(f -> session.println("* " + f));
+        if (found.isEmpty()) {
+            session.println("No problems found from node " + snapshot.self() + ".");
+        }
+        return found.isEmpty() ? ExitCode.OK : ExitCode.ERROR;
+    }
+}

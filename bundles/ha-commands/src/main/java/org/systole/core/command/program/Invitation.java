@@ -1,0 +1,33 @@
+package org.systole.core.command.program;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.systole.cib.change.NodesChange.Replace;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+
+/** {@code systole invite}: lets one machine join at this node. */
+final class Invitation {
+    private static final Duration VALID = Duration.ofHours(1);
+
+    private Invitation() {}
+
+    static ExitCode run(Session session) throws Refusal {
+        return to(session, Optional.empty(), "");
+    }
+
+    /** @param who the machine that is meant, if it is a certain one, with a comma behind */
+    static ExitCode to(Session session, Optional<Replace> place, String who) throws Refusal {
+        String token = session.invite(VALID, place);
+        if (session.words().has("quiet")) {
+            session.println(token);
+            return ExitCode.OK;
+        }
+        session.println("On the new machine, " + who + "as root, within " + VALID.toMinutes() + " minutes:");
+        session.println("  systole join " + token);
+        session.println(
+                "The token is valid for one machine, once, and gives access to the cluster's keys. Keep it secret.");
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,125 @@
+package org.systole.core.command.program;
+
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.systole.api.model.NodeId;
+import org.systole.cib.CibRequest.Operation;
+import org.systole.cib.Element;
+import org.systole.cib.change.Increment;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.CallerEnvironment;
+import org.systole.core.command.session.Pairs;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
+import org.systole.core.command.session.Session;
+import org.systole.core.request.Verb;
+
+/** One attribute of one node: permanent, in the configuration, or until the node's next boot, in the status. */
+final class NodeAttribute {
+    private final Session session;
+    private final Element node;
+    private final String name;
+
+    /** {@code instance_attributes}, or {@code utilization}. */
+    private final String set;
+
+    NodeAttribute(Session session, String node, String name) throws Refusal {
+        this(session, new ResourceTree(session.cib()).node(node), name, "instance_attributes");
+    }
+
+    private NodeAttribute(Session session, Element node, String name, String set) {
+        this.session = session;
+        this.node = node;
+        this.name = name;
+        this.set = set;
+    }
+
+    /** What the node has of something, or another attribute of it. */
+    NodeAttribute named(String other, boolean utilization) {
+        return new NodeAttribute(session, node, other, utilization ? "utilization" : "instance_attributes");
+    }
+
+    /** Sets standby; off is written down too, so that it wins over a default. */
+    static ExitCode standby(Session session, String node, boolean on, boolean untilReboot) throws Refusal {
+        return new NodeAttribute(session, node, "standby").set(on ? "on" : "off", untilReboot);
+    }
+
+    /** Takes back standby of either lifetime. */
+    static ExitCode online(Session session, String node) throws Refusal {
+        NodeAttribute standby = new NodeAttribute(session, node, "standby");
+        boolean untilReboot = standby.transientValue().isPresent();
+        if (!untilReboot && standby.permanent().isEmpty()) {
+            session.remark("Node " + standby.uname() + " is not in standby; nothing to do.");
+            return ExitCode.OK;
+        }
+        ExitCode code = untilReboot ? standby.forget(true) : ExitCode.OK;
+        return standby.permanent().isPresent() ? standby.forget(false) : code;
+    }
+
+    String uname() {
+        return node.attribute("uname", node.id());
+    }
+
+    private Pairs pairs() {
+        String id = "nodes-" + Pairs.xmlId(node.id());
+        return new Pairs(node, set, set.equals("utilization") ? id + "-utilization" : id);
+    }
+
+    Optional<String> permanent() {
+        return pairs().value(name);
+    }
+
+    Optional<String> transientValue() {
+        return Optional.ofNullable(transientValues().get(name));
+    }
+
+    /** All of either lifetime, by name. */
+    SortedMap<String, String> all(boolean untilReboot) {
+        SortedMap<String, String> all = new TreeMap<>();
+        if (untilReboot) {
+            return transientValues();
+        }
+        pairs().all().forEach(p -> all.putIfAbsent(p.attribute("name", ""), p.attribute("value", "")));
+        return all;
+    }
+
+    private SortedMap<String, String> transientValues() {
+        return session.attributes().getOrDefault(new NodeId(uname()), new TreeMap<>());
+    }
+
+    /** Sets the attribute to a value, or applies an {@link Increment} to it. */
+    ExitCode set(String asked, boolean untilReboot) throws Refusal {
+        if (untilReboot) {
+            return change(Optional.of(Increment.resolve(asked, transientValue())), Increment.parse(asked));
+        }
+        return new PairUpdate(session, Operation.MODIFY_OR_CREATE, value -> Element.of("node", "id", node.id())
+                        .and(pairs().setting(name, value)))
+                .submit(asked, permanent());
+    }
+
+    ExitCode forget(boolean untilReboot) throws Refusal {
+        if (untilReboot) {
+            return change(Optional.empty(), Optional.empty());
+        }
+        Optional<Element> pair = pairs().pair(name);
+        if (pair.isEmpty()) {
+            session.remark("Node " + uname() + " has no permanent attribute '" + name + "'; nothing to do.");
+            return ExitCode.OK;
+        }
+        ExitCode code = session.change(
+                Operation.DELETE, Element.of("nvpair", "id", pair.get().id()));
+        session.done("Deleted nodes attribute: id=" + pair.get().id() + " name=" + name);
+        return code;
+    }
+
+    /** An agent has its node see to it; anybody else wants to know what came of it. */
+    private ExitCode change(Optional<String> value, Optional<Increment> increment) throws Refusal {
+        NodeId of = new NodeId(uname());
+        boolean agent = !session.words().has("dry-run")
+                && CallerEnvironment.resource(session.terminal()).isPresent();
+        return agent
+                ? session.take(new Verb.TakeAttribute(of, name, value, session.origin(), Optional.empty(), increment))
+                : session.submit(new Verb.SetTransientAttribute(of, name, value, session.origin(), 0, increment));
+    }
+}

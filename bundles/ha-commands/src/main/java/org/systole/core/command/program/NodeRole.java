@@ -1,0 +1,27 @@
+package org.systole.core.command.program;
+
+import java.util.List;
+import org.systole.api.model.NodeId;
+import org.systole.cib.change.NodesChange.Witness;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
+
+/** {@code systole witness NODE [off]}: whether a node only votes, from its next start on. */
+final class NodeRole {
+    private NodeRole() {}
+
+    static ExitCode run(Session session) throws Refusal, UsageError {
+        String name = session.words().operand(1, "the node");
+        List<String> more = session.words().operands().stream().skip(2).toList();
+        if (!more.isEmpty() && !more.equals(List.of("off"))) {
+            throw new UsageError("unexpected argument '" + String.join(" ", more) + "'; use 'systole witness " + name
+                    + "' to make the node a witness, or 'systole witness " + name + " off' to undo that");
+        }
+        NodeId node = NodeRemoval.certainlyOff(session, name);
+        return session.submit(new Verb.ChangeNodes(
+                new Witness(node, more.isEmpty()), session.terminal().user(), session.program()));
+    }
+}

@@ -1,0 +1,323 @@
+package org.systole.core.command.program;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.cib.change.CibChanges;
+import org.systole.cib.change.NodeRetention;
+import org.systole.cib.change.Outcome;
+import org.systole.cib.view.RuleZone;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.Steps;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
+import org.systole.core.command.session.Session;
+import org.systole.core.request.Verb;
+import org.systole.policy.ClusterSnapshot;
+import org.systole.policy.Plan;
+import org.systole.policy.Scheduler;
+import org.systole.policy.SnapshotInput;
+import org.systole.policy.reason.Explanation;
+
+/**
+ * Makes the plan that would follow a change, with the planner the cluster itself uses, and shows what it would do
+ * beyond what is to be done anyway.
+ */
+public final class PlanForecast implements Session.Forecast {
+    private final Function<SnapshotInput, Plan> planner;
+    private final Clock clock;
+
+    public PlanForecast(Function<SnapshotInput, Plan> planner, Clock clock) {
+        this.planner = planner;
+        this.clock = clock;
+    }
+
+    /** With the planner of the cluster itself. */
+    public static PlanForecast withScheduler(Clock clock) {
+        Scheduler scheduler = new Scheduler();
+        return new PlanForecast(input -> scheduler.plan(ClusterSnapshot.of(input)), clock);
+    }
+
+    @Override
+    public String of(Snapshot now, Verb verb) throws Refusal {
+        Preview preview = verb.accept(new Previews(now.cib()));
+        if (preview instanceof Described described) {
+            return described.text();
+        }
+        Change change = ((Planned) preview).edit().apply();
+        if (now.quorate()
+                && change.leaving()
+                        .filter(node -> !now.keepsQuorumWithout(node.value()))
+                        .isPresent()) {
+            return "Dry run, nothing was changed.\n" + change.sentence()
+                    + "\nThe remaining nodes would have no quorum: they would start nothing, and handle their resources"
+                    + " according to no-quorum-policy.\n";
+        }
+        Plan before = plan(now, now.cib());
+        Plan after = plan(now, change.cib());
+        Set<String> anyway = new LinkedHashSet<>(Steps.inOrder(before));
+        List<String> caused =
+                Steps.inOrder(after).stream().filter(w -> !anyway.contains(w)).toList();
+        StringBuilder out = new StringBuilder("Dry run, nothing was changed.\n");
+        out.append(change.sentence()).append('\n');
+        if (caused.isEmpty()) {
+            out.append("No resource would be affected.\n");
+        } else {
+            out.append("The cluster would then:\n");
+            caused.forEach(w -> out.append("  ").append(w).append('\n'));
+        }
+        after.steps().stream()
+                .filter(s -> !s.blocked().isEmpty() && !Steps.text(s).isEmpty())
+                .forEach(s -> out.append("It could not ")
+                        .append(Steps.text(s))
+                        .append(": ")
+                        .append(s.blocked())
+                        .append('\n'));
+        moved(before, after).forEach(l -> out.append(l).append('\n'));
+        return out.toString();
+    }
+
+    /** What follows is not known before the probes have answered, so no plan is shown. */
+    private static String cleanedUp(Verb.CleanUp cleanUp) {
+        return "Dry run, nothing was changed.\nThe recorded state of " + cleanUp.resource()
+                + cleanUp.node().map(n -> " on " + n).orElse(" on all nodes")
+                + " would be cleared, and it would be probed again. Further actions depend on the probe results: a"
+                + " resource that is found running keeps running.\n";
+    }
+
+    @Override
+    public List<String> stopped(Snapshot now, Verb verb, Set<String> named) throws Refusal {
+        if (!(verb.accept(new Previews(now.cib())) instanceof Planned planned)) {
+            return List.of();
+        }
+        ResourceTree resources = new ResourceTree(now.cib());
+        return Outage.between(
+                        plan(now, now.cib()), plan(now, planned.edit().apply().cib()))
+                .stream()
+                .filter(o -> !(o.moves() && named.contains(o.where())))
+                .filter(o -> resources.path(o.resource().replaceFirst(":\\d+$", "")).stream()
+                        .flatMap(List::stream)
+                        .noneMatch(r -> named.contains(r.id())))
+                .map(Outage::toString)
+                .toList();
+    }
+
+    @Override
+    public Plan plan(Snapshot now, Element cib) {
+        return planner.apply(input(now, cib));
+    }
+
+    @Override
+    public Explanation why(Snapshot now, ResourceId resource) {
+        SnapshotInput input = input(now, now.cib());
+        return Explanation.of(input, planner.apply(input), planner, resource);
+    }
+
+    private SnapshotInput input(Snapshot now, Element cib) {
+        return new SnapshotInput(cib, now.quorate(), clock.instant(), RuleZone.of(clock.getZone()));
+    }
+
+    /** Where instances end up, for those whose place differs. */
+    private static List<String> moved(Plan before, Plan after) {
+        List<String> out = new ArrayList<>();
+        after.placement().forEach((id, nodes) -> {
+            Set<NodeId> earlier = before.placement().getOrDefault(id, new TreeSet<>());
+            if (!earlier.equals(nodes)) {
+                out.add(id + ": " + places(earlier) + " -> " + places(nodes));
+            }
+        });
+        return out;
+    }
+
+    private static String places(Set<NodeId> nodes) {
+        return nodes.isEmpty() ? "stopped" : nodes.stream().map(NodeId::value).collect(Collectors.joining(" "));
+    }
+
+    /**
+     * The document after a change, and what changed in a sentence.
+     *
+     * @param leaving the node whose vote the request takes away
+     */
+    private record Change(Element cib, String sentence, Optional<NodeId> leaving) {
+        Change(Element cib, String sentence) {
+            this(cib, sentence, Optional.empty());
+        }
+    }
+
+    /** How a dry run presents a request. */
+    private sealed interface Preview {}
+
+    /** A text without a plan. {@code --safe} never refuses such a request. */
+    private record Described(String text) implements Preview {}
+
+    /** The plan for the edited document is compared with the current plan. */
+    private record Planned(Edit edit) implements Preview {}
+
+    private interface Edit {
+        Change apply() throws Refusal;
+    }
+
+    /** The dry run of each request type. */
+    private record Previews(Element cib) implements Verb.Visitor<Preview> {
+        @Override
+        public Preview changeConfiguration(Verb.ChangeConfiguration request) {
+            return new Planned(() -> configuration(cib, request));
+        }
+
+        @Override
+        public Preview setTransientAttribute(Verb.SetTransientAttribute request) {
+            return new Planned(() -> new Change(
+                    StatusEdits.attribute(cib, request.node().value(), request.name(), request.value()),
+                    "Node " + request.node() + " would "
+                            + request.value()
+                                    .map(v -> "have " + request.name() + "=" + v)
+                                    .orElse("lose " + request.name())
+                            + " until it reboots."));
+        }
+
+        @Override
+        public Preview takeAttribute(Verb.TakeAttribute request) {
+            return unsupported();
+        }
+
+        @Override
+        public Preview cleanUp(Verb.CleanUp request) {
+            return new Described(cleanedUp(request));
+        }
+
+        @Override
+        public Preview fail(Verb.Fail request) {
+            return new Described("Dry run, nothing was changed.\n" + request.resource()
+                    + " would be marked as failed on " + request.node()
+                    + ". To see the consequences, run: crm_simulate -L -R -i " + request.resource() + "_monitor_10000@"
+                    + request.node() + "=1\n");
+        }
+
+        @Override
+        public Preview fence(Verb.Fence request) {
+            if (request.how().equals("on")) {
+                return new Planned(
+                        () -> new Change(cib, "The devices of node " + request.node() + " would unfence it."));
+            }
+            return new Planned(() -> new Change(
+                    StatusEdits.down(cib, request.node().value()),
+                    "Node " + request.node() + " would be fenced (" + request.how()
+                            + "); its resources would be lost there.",
+                    Optional.of(request.node())));
+        }
+
+        @Override
+        public Preview confirmDown(Verb.ConfirmDown request) {
+            return new Planned(() -> new Change(
+                    StatusEdits.down(cib, request.node().value()),
+                    "Node " + request.node() + " would be marked as safely down."));
+        }
+
+        @Override
+        public Preview releaseBrake(Verb.ReleaseBrake request) {
+            return new Described(
+                    "Dry run, nothing was changed.\nNodes whose fencing is blocked by the circuit breaker would be"
+                            + " fenced.\n");
+        }
+
+        @Override
+        public Preview forgetFencings(Verb.ForgetFencings request) {
+            return new Described(
+                    "Dry run, nothing was changed.\nCompleted fencing history would be cleared; no resource would be"
+                            + " affected.\n");
+        }
+
+        @Override
+        public Preview proveDevices(Verb.ProveDevices request) {
+            return new Described("Dry run, nothing was changed.\nEvery node would check"
+                    + " its fence devices without switching anything.\n");
+        }
+
+        @Override
+        public Preview changeTicket(Verb.ChangeTicket request) {
+            return new Planned(() -> new Change(
+                    StatusEdits.ticket(cib, request.change()),
+                    "Then " + request.change().sentence() + "."));
+        }
+
+        @Override
+        public Preview keepSecret(Verb.KeepSecret request) {
+            return new Described("Dry run, nothing was changed.\nEvery node would "
+                    + (request.value().isPresent() ? "store" : "delete") + " the " + request
+                    + "; no resource would be affected.\n");
+        }
+
+        @Override
+        public Preview keepUser(Verb.KeepUser request) {
+            return new Described("Dry run, nothing was changed.\nEvery node would "
+                    + (request.role().isPresent() || request.digest().isPresent() ? "store" : "delete") + " the "
+                    + request
+                    + "; no resource would be affected.\n");
+        }
+
+        @Override
+        public Preview drain(Verb.Drain request) {
+            return new Planned(() -> new Change(
+                    StatusEdits.attribute(cib, request.node().value(), "standby", Optional.of("on")),
+                    "Node " + request.node() + " would stop all its resources and leave the cluster.",
+                    Optional.of(request.node())));
+        }
+
+        @Override
+        public Preview addNode(Verb.AddNode request) {
+            return unsupported();
+        }
+
+        @Override
+        public Preview removeNode(Verb.RemoveNode request) {
+            return new Planned(() -> new Change(cib, request.node() + " would be removed from the cluster."));
+        }
+
+        @Override
+        public Preview changeNodes(Verb.ChangeNodes request) {
+            return new Planned(() -> new Change(cib, "Then " + request.change().sentence() + "."));
+        }
+
+        @Override
+        public Preview onBehalf(Verb.OnBehalf request) {
+            return request.verb().accept(this);
+        }
+
+        /** For request types that no command with {@code --dry-run} or {@code --safe} sends. */
+        private static Preview unsupported() {
+            return new Planned(() -> {
+                throw new Refusal(ExitCode.UNIMPLEMENTED, "Nothing was changed: this request has no dry run.");
+            });
+        }
+    }
+
+    private static Change configuration(Element cib, Verb.ChangeConfiguration change) throws Refusal {
+        List<String> members = cib.childOrEmpty("status")
+                .children("node_state")
+                .map(node -> node.attribute("uname", ""))
+                .toList();
+        NodeRetention retention = new NodeRetention(cib, change.request(), members);
+        Outcome outcome = retention
+                .refusal()
+                .<Outcome>map(why -> new Outcome.Refused(Outcome.INVALID, why))
+                .orElseGet(() -> CibChanges.apply(cib, retention.request()));
+        if (outcome instanceof Outcome.Refused refused) {
+            throw new Refusal(ExitCode.of(refused.exitCode()).orElse(ExitCode.ERROR), refused.sentence());
+        }
+        if (outcome instanceof Outcome.Unchanged unchanged) {
+            return new Change(cib, "Nothing would change: " + unchanged.sentence() + ".");
+        }
+        Outcome.Changed changed = (Outcome.Changed) outcome;
+        return new Change(changed.cib(), "The configuration would change: " + changed.sentence() + ".");
+    }
+}

@@ -1,0 +1,157 @@
+package org.systole.core.command.program;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.report.ClusterReport;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
+import org.systole.policy.Action;
+
+/** Forgetting failures, and waiting until the cluster has nothing left to do. */
+final class ResourceRepair {
+    private static final long LOOK_EVERY_MILLIS = 100;
+    private static final int LOOKS_ELSEWHERE = 4;
+    private static final Duration PATIENCE = Duration.ofSeconds(100);
+
+    private ResourceRepair() {}
+
+    /** Forgets failures of the resource named, or of all that have any. */
+    static ExitCode cleanUp(Session session) throws Refusal, UsageError {
+        return forget(session, false);
+    }
+
+    /** Forgets all that is known, so that the resources are probed anew. */
+    static ExitCode refresh(Session session) throws Refusal, UsageError {
+        return forget(session, true);
+    }
+
+    /** Says that a resource has failed, though no monitor has found that. */
+    static ExitCode fail(Session session) throws Refusal, UsageError {
+        String id = session.words().need("resource");
+        String name = CrmResource.node(session).orElseThrow(() -> new UsageError("--node is required"));
+        ResourceTree tree = new ResourceTree(session.cib());
+        tree.need(id);
+        NodeId node = new NodeId(tree.node(name).attribute("uname", name));
+        return session.submit(new Verb.Fail(new ResourceId(id), node, session.origin()));
+    }
+
+    private static ExitCode forget(Session session, boolean everything) throws Refusal, UsageError {
+        Optional<String> name = CrmResource.node(session);
+        ResourceTree tree = new ResourceTree(session.cib());
+        Optional<NodeId> node = Optional.empty();
+        if (name.isPresent()) {
+            node = Optional.of(new NodeId(tree.node(name.get()).attribute("uname", name.get())));
+        }
+        List<String> targets = FailedOperation.only(session, node, targets(session, tree, everything));
+        if (targets.isEmpty()) {
+            session.println((session.words().has("resource") ? "It has no" : "No resource has")
+                    + " recorded failures; nothing to clean up. Use --refresh to probe again anyway.");
+            return ExitCode.OK;
+        }
+        for (String target : targets) {
+            session.submit(new Verb.CleanUp(new ResourceId(target), node, session.origin()));
+        }
+        return ExitCode.OK;
+    }
+
+    private static List<String> targets(Session session, ResourceTree tree, boolean everything) throws Refusal {
+        Optional<String> given = session.words().value("resource");
+        List<String> asked = given.isPresent()
+                ? ResourceTree.primitivesIn(ResourceTree.last(tree.needAny(given.get())))
+                : tree.primitives();
+        if (everything || session.words().has("force")) {
+            return asked;
+        }
+        TreeSet<String> failed = failed(Reports.of(session.snapshot()));
+        // An instance of a globally unique clone is named after its primitive, with a number.
+        return given.isEmpty()
+                ? List.copyOf(failed)
+                : asked.stream()
+                        .flatMap(primitive ->
+                                failed.stream().filter(id -> id.equals(primitive) || id.startsWith(primitive + ":")))
+                        .toList();
+    }
+
+    /** Resources with a failure on record; also those the configuration no longer has. */
+    private static TreeSet<String> failed(ClusterReport report) {
+        TreeSet<String> failed = new TreeSet<>();
+        report.failures().forEach(f -> failed.add(f.resource()));
+        report.nodes().forEach(n -> n.history().stream()
+                .filter(h -> !h.failCount().isEmpty())
+                .forEach(h -> failed.add(h.resource())));
+        return failed;
+    }
+
+    /**
+     * Waits until nothing is left to do, or the patience ends. The coordinator knows first; another node learns of a
+     * change a moment later, and therefore has to find it so several times.
+     */
+    static ExitCode settle(Session session) throws Refusal, UsageError {
+        Duration patience = session.patience(PATIENCE);
+        long end = System.nanoTime() + patience.toNanos();
+        Snapshot seen = session.snapshot();
+        boolean settled = settled(session.planned(seen));
+        int looks = 1;
+        while (!settled || looks < (seen.leadership().self() ? 1 : LOOKS_ELSEWHERE)) {
+            if (System.nanoTime() - end >= 0) {
+                throw new Refusal(
+                        ExitCode.TIMEOUT,
+                        "Timed out after " + patience.toSeconds()
+                                + "s with actions still pending; see systole status.");
+            }
+            pause();
+            Snapshot now = session.snapshot();
+            if (now != seen) { // else nothing has changed, and a plan costs more than a look
+                seen = now;
+                settled = settled(session.planned(now));
+            }
+            looks = settled ? looks + 1 : 0;
+        }
+        return ExitCode.OK;
+    }
+
+    /** Whether there is a plan and nothing in it that could still be done, but for histories that nodes forget. */
+    private static boolean settled(Snapshot snapshot) {
+        return settled(snapshot, Set.of());
+    }
+
+    /** @param leftOut resources whose steps do not count */
+    static boolean settled(Snapshot snapshot, Set<String> leftOut) {
+        return snapshot.plan()
+                .map(p -> p.steps().stream()
+                        .filter(s -> s.blocked().isEmpty())
+                        .noneMatch(s -> isWork(s.action(), leftOut)))
+                .orElse(false);
+    }
+
+    private static boolean isWork(Action action, Set<String> leftOut) {
+        return !(action instanceof Action.Pseudo)
+                && !(action instanceof Action.ResourceAction o
+                        && (o.operation() == Action.Operation.DELETE
+                                || leftOut.contains(o.resource().value())));
+    }
+
+    /** Lets a moment pass before the next look at the snapshot. */
+    static void pause() throws Refusal {
+        try {
+            if (new CountDownLatch(1).await(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
+                throw new IllegalStateException("unexpected release of the latch");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Refusal(ExitCode.TIMEOUT, "the node is stopping");
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package org.systole.core.command.program;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.systole.cib.CibRequest.Operation;
+import org.systole.cib.Element;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Pairs;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.UsageError;
+
+/**
+ * {@code crm_resource --restart}: has the cluster stop the resource, with all that depends on it, and start it again.
+ * Whatever happens between, the resource is asked for again as it was before.
+ */
+final class ResourceRestart {
+    private static final String ROLE = "target-role";
+    private static final String SET = "meta_attributes";
+    private static final Duration PATIENCE = Duration.ofSeconds(120);
+
+    private final Session session;
+    private final String id;
+    private final long end;
+
+    private ResourceRestart(Session session, String id, Duration patience) {
+        this.session = session;
+        this.id = id;
+        this.end = System.nanoTime() + patience.toNanos();
+    }
+
+    static ExitCode restart(Session session) throws Refusal, UsageError {
+        String id = session.words().need("resource");
+        if (CrmResource.node(session).isPresent()) {
+            throw new UsageError(
+                    "--restart applies to the whole resource; to restart it on one node, run: crm_resource --ban -r "
+                            + id + " -N NODE, then --wait, then --clear -r " + id);
+        }
+        Element resource = new ResourceTree(session.cib()).resource(id);
+        if (ResourceMoves.runningOn(session, id).isEmpty()) {
+            throw new Refusal(
+                    ExitCode.NO_SUCH_OBJECT,
+                    "'" + id + "' is not running, so there is nothing to restart; crm_resource --why -r " + id
+                            + " shows the cause.");
+        }
+        return new ResourceRestart(session, resource.id(), session.patience(PATIENCE)).run(resource);
+    }
+
+    private ExitCode run(Element resource) throws Refusal {
+        Optional<String> before = role(resource).value(ROLE);
+        List<String> places = ResourceMoves.runningOn(session, id);
+        long up = up();
+        ask(resource, "Stopped");
+        if (session.words().has("dry-run")) {
+            return ExitCode.OK;
+        }
+        try {
+            await("stopped", () -> ResourceMoves.runningOn(session, id).isEmpty());
+        } finally {
+            putBack(before);
+        }
+        await("running again", () -> up() >= up);
+        session.println(id + " was restarted; it ran on " + String.join(" and ", places) + " and is on "
+                + String.join(" and ", ResourceMoves.runningOn(session, id)) + ".");
+        return ExitCode.OK;
+    }
+
+    private static Pairs role(Element resource) {
+        return new Pairs(resource, SET, resource.id() + "-" + SET);
+    }
+
+    private void ask(Element resource, String role) throws Refusal {
+        Element payload = Element.of(resource.name(), "id", resource.id())
+                .and(role(resource).setting(ROLE, role));
+        session.change(Operation.MODIFY_OR_CREATE, payload);
+    }
+
+    private void putBack(Optional<String> before) throws Refusal {
+        Element resource = new ResourceTree(session.cib()).resource(id);
+        if (before.isPresent()) {
+            ask(resource, before.get());
+            return;
+        }
+        Optional<Element> pair = role(resource).pair(ROLE);
+        if (pair.isPresent()) {
+            session.change(
+                    Operation.DELETE, Element.of("nvpair", "id", pair.get().id()));
+        }
+    }
+
+    /** Something to wait for. */
+    private interface Condition {
+        boolean holds() throws Refusal;
+    }
+
+    /** How many instances in it run, and are neither just starting nor failed. */
+    private long up() throws Refusal {
+        return ResourceQueries.instances(session, id).stream()
+                .flatMap(i -> i.places().stream())
+                .filter(p -> !p.failed() && !p.role().endsWith("ing"))
+                .count();
+    }
+
+    private void await(String what, Condition condition) throws Refusal {
+        while (!condition.holds()) {
+            if (System.nanoTime() - end >= 0) {
+                throw new Refusal(
+                        ExitCode.TIMEOUT,
+                        id + " was not " + what
+                                + " within the timeout. Its original target-role was restored; crm_resource --why -r "
+                                + id + " shows the cause.");
+            }
+            ResourceRepair.pause();
+        }
+    }
+}

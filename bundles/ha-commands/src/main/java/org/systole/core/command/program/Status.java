@@ -1,0 +1,203 @@
+package org.systole.core.command.program;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.systole.api.model.NodeId;
+import org.systole.cib.CibVersion;
+import org.systole.cib.report.ClusterReport;
+import org.systole.cib.report.ClusterReport.Instance;
+import org.systole.cib.report.ClusterReport.Item;
+import org.systole.cib.report.ClusterReport.NodeLine;
+import org.systole.core.command.ClusterAccess.FencingRecord;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.Steps;
+import org.systole.core.command.session.Session;
+import org.systole.policy.Plan;
+
+/** The first screen: a verdict, what is wrong, where things are and why, and where they would go. */
+final class Status {
+    private final Session session;
+    private final Snapshot snapshot;
+    private final ClusterReport report;
+    private final Whereabouts whereabouts;
+    private final Map<String, Plan> withoutNode = new TreeMap<>();
+
+    private Status(Session session) {
+        this.session = session;
+        this.snapshot = session.planned();
+        this.report = Reports.of(snapshot);
+        this.whereabouts =
+                new Whereabouts(report, snapshot.plan().map(Plan::reasons).orElse(List.of()));
+    }
+
+    static ExitCode print(Session session) {
+        Status status = new Status(session);
+        List<String> problems = Reports.problems(status.snapshot, status.report);
+        session.print(status.text(problems));
+        return problems.isEmpty() ? ExitCode.OK : ExitCode.ERROR;
+    }
+
+    /** What is printed. */
+    static String text(Session session) {
+        Status status = new Status(session);
+        return status.text(Reports.problems(status.snapshot, status.report));
+    }
+
+    private String text(List<String> problems) {
+        StringBuilder text = new StringBuilder(verdict(problems)).append('\n');
+        problems.forEach(p -> text.append("  ! ").append(p).append('\n'));
+        text.append(table())
+                .append("NODES  ")
+                .append(report.nodes().stream().map(this::node).collect(Collectors.joining("  ")))
+                .append('\n');
+        doing().forEach(l -> text.append("DOING  ").append(l).append('\n'));
+        return text.toString();
+    }
+
+    private String verdict(List<String> problems) {
+        String name = report.summary().options().getOrDefault("cluster-name", "cluster");
+        long online = report.nodes().stream().filter(NodeLine::online).count();
+        int nodes = report.nodes().size();
+        String health = !snapshot.quorate()
+                ? "NO QUORUM"
+                : problems.isEmpty()
+                        ? "HEALTHY"
+                        : "DEGRADED (" + problems.size() + (problems.size() == 1 ? " problem)" : " problems)");
+        ClusterReport.LastChange change = report.summary().lastChange();
+        String by = change.user().isEmpty() ? "" : " by " + change.user() + " with " + change.client();
+        return String.format(
+                "%s  %s   online %d/%d (quorum needs %d)   coordinator %s   config %s%s",
+                name.toUpperCase(Locale.ROOT),
+                health,
+                online,
+                nodes,
+                snapshot.votes().needed(),
+                snapshot.coordinator().map(NodeId::value).orElse("none"),
+                CibVersion.of(snapshot.cib()),
+                by);
+    }
+
+    private String table() {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("RESOURCE", "STATE", "ON", "SINCE", "WHY-HERE", "NEXT-IF-LOST"));
+        report.resources().forEach(r -> rows.add(row(r)));
+        if (rows.size() == 1) {
+            return "No resources are configured.\n";
+        }
+        return Columns.of(rows);
+    }
+
+    private List<String> row(Item item) {
+        List<Instance> instances = item.instances();
+        List<String> on = instances.stream()
+                .flatMap(i -> i.places().stream())
+                .map(ClusterReport.Place::node)
+                .distinct()
+                .toList();
+        boolean single = on.size() == 1 && !report.isUnknown(instances) && !(item instanceof ClusterReport.Clone);
+        return List.of(
+                item.id(),
+                report.isUnknown(instances) ? "unknown" : state(item, instances),
+                on.isEmpty() ? "-" : String.join(" ", on),
+                single ? since(instances, on.get(0)) : "-",
+                single ? whyHere(item, on.get(0)) : "-",
+                single ? next(item, on.get(0)) : "-");
+    }
+
+    private static String state(Item item, List<Instance> instances) {
+        long active = instances.stream().filter(Instance::active).count();
+        String note = instances.stream()
+                .map(Instance::note)
+                .filter(n -> !n.isEmpty())
+                .findFirst()
+                .map(n -> " (" + n + ")")
+                .orElse("");
+        if (instances.stream().anyMatch(Instance::failed)) {
+            return "FAILED";
+        }
+        Optional<String> changing = instances.stream()
+                .map(Instance::role)
+                .filter(r -> r.endsWith("ing"))
+                .findFirst();
+        if (changing.isPresent()) {
+            return changing.get().toLowerCase(Locale.ROOT);
+        }
+        if (active > 0 && instances.stream().allMatch(Instance::orphaned)) {
+            return "running (orphaned)";
+        }
+        String service = item.disabled() ? " (disabled)" : item.managed() ? "" : " (unmanaged)";
+        if (active == 0) {
+            return "stopped" + (service.isEmpty() ? note : service);
+        }
+        boolean all = active == instances.size() || item instanceof ClusterReport.Clone;
+        return (all ? "running" : "partly running") + service;
+    }
+
+    /** How long ago the last of the instances was started there. */
+    private String since(List<Instance> instances, String node) {
+        return whereabouts
+                .since(instances, node)
+                .map(at -> age(Instant.ofEpochSecond(at)))
+                .orElse("-");
+    }
+
+    private String age(Instant at) {
+        Duration age = Duration.between(at, session.clock().instant());
+        if (age.isNegative()) {
+            return "0s";
+        }
+        if (age.toDays() > 0) {
+            return age.toDays() + "d" + age.toHoursPart() + "h";
+        }
+        if (age.toHours() > 0) {
+            return age.toHours() + "h" + age.toMinutesPart() + "m";
+        }
+        return age.toMinutes() > 0 ? age.toMinutes() + "m" + age.toSecondsPart() + "s" : age.toSeconds() + "s";
+    }
+
+    private String whyHere(Item item, String node) {
+        return whereabouts
+                .why(item, node)
+                .map(r -> r.rule().toLowerCase(Locale.ROOT) + (r.object().isEmpty() ? "" : " " + r.object()) + " ("
+                        + r.score() + ")")
+                .orElse("-");
+    }
+
+    /** Where the planner would put it if the node were fenced now. */
+    private String next(Item item, String node) {
+        if (!snapshot.keepsQuorumWithout(node)) {
+            return "nowhere (no quorum)";
+        }
+        Plan plan = withoutNode.computeIfAbsent(node, n -> session.planFor(StatusEdits.down(snapshot.cib(), n)));
+        SortedSet<String> places = Whereabouts.places(item, plan);
+        return places.isEmpty() ? "nowhere" : String.join(" ", places);
+    }
+
+    private String node(NodeLine node) {
+        if (node.state().equals("online")) {
+            return node.name() + " ok";
+        }
+        Optional<FencingRecord> last = snapshot.fencing().stream()
+                .filter(f -> f.target().value().equals(node.name()))
+                .reduce((a, b) -> b);
+        String fenced = node.online()
+                ? ""
+                : last.map(f -> ", fencing " + f.outcome()
+                                + (f.ended() == 0 ? "" : " " + age(Instant.ofEpochSecond(f.ended())) + " ago"))
+                        .orElse("");
+        return node.name() + " " + node.state() + fenced;
+    }
+
+    private List<String> doing() {
+        return snapshot.plan().map(Steps::inOrder).orElse(List.of());
+    }
+}

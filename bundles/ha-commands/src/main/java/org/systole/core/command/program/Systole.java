@@ -1,0 +1,194 @@
+package org.systole.core.command.program;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.systole.api.model.NodeId;
+import org.systole.cib.report.ClusterReport.NodeLine;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Command;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.Option;
+import org.systole.core.command.words.Syntax;
+import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
+
+/** {@code systole}: the few verbs of every day. {@code systole node} and {@code systole configure} never get here. */
+final class Systole implements Command {
+    /** One verb. */
+    private interface Task {
+        ExitCode run(Session session) throws Refusal, UsageError;
+    }
+
+    private static final Map<String, Task> VERBS = new LinkedHashMap<>();
+
+    static {
+        VERBS.put("status", Status::print);
+        VERBS.put("why", Systole::why);
+        VERBS.put("move", PlannedMove::run);
+        VERBS.put("standby", session -> standby(session, true));
+        VERBS.put("online", session -> standby(session, false));
+        VERBS.put("drain", Systole::drain);
+        VERBS.put("invite", Invitation::run);
+        VERBS.put("remove", NodeRemoval::run);
+        VERBS.put("replace", Replacement::run);
+        VERBS.put("witness", NodeRole::run);
+        VERBS.put("timings", NodeTimings::run);
+        VERBS.put("give-up", GivingUp::run);
+        VERBS.put("fencing", FencingCoverage::run);
+        VERBS.put("history", s -> s.words().operands().size() > 1 ? PlanHistory.run(s) : Chronicle.print(s));
+        VERBS.put("config", ConfigurationHistory::run);
+        VERBS.put("apply", Apply::run);
+        VERBS.put("notify", NotifyTest::run);
+        VERBS.put("user", UserAccounts::run);
+        VERBS.put("diagnose", Diagnosis::print);
+        VERBS.put("report", SupportReport::run);
+        VERBS.put("version", Systole::version);
+    }
+
+    @Override
+    public Syntax syntax() {
+        return new Syntax(
+                "systole",
+                "everyday cluster administration; crm_resource, cibadmin and the other tools offer more options",
+                List.of(
+                        "node --base DIR             run a node in the foreground",
+                        "configure DIR MCAST KEY NODE...   prepare a node's directory",
+                        "join TOKEN                  join this machine to a running cluster",
+                        "fence-device TYPE ...       operate a fence device manually; see fence-device --help",
+                        "agent CLASS:PROVIDER:TYPE ACTION...   call a resource agent manually; see agent --help",
+                        "status                      show cluster health and pending actions",
+                        "why RESOURCE [NODE]         explain where a resource runs, or why it is stopped",
+                        "move RESOURCE NODE          move a resource; keeps a constraint only if one is needed",
+                        "standby NODE | online NODE  put a node in standby, or bring it back online",
+                        "drain NODE | --all          stop the resources of a node, or of all, and leave the cluster",
+                        "invite                      print a token with which a new machine can join",
+                        "remove NODE                 remove a node that is down from the cluster",
+                        "replace OLD [NEW]           replace a node that is down; prints a join token",
+                        "witness NODE [off]          make a node that is down a witness, or a regular node again",
+                        "timings [keepalive=TIME] [deadtime=TIME]   show or set the heartbeat timings of all nodes",
+                        "give-up NODE... --confirm   recover quorum after a majority of the nodes is permanently lost",
+                        "fencing check | drill       show which devices can fence each node; drill checks them now",
+                        "history                     show recent operations and fencing",
+                        "history plans | plan PLAN   list scheduler plans, or print the input of one for crm_simulate",
+                        "history audit               show the audit log: who requested which change, and the result",
+                        "config history | show V | diff V [V] | blame ID | rollback V   manage configuration versions",
+                        "apply -f FILE               create or update the configuration objects in a file",
+                        "notify test [RECIPIENT]     send a test alert to all recipients, or to one",
+                        "user list | add NAME ROLE | role NAME ROLE | password"
+                                + " NAME | remove NAME   manage user accounts",
+                        "diagnose                    list problems and how to fix them",
+                        "report                      create a support archive with data from all nodes",
+                        "version"),
+                List.of(
+                        Option.value('t', "timeout", "SECONDS", Common.TIMEOUT.help()),
+                        Option.flag(
+                                'a',
+                                "all",
+                                "drain: all nodes (shuts down the cluster); config"
+                                        + " history, history plans and audit: all entries"),
+                        Option.value('f', "file", "FILE", "apply: a configuration or one section; - for stdin"),
+                        Option.flag(' ', "prune", "apply: remove objects missing from the file's sections"),
+                        Option.value(
+                                ' ',
+                                "since",
+                                "V",
+                                "apply: the file is based on version V; keep changes that others made since"),
+                        Option.flag(' ', "exit-code", "apply: exit with 2 if anything differed, otherwise 0"),
+                        Option.flag(' ', "clean", "remove: also remove the node's constraints and fencing levels"),
+                        Option.flag(' ', "keep", "remove: keep the node's constraints and fencing levels"),
+                        Option.flag(' ', "confirm", "give-up: confirm that these nodes are off and will stay off"),
+                        Option.value(
+                                ' ',
+                                "from",
+                                "TIME",
+                                "report: start time, 12:00 or \"2030-1-31 12:00\"; default: 3 hours before the end"),
+                        Option.value(' ', "to", "TIME", "report: end time; default: now"),
+                        Option.value(' ', "nodes", "NODES", "report: only these nodes, separated by spaces"),
+                        Option.value(' ', "output", "FILE", "report: output file; - for stdout"),
+                        Option.flag('y', "yes", "apply, config rollback: proceed even if resources stop"),
+                        Common.REASON,
+                        Common.DRY_RUN,
+                        Common.QUIET,
+                        Common.VERBOSE),
+                List.of("systole status", "systole why server1", "systole move server1 node5 --dry-run"));
+    }
+
+    @Override
+    public ExitCode run(Session session) throws Refusal, UsageError {
+        String verb = session.words().operand(0, "the subcommand (" + String.join(", ", VERBS.keySet()) + ")");
+        Task task = VERBS.get(verb);
+        if (task == null) {
+            throw new UsageError(
+                    "unknown subcommand '" + verb + "'." + DidYouMean.hint(verb, List.copyOf(VERBS.keySet())));
+        }
+        return task.run(session);
+    }
+
+    private static ExitCode why(Session session) throws Refusal, UsageError {
+        String resource = session.words().operand(1, "the resource");
+        Optional<String> node = session.words().operands().stream().skip(2).findFirst();
+        session.print(Why.of(session.planned(), session.forecast(), resource, node));
+        return ExitCode.OK;
+    }
+
+    private static ExitCode standby(Session session, boolean on) throws Refusal, UsageError {
+        String node = session.words().operand(1, "the node");
+        if (on) {
+            return NodeAttribute.standby(session, node, true, false);
+        }
+        return NodeAttribute.online(session, node);
+    }
+
+    private static ExitCode drain(Session session) throws Refusal, UsageError {
+        if (session.words().has("all")) {
+            return drainAll(session);
+        }
+        String name = session.words().operand(1, "the node (or --all)");
+        String node = new ResourceTree(session.cib()).node(name).attribute("uname", name);
+        return session.submit(new Verb.Drain(new NodeId(node), session.origin()));
+    }
+
+    /** The cluster acts on these requests together; the node that is asked comes last, as it passes them on. */
+    private static ExitCode drainAll(Session session) throws Refusal, UsageError {
+        if (session.words().operands().size() > 1) {
+            throw new UsageError("--all drains every node; omit either "
+                    + session.words().operands().get(1) + " or --all");
+        }
+        String self = session.snapshot().self().value();
+        List<String> online = Reports.of(session.snapshot()).nodes().stream()
+                .filter(NodeLine::online)
+                .map(NodeLine::name)
+                .sorted(Comparator.comparing(self::equals))
+                .toList();
+        if (session.words().has("dry-run")) {
+            session.println("All nodes that are online (" + String.join(", ", online)
+                    + ") would stop all their resources and leave the cluster; nothing would move.");
+            return ExitCode.OK;
+        }
+        Refusal first = null;
+        for (String node : online) { // all are asked, whatever becomes of one: half a site helps nobody
+            try {
+                session.submit(new Verb.Drain(new NodeId(node), session.origin()));
+            } catch (Refusal e) {
+                session.warn(node + " was not drained: " + e.getMessage());
+                first = first == null ? e : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
+        return ExitCode.OK;
+    }
+
+    private static ExitCode version(Session session) {
+        session.println(Product.NAME_AND_VERSION + " on node "
+                + session.snapshot().self() + ", Java " + Runtime.version().feature());
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,105 @@
+package org.systole.core.command.program;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.password.PasswordDigest;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.session.Terminal;
+import org.systole.core.command.session.Texts;
+import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.UsageError;
+import org.systole.core.model.Role;
+import org.systole.core.request.Verb;
+
+/** {@code systole user}: who comes in by a password, and what for. */
+final class UserAccounts {
+    /** How many words each needs behind it. */
+    private static final Map<String, Integer> TASKS =
+            new TreeMap<>(Map.of("list", 0, "add", 2, "role", 2, "password", 1, "remove", 1));
+
+    /** Names of those who need no account, or would be taken for somebody else in the records. */
+    private static final Set<String> TAKEN = Set.of("admin", "local", "root", "hacluster");
+
+    private UserAccounts() {}
+
+    static ExitCode run(Session session) throws Refusal, UsageError {
+        String task = session.words().operand(1, "the subcommand (" + String.join(", ", TASKS.keySet()) + ")");
+        if (!TASKS.containsKey(task)) {
+            throw new UsageError(
+                    "unknown user subcommand '" + task + "'." + DidYouMean.hint(task, List.copyOf(TASKS.keySet())));
+        }
+        List<String> words =
+                session.words().operands().subList(2, session.words().operands().size());
+        if (words.size() != TASKS.get(task)) {
+            // What is too much may be a password, so it is not said again.
+            throw new UsageError("systole user " + task + " takes " + TASKS.get(task) + " argument(s), not "
+                    + words.size() + "; passwords are prompted for, or read from standard input");
+        }
+        return switch (task) {
+            case "list" -> list(session);
+            case "add" -> {
+                Role role = role(words.get(1));
+                yield keep(session, possible(words.get(0)), Optional.of(role), password(session, words.get(0)));
+            }
+            case "role" -> keep(session, words.get(0), Optional.of(role(words.get(1))), Optional.empty());
+            case "password" -> keep(session, words.get(0), Optional.empty(), password(session, words.get(0)));
+            default -> keep(session, words.get(0), Optional.empty(), Optional.empty());
+        };
+    }
+
+    private static ExitCode list(Session session) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("USER", "ROLE"));
+        session.users()
+                .all()
+                .forEach((name, user) -> rows.add(List.of(name, user.role().word())));
+        session.print(Columns.of(rows));
+        return ExitCode.OK;
+    }
+
+    private static ExitCode keep(Session session, String name, Optional<Role> role, Optional<String> digest)
+            throws Refusal {
+        return session.submit(new Verb.KeepUser(name, role, digest, session.origin()));
+    }
+
+    private static String possible(String name) throws UsageError {
+        if (TAKEN.contains(name.toLowerCase(Locale.ROOT))) {
+            throw new UsageError("'" + name + "' is a reserved name; choose another one");
+        }
+        if (!name.matches("[\\p{L}\\p{N}][\\p{L}\\p{N}._@-]{0,63}")) {
+            throw new UsageError("'" + name
+                    + "' is not a valid user name: use at most 64 letters,"
+                    + " digits and . _ @ -, starting with a letter or digit");
+        }
+        return name;
+    }
+
+    private static Role role(String word) throws UsageError {
+        List<String> all = Stream.of(Role.values()).map(Role::word).toList();
+        return Role.of(word)
+                .orElseThrow(() -> new UsageError("there is no role '" + word + "'; valid roles: "
+                        + all.stream().collect(Collectors.joining(", ")) + "." + DidYouMean.hint(word, all)));
+    }
+
+    /** A dry run needs none. */
+    private static Optional<String> password(Session session, String name) throws Refusal {
+        if (session.words().has("dry-run")) {
+            return Optional.of("");
+        }
+        String typed = Texts.read(session.terminal(), Terminal.PASSWORD).replaceFirst("\\R$", "");
+        Optional<String> problem = PasswordDigest.problem(typed);
+        if (problem.isPresent()) {
+            throw new Refusal(ExitCode.DATA, "Invalid password for " + name + ": " + problem.get() + ".");
+        }
+        return Optional.of(PasswordDigest.of(typed).text());
+    }
+}

@@ -1,0 +1,58 @@
+package org.systole.core.command.session;
+
+import java.util.List;
+import java.util.Set;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.cib.verify.Secrets;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.access.GuardedCluster;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
+import org.systole.policy.Plan;
+import org.systole.policy.reason.Explanation;
+
+/**
+ * Forecasts for somebody who is not shown everything. They are made of the whole document, as a secret that is only
+ * covered would look like one that has changed; who may read only a part of it gets none.
+ */
+final class GuardedForecast implements Session.Forecast {
+    private final Session.Forecast forecast;
+    private final GuardedCluster cluster;
+
+    GuardedForecast(Session.Forecast forecast, GuardedCluster cluster) {
+        this.forecast = forecast;
+        this.cluster = cluster;
+    }
+
+    private Verb permitted(Verb verb) throws Refusal {
+        Verb meant = cluster.meant(verb);
+        Answer.Refused no = cluster.refusal(meant).orElse(null);
+        if (no != null) {
+            throw new Refusal(ExitCode.of(no.code()).orElse(ExitCode.ERROR), no.sentence());
+        }
+        return meant;
+    }
+
+    @Override
+    public String of(Snapshot now, Verb verb) throws Refusal {
+        return forecast.of(cluster.whole(), permitted(verb));
+    }
+
+    @Override
+    public List<String> stopped(Snapshot now, Verb verb, Set<String> named) throws Refusal {
+        return forecast.stopped(cluster.whole(), permitted(verb), named);
+    }
+
+    @Override
+    public Plan plan(Snapshot now, Element cib) {
+        Snapshot whole = cluster.whole();
+        return forecast.plan(whole, Secrets.restored(whole.cib(), cib));
+    }
+
+    @Override
+    public Explanation why(Snapshot now, ResourceId resource) {
+        return forecast.why(cluster.whole(), resource);
+    }
+}

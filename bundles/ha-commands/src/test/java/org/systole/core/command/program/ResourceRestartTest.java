@@ -1,0 +1,113 @@
+package org.systole.core.command.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.systole.cib.Element;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.FakeCluster;
+import org.systole.core.command.session.FakeTerminal;
+import org.systole.core.command.session.Session;
+
+class ResourceRestartTest {
+    private final Element healthy = FakeCluster.document("/commands/healthy.xml");
+    private final List<String> roles = new ArrayList<>();
+    private final FakeCluster cluster = FakeCluster.of(healthy);
+    private final FakeTerminal terminal = new FakeTerminal();
+
+    private ExitCode run(String... words) {
+        Clock clock = Clock.systemUTC();
+        Session.Surroundings surroundings =
+                new Session.Surroundings(cluster, entry -> {}, PlanForecast.withScheduler(clock), clock);
+        return new Commands(surroundings, (program, bug) -> {
+                    throw bug;
+                })
+                .run(List.of(words), terminal);
+    }
+
+    private static String role(Element cib) {
+        return cib.childOrEmpty("configuration")
+                .descendants()
+                .filter(e -> e.name().equals("nvpair"))
+                .filter(e -> e.attribute("name", "").equals("target-role"))
+                .map(e -> e.attribute("value", ""))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** While server0 is to be stopped no node knows of it; afterwards it is as it was. */
+    private Element obedient(Element cib) {
+        roles.add(role(cib));
+        Element status = healthy.childOrEmpty("status");
+        return cib.replacing(role(cib).equals("Stopped") ? without(status) : status);
+    }
+
+    private static Element without(Element element) {
+        return element.mapChildren(
+                c -> c.name().equals("lrm_resource") && c.id().startsWith("server0") ? null : without(c));
+    }
+
+    @Test
+    void stopsStartsAndLeavesTheConfigurationAsItWas() {
+        cluster.then(this::obedient);
+
+        assertThat(run("crm_resource", "--restart", "-r", "server0", "--timeout", "60"))
+                .as(terminal.err())
+                .isEqualTo(ExitCode.OK);
+
+        assertThat(roles).containsExactly("Stopped", "");
+        assertThat(terminal.out()).contains("server0 was restarted; it ran on node1 and is on node1.");
+    }
+
+    @Test
+    void putsTheRoleBackThatWasAskedFor() {
+        run("crm_resource", "-r", "server0", "-p", "target-role", "-v", "Started");
+        cluster.then(this::obedient);
+
+        assertThat(run("crm_resource", "--restart", "-r", "server0", "--timeout", "60"))
+                .isEqualTo(ExitCode.OK);
+
+        assertThat(roles).containsExactly("Stopped", "Started");
+    }
+
+    @Test
+    void leavesNothingStoppedWhereItDoesNotStopInTime() {
+        assertThat(run("crm_resource", "--restart", "-r", "server0", "--timeout", "1"))
+                .isEqualTo(ExitCode.TIMEOUT);
+
+        assertThat(terminal.err())
+                .contains("server0 was not stopped within the timeout", "crm_resource --why -r server0");
+        assertThat(role(cluster.snapshot().cib())).isEmpty();
+    }
+
+    @Test
+    void saysWhatToTypeForOneNode() {
+        assertThat(run("crm_resource", "--restart", "-r", "server0", "-N", "node1"))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(terminal.err()).contains("crm_resource --ban -r server0 -N NODE");
+    }
+
+    @Test
+    void expiredConstraintsCanBeClearedAlone() {
+        String rule = "<rsc_location id='%s' rsc='%s'><rule id='%s-r' score='-INFINITY'>"
+                + "<date_expression id='%s-e' operation='lt' end='%s'/></rule></rsc_location>";
+        for (String end : List.of("2020-01-01 00:00:00Z", "2999-01-01 00:00:00Z")) {
+            String id = "cli-ban-server0-on-node" + end.charAt(1);
+            String constraint = rule.formatted(id, "server0", id, id, end);
+            assertThat(run("cibadmin", "-C", "-o", "constraints", "-X", constraint))
+                    .isEqualTo(ExitCode.OK);
+        }
+
+        assertThat(run("crm_resource", "--clear", "--expired")).isEqualTo(ExitCode.OK);
+
+        assertThat(cluster.snapshot().cib().toString())
+                .contains("cli-ban-server0-on-node9")
+                .doesNotContain("cli-ban-server0-on-node0");
+        run("crm_resource", "--clear", "--expired", "-r", "server0");
+        assertThat(terminal.err()).contains("No expired constraint from --move or --ban refers to server0");
+        assertThat(run("crm_resource", "--clear")).isEqualTo(ExitCode.USAGE);
+    }
+}

@@ -1,0 +1,388 @@
+package org.systole.core.controller;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.core.model.Incarnation;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.Intent;
+import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.OptionCompatibility;
+import org.systole.core.state.Return;
+import org.systole.core.transition.Leftovers;
+import org.systole.core.transition.Walk;
+import org.systole.policy.Plan;
+
+/**
+ * Decides for the cluster while this node leads. What it decides depends on levels (the state, the view, the time),
+ * not on having seen events, so that a new leader misses nothing that happened while nobody led. One proposal of a
+ * kind is under way at a time; whatever becomes of it, the next look at the state decides what is still to do.
+ */
+final class Coordinator {
+    /** Within this time all nodes have seen a new member, and the parts of a split network have found each other. */
+    private static final long VIEWS_APART_MILLIS = 3000;
+
+    private final Knowledge known;
+    private final FencingDecisions fencing;
+    private final Unfencing unfencing;
+    private final Planning planning;
+    /** The newest life of each node that was in view here. */
+    private final SortedMap<NodeId, Incarnation> seen = new TreeMap<>();
+    /** Since when members are missing that joined while another node led, and were never in view here. */
+    private final SortedMap<NodeId, Long> missing = new TreeMap<>();
+
+    private final Absences absences;
+    private final MemberDeadlines deadlines;
+    private final Forgetting forgetting;
+    private final MissingAgentProbes missingAgents;
+    private final LockLimit lockLimit;
+    private final DateRuleTimer dateRules;
+    private final SortedSet<NodeId> membershipUnderWay = new TreeSet<>();
+    private boolean barrierUnderWay;
+    private boolean setBackUnderWay;
+    private boolean seedAsked;
+    private boolean intentsUnderWay;
+    private long coldStartEnds = -1;
+    private boolean inMajority;
+    private boolean wasInMajority;
+    /** When this node was in a majority again after it had lost it. */
+    private long regained = Long.MIN_VALUE;
+
+    private SortedSet<String> said = new TreeSet<>();
+    private ClusterState leftoversIn;
+    private List<String> leftovers = List.of();
+
+    Coordinator(Knowledge known) {
+        this.known = known;
+        this.fencing = new FencingDecisions(known);
+        this.unfencing = new Unfencing(known);
+        this.planning = new Planning(known);
+        this.absences = new Absences(known);
+        this.deadlines = new MemberDeadlines(known);
+        this.forgetting = new Forgetting(known);
+        this.missingAgents = new MissingAgentProbes(known);
+        this.lockLimit = new LockLimit(known);
+        this.dateRules = new DateRuleTimer(known);
+    }
+
+    Optional<Plan> plan() {
+        return known.coordinating() ? planning.current() : Optional.empty();
+    }
+
+    /** What blocks steps, and what stands in the way of fencing. What only waits is no problem. */
+    List<String> problems() {
+        if (!known.coordinating()) {
+            return List.of();
+        }
+        List<String> all = new ArrayList<>(fencing.problems());
+        known.state.nodes().values().stream()
+                .filter(absences::isWaitedFor)
+                .map(record -> record.node()
+                        + " is absent. During maintenance it is not fenced, and resources that it may run are not"
+                        + " started elsewhere; it will be declared lost when maintenance ends: crm_attribute -n"
+                        + " maintenance-mode -v false")
+                .forEach(all::add);
+        all.addAll(deadlines.problems());
+        all.addAll(leftovers());
+        if (!planning.trouble().isEmpty()) {
+            all.add(planning.trouble());
+        }
+        all.addAll(planning.blocked());
+        return all;
+    }
+
+    /** Asked after each event, of all resources. */
+    private List<String> leftovers() {
+        if (leftoversIn != known.state) {
+            leftoversIn = known.state;
+            leftovers = Leftovers.problems(known.state);
+        }
+        return leftovers;
+    }
+
+    void leadershipChanged() {
+        barrierUnderWay = false;
+        setBackUnderWay = false;
+        seedAsked = false;
+        intentsUnderWay = false;
+        membershipUnderWay.clear();
+        deadlines.reset();
+        planning.forget();
+        fencing.forget();
+        unfencing.forget();
+        forgetting.forget();
+        lockLimit.forget();
+        dateRules.forget();
+        Optional<NodeId> leader = known.leadership.leader();
+        String term = "leader of term " + known.leadership.term() + ": ";
+        known.effect(leader.map(l -> Effect.Say.info("SY-1012 " + term + l))
+                .orElseGet(() -> Effect.Say.debug(term + "none")));
+    }
+
+    /** The state moved on: tells operators what changed, once per cluster, because only the coordinator does. */
+    void advanced(ClusterState before) {
+        if (known.coordinating()) {
+            ClusterEvents.between(before, known.state, known.position, known.at())
+                    .forEach(e -> {
+                        known.effect(new Effect.Announce(e, true));
+                        known.effect(Telling.of(e, known.state.facts(), known.position.index()));
+                    });
+        }
+    }
+
+    void membersBehind(SortedSet<NodeId> members) {
+        deadlines.behind(members);
+    }
+
+    void seedFound(Element cib, String clusterId) {
+        if (known.coordinating() && !known.state.seeded()) {
+            known.submit(new Entry.Seed(clusterId, cib, known.settings.voters(), known.at()), s -> seedAsked = false);
+        }
+    }
+
+    void decide() {
+        coldStartEnds =
+                coldStartEnds < 0 ? known.nowMillis + known.settings.initdead().toMillis() : coldStartEnds;
+        boolean now = known.inMajority();
+        regained = now && !inMajority && wasInMajority ? known.nowMillis : regained;
+        inMajority = now;
+        wasInMajority |= now;
+        seen.putAll(known.view.members());
+        missing.keySet().removeAll(known.view.members().keySet());
+        if (!known.leadership.self() || !known.inMajority()) {
+            return;
+        }
+        if (!known.coordinating()) {
+            prove();
+        } else if (!known.state.seeded()) {
+            seed();
+        } else {
+            setTimeBack();
+            if (dateRules.synchronize()) {
+                reconcile();
+                planAndWalk();
+            }
+        }
+    }
+
+    private void prove() {
+        if (!barrierUnderWay) {
+            barrierUnderWay = true;
+            known.submit(
+                    new Entry.Barrier(known.leadership.term(), known.self(), known.at()), s -> barrierUnderWay = false);
+        }
+    }
+
+    /** What a wrong clock did to the log is undone as soon as every node knows how. */
+    private void setTimeBack() {
+        OptionalLong right = known.clock.setBackTo();
+        if (right.isPresent() && !setBackUnderWay && known.state.level() >= LogLevel.TIME) {
+            setBackUnderWay = true;
+            known.warn("SY-1305 the cluster time in the Raft log is " + (known.state.time() - right.getAsLong())
+                    + " s ahead of the nodes' clocks and is set back");
+            known.submit(
+                    new Entry.Barrier(term(), known.self(), right.getAsLong(), true), s -> setBackUnderWay = false);
+        }
+    }
+
+    private void seed() {
+        if (!seedAsked) {
+            seedAsked = true;
+            known.effect(new Effect.FindSeed());
+        }
+    }
+
+    /** Compares the recorded members with the view. */
+    private void reconcile() {
+        absences.look();
+        known.view.members().forEach((node, incarnation) -> {
+            NodeRecord record = known.state.node(node);
+            boolean other = !record.incarnation().filter(incarnation::equals).isPresent();
+            if (other && joinable(record, incarnation) || Return.isOpen(known.state, node, incarnation)) {
+                membership(node, new Entry.Joined(term(), node, incarnation, known.at()));
+            } else if (record.online() && isAnotherMachine(record, incarnation)) {
+                String why = "is absent, and another machine has started under its name";
+                membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
+            } else if (record.isLiving(incarnation)
+                    && record.idle()
+                    && planning.leaving().isTurn(node)) {
+                membership(node, new Entry.Drained(term(), node, incarnation, known.at()));
+            }
+        });
+        for (NodeRecord record : known.state.nodes().values()) {
+            if (!known.view.members().containsKey(record.node()) && giveUp(record)) {
+                String why = record.life() == Life.UNSEEN
+                        ? "was not seen within the startup timeout of "
+                                + known.settings.initdead().toSeconds() + " s"
+                        : Return.ABSENT;
+                membership(record.node(), new Entry.Lost(term(), record.node(), record.incarnation(), why, known.at()));
+            }
+        }
+        deadlines.check().forEach(this::loseRunningMember);
+    }
+
+    private void loseRunningMember(NodeId node, String why) {
+        membership(node, new Entry.Lost(term(), node, known.state.node(node).incarnation(), why, known.at(), true));
+    }
+
+    private long term() {
+        return known.leadership.term();
+    }
+
+    /** A view may be older than the record, and a boot that was declared dead never joins again. */
+    private static boolean joinable(NodeRecord record, Incarnation incarnation) {
+        boolean older = record.incarnation()
+                .filter(i -> i.uuid().equals(incarnation.uuid()) && i.counter() >= incarnation.counter())
+                .isPresent();
+        boolean nameInUse = record.life() != Life.DOWN && isAnotherMachine(record, incarnation);
+        return !older && !nameInUse && !incarnation.boot().equals(record.barredBoot());
+    }
+
+    private static boolean isAnotherMachine(NodeRecord record, Incarnation incarnation) {
+        return record.incarnation()
+                .filter(i -> !i.uuid().equals(incarnation.uuid()))
+                .isPresent();
+    }
+
+    /** A member is given up when it leaves the view; a node that has not joined, when the cold start is over. */
+    private boolean giveUp(NodeRecord record) {
+        boolean candidate = record.life() == Life.ONLINE || record.life() == Life.UNSEEN;
+        boolean expected = isExpected(record);
+        boolean over = known.nowMillis >= coldStartEnds;
+        return candidate
+                && (over || hasJoinedAndLeft(record))
+                && !expected
+                && !mayFollow()
+                && !absences.isWaitedFor(record)
+                && !absences.isBetweenLives(record);
+    }
+
+    /** Views change often during a cold start: a node that was in one before it could join has not failed. */
+    private boolean hasJoinedAndLeft(NodeRecord record) {
+        Incarnation last = seen.get(record.node());
+        return last != null && record.incarnation().isPresent() && !joinable(record, last);
+    }
+
+    /**
+     * Whether who is missing may just not be back: a network that was split for all comes together piece by piece, and
+     * the first pieces that make a majority must not fence the others.
+     */
+    private boolean mayFollow() {
+        // Beyond five nodes the pieces look for each other less often.
+        return known.nowMillis < regained + known.stretched(VIEWS_APART_MILLIS);
+    }
+
+    /**
+     * Whether the member came while another node led, and may just not have reached this node's view: views come to
+     * nodes at different times. One that was in view here, in that life or a later one, is really gone.
+     */
+    private boolean isExpected(NodeRecord record) {
+        if (record.life() != Life.ONLINE || record.incarnation().isEmpty()) {
+            return false;
+        }
+        Incarnation life = record.incarnation().get();
+        Incarnation newest = seen.get(record.node());
+        boolean gone = newest != null && newest.uuid().equals(life.uuid()) && newest.counter() >= life.counter();
+        long since = missing.computeIfAbsent(record.node(), n -> known.nowMillis);
+        return !gone && known.nowMillis - since < VIEWS_APART_MILLIS;
+    }
+
+    private void membership(NodeId node, Entry entry) {
+        boolean unsafe = entry instanceof Entry.Lost
+                && OptionCompatibility.wouldSkipFencing(known.state, known.state.node(node));
+        if (!unsafe && membershipUnderWay.add(node)) {
+            known.submit(entry, s -> {
+                membershipUnderWay.remove(node);
+                if (s.how() == Event.Submission.How.REFUSED) {
+                    known.warn("SY-1121 " + node + " cannot be added or removed: " + s.text());
+                }
+            });
+        }
+    }
+
+    private void planAndWalk() {
+        planning.ask();
+        if (!intentsUnderWay) {
+            begin(planning.next());
+        }
+        forgetting.decide(planning);
+        lockLimit.decide();
+        unfencing.decide();
+        fencing.decide(fences());
+    }
+
+    /** A plan has been made beside the controller. */
+    void planned(Event.Planned event) {
+        if (known.coordinating() && planning.made(event)) {
+            sayWaiting();
+            event.plan().ifPresent(missingAgents::planned);
+            forgetting.decide(planning);
+            if (!intentsUnderWay) {
+                begin(planning.intents());
+            }
+        }
+    }
+
+    private void begin(List<Intent> wanted) {
+        List<Intent> due = planning.announced(
+                wanted.stream().filter(i -> !unfencing.holds(i)).toList());
+        if (!due.isEmpty()) {
+            propose(due);
+        }
+    }
+
+    private void propose(List<Intent> intents) {
+        intentsUnderWay = true;
+        known.submit(new Entry.Intents(term(), intents, known.at(), known.position.index()), s -> {
+            intentsUnderWay = false;
+            planning.askAgain();
+        });
+    }
+
+    /**
+     * Nodes to be fenced now. A member that the plan wants fenced, because a stop failed there, is given up first;
+     * while nodes that were never seen may still turn up, they are waited for, not fenced.
+     */
+    private SortedMap<NodeId, Walk.Fence> fences() {
+        TreeMap<NodeId, Walk.Fence> due = new TreeMap<>(planning.fences());
+        due.forEach((node, fence) -> {
+            NodeRecord record = known.state.node(node);
+            if (record.online() && planning.unchanged(node)) {
+                loseRunningMember(node, "must be fenced: " + fence.reason());
+            }
+        });
+        due.keySet()
+                .removeIf(n -> known.state.node(n).life() != Life.UNCLEAN || absences.isBack(n) || hasBootedAnew(n));
+        return due;
+    }
+
+    /** Its machine went down meanwhile, and it is about to be taken in: an order would hit the new boot. */
+    private boolean hasBootedAnew(NodeId node) {
+        NodeRecord record = known.state.node(node);
+        Incarnation present = known.view.members().get(node);
+        return present != null
+                && joinable(record, present)
+                && record.incarnation()
+                        .filter(i -> !i.boot().equals(present.boot()))
+                        .isPresent();
+    }
+
+    private void sayWaiting() {
+        planning.waiting().forEach(w -> known.effect(new Effect.Say(Effect.Say.Level.DEBUG, w)));
+        List<String> now = problems();
+        now.stream()
+                .filter(p -> !said.contains(p))
+                .forEach(p -> known.effect(new Effect.Say(Effect.Say.Level.INFO, "SY-1010 " + p)));
+        said = new TreeSet<>(now);
+    }
+}

@@ -1,0 +1,166 @@
+package org.systole.core.controller;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.Position;
+import org.systole.core.model.View;
+import org.systole.core.model.Votes;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.NodeRecord;
+
+/**
+ * What the controller has been told so far, and the effects it has decided on in the present step. Owned by the
+ * controller's thread; its parts read and write it in turn.
+ */
+final class Knowledge {
+    final ControllerSettings settings;
+    final Brain brain;
+    final ClusterClock clock;
+    Incarnation incarnation;
+    ClusterState state = ClusterState.empty();
+    Position position = Position.NONE;
+    View view = new View(0, new TreeMap<>());
+    Leadership leadership = Leadership.NONE;
+    boolean logUsable = true;
+    /** Monotonic time of the present event. */
+    long nowMillis;
+    /** Wall time of the present event. */
+    long wallSeconds;
+
+    private final List<Effect> effects = new ArrayList<>();
+    private final Map<Long, TicketHolder> tickets = new TreeMap<>();
+    private long lastTicket;
+
+    /** Told what came of a submission. */
+    interface TicketHolder {
+        void settled(Event.Submission submission);
+    }
+
+    Knowledge(ControllerSettings settings, Brain brain, Incarnation incarnation) {
+        this.settings = settings;
+        this.brain = brain;
+        this.clock = new ClusterClock(settings.self());
+        this.incarnation = incarnation;
+    }
+
+    NodeId self() {
+        return settings.self();
+    }
+
+    NodeRecord me() {
+        return state.node(self());
+    }
+
+    /** Takes in what the clocks say. */
+    void followClocks() {
+        clock.follow(nowMillis, wallSeconds, view.members().keySet(), voters().size(), state.time());
+    }
+
+    /** Cluster time in seconds: never behind what the log has seen. */
+    long at() {
+        followClocks();
+        return clock.seconds();
+    }
+
+    SortedSet<NodeId> present() {
+        return new TreeSet<>(view.members().keySet());
+    }
+
+    boolean inMajority() {
+        return logUsable && presentVoters() >= majority();
+    }
+
+    /** Whether the view would have a majority also without these. */
+    boolean inMajorityWithout(Set<NodeId> members) {
+        return presentVoters() - voters().stream().filter(members::contains).count() >= majority();
+    }
+
+    private int presentVoters() {
+        int present = 0;
+        for (NodeId voter : voters()) {
+            present += view.members().containsKey(voter) ? 1 : 0;
+        }
+        return present;
+    }
+
+    Votes votes() {
+        return new Votes(presentVoters(), voters().size());
+    }
+
+    /** Whose votes count: the one place that says so. */
+    Collection<NodeId> voters() {
+        return state.roll().called() ? state.roll().voters() : settings.voters();
+    }
+
+    /** A time that is made for five nodes, longer in proportion where there are more. */
+    long stretched(long millis) {
+        return millis * Math.max(5, voters().size()) / 5;
+    }
+
+    /** How many of them make a majority. */
+    int majority() {
+        return votes().needed();
+    }
+
+    /** In a majority that follows a leader which proved itself in its term. */
+    boolean quorate() {
+        return inMajority()
+                && leadership.leader().isPresent()
+                && view.members().containsKey(leadership.leader().get())
+                && state.coordinatorTerm() == leadership.term()
+                && state.seeded();
+    }
+
+    /** Whether all services of the cluster are to be left alone. */
+    boolean inMaintenance() {
+        return state.options().maintenance();
+    }
+
+    /** Whether this node is the coordinator: it leads, and its barrier of this term is applied. */
+    boolean coordinating() {
+        return leadership.self()
+                && state.coordinatorTerm() == leadership.term()
+                && state.coordinator().filter(self()::equals).isPresent();
+    }
+
+    void effect(Effect effect) {
+        effects.add(effect);
+    }
+
+    void info(String text) {
+        effects.add(Effect.Say.info(text));
+    }
+
+    void warn(String text) {
+        effects.add(Effect.Say.warn(text));
+    }
+
+    void submit(Entry entry, TicketHolder holder) {
+        long ticket = ++lastTicket;
+        tickets.put(ticket, holder);
+        effects.add(new Effect.Submit(ticket, entry));
+    }
+
+    void settled(long ticket, Event.Submission submission) {
+        TicketHolder holder = tickets.remove(ticket);
+        if (holder != null) {
+            holder.settled(submission);
+        }
+    }
+
+    List<Effect> takeEffects() {
+        List<Effect> taken = List.copyOf(effects);
+        effects.clear();
+        return taken;
+    }
+}

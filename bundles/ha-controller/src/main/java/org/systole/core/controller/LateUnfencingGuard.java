@@ -1,0 +1,75 @@
+package org.systole.core.controller;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.systole.api.model.NodeId;
+import org.systole.core.fencing.config.FencingDeviceCache;
+import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.fencing.config.FencingTopology.Level;
+import org.systole.core.fencing.config.FencingTopology.Levels;
+import org.systole.core.state.Fencing;
+import org.systole.core.state.InterruptedUnfencings;
+import org.systole.core.state.Life;
+import org.systole.core.state.NodeRecord;
+
+/**
+ * Keeps fabric devices from fencing a node that a late {@code on} could connect again, with its services still running.
+ * A power device or the watchdog has to do it, or an operator has to confirm.
+ */
+final class LateUnfencingGuard {
+    private final Knowledge known;
+    private final UnfencingDevices unfencing;
+    private final FencingDeviceCache devices = new FencingDeviceCache();
+
+    LateUnfencingGuard(Knowledge known, UnfencingDevices unfencing) {
+        this.known = known;
+        this.unfencing = unfencing;
+    }
+
+    /** The levels whose effect no late order can undo. */
+    Levels usable(NodeId target, Levels levels) {
+        Optional<Fencing> open = InterruptedUnfencings.of(known.state).stream()
+                .filter(attempt -> attempt.target().equals(target) && mayStillBeSent(attempt))
+                .findFirst();
+        if (open.isEmpty() || known.state.node(target).idle()) {
+            return levels;
+        }
+        List<Level> usable = levels.levels().stream()
+                .filter(level -> level.devices().stream().anyMatch(device -> cutsPower(device, open.get())))
+                .toList();
+        List<String> reasons = new ArrayList<>(levels.unusable());
+        if (usable.size() < levels.levels().size()) {
+            reasons.add("fabric devices are not used, because " + open.get().executor()
+                    + " may still send an earlier command to unfence " + target);
+        }
+        return new Levels(usable, reasons);
+    }
+
+    private boolean mayStillBeSent(Fencing attempt) {
+        NodeRecord executor = known.state.node(attempt.executor());
+        if (executor.online() && known.view.members().containsKey(executor.node())) {
+            // It runs, so it cancels the command, or the command times out.
+            return (known.at() - attempt.ended()) * 1000 <= attempt.order().timeoutMillis();
+        }
+        boolean left = executor.incarnation().filter(executor::drained).isPresent();
+        return !left && !(executor.life() == Life.DOWN && lostPowerAfter(attempt));
+    }
+
+    private boolean lostPowerAfter(Fencing attempt) {
+        return known.state.fencingHistory().stream()
+                .filter(later -> later.id().compareTo(attempt.id()) > 0 && later.cuts())
+                .filter(later -> later.target().equals(attempt.executor()))
+                .filter(later -> later.outcome() == Fencing.Outcome.CONFIRMED)
+                .flatMap(later -> later.devices().stream())
+                .anyMatch(id -> id.equals(NodeRecord.WATCHDOG_DEVICE)
+                        || devices.of(known.state)
+                                .device(id)
+                                .filter(device -> cutsPower(device, attempt))
+                                .isPresent());
+    }
+
+    private boolean cutsPower(Device device, Fencing attempt) {
+        return !device.isFabric(unfencing.traits(device)) && !attempt.devices().contains(device.id());
+    }
+}

@@ -1,0 +1,202 @@
+package org.systole.core.controller;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.cib.change.NodesChange;
+import org.systole.cib.change.NodesChange.Pace;
+import org.systole.cib.change.NodesChange.Replace;
+import org.systole.cib.change.NodesChange.Witness;
+import org.systole.core.controller.Event.Submission;
+import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.fencing.config.FencingTopology;
+import org.systole.core.request.Verb;
+import org.systole.core.state.Belonging;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.NodesChanges;
+
+/**
+ * Nodes that come and go. The state says at once which nodes there are; whose votes count follows here, one node at a
+ * time: of one that was added when it is there and has said what it offers, so that it has the log.
+ */
+final class NodeChanges {
+    private static final String EARLIER =
+            "a node runs an earlier version that does not support adding or removing nodes; update all"
+                    + " nodes first";
+
+    private final Knowledge known;
+    private long changesIn = -1;
+
+    NodeChanges(Knowledge known) {
+        this.known = known;
+    }
+
+    /** Only on the coordinator. */
+    void add(long ticket, Verb.AddNode verb) {
+        afterRollCall(ticket, () -> {
+            boolean covered = covers(known.state, verb.node());
+            Entry entry =
+                    new Entry.AddNode(verb.node(), verb.addresses(), !covered, verb.user(), verb.client(), known.at());
+            put(ticket, entry, verb.node() + " may join" + (covered ? "" : uncovered(verb.node())));
+        });
+    }
+
+    private static boolean covers(ClusterState state, NodeId node) {
+        return !state.fencingEnabled()
+                || !FencingTopology.of(FencingDevices.of(state), state.fencing().reports())
+                        .of(node)
+                        .levels()
+                        .isEmpty();
+    }
+
+    /** Only on the coordinator. */
+    void remove(long ticket, Verb.RemoveNode verb) {
+        Optional<String> refusal = known.view.members().containsKey(verb.node())
+                ? Optional.of(verb.node() + " is still a member; drain it first: systole drain " + verb.node())
+                : Belonging.mustStay(known.state, verb.node());
+        if (refusal.isPresent()) {
+            known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, refusal.get()));
+            return;
+        }
+        afterRollCall(
+                ticket,
+                () -> put(
+                        ticket,
+                        new Entry.RemoveNode(verb.node(), verb.user(), verb.client(), known.at()),
+                        verb.node() + " was removed from the cluster"));
+    }
+
+    /** Only on the coordinator. */
+    void change(long ticket, Verb.ChangeNodes verb) {
+        if (known.state.level() < LogLevel.NODES_CHANGE) {
+            known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, EARLIER));
+            return;
+        }
+        Optional<String> refusal = leaving(verb.change())
+                .filter(known.view.members()::containsKey)
+                .map(node -> node + " is still a member; drain it first: systole drain " + node)
+                .or(() -> NodesChanges.refusal(known.state, verb.change()));
+        if (refusal.isPresent()) {
+            known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, refusal.get()));
+            return;
+        }
+        if (verb.change() instanceof Pace pace) {
+            pace(ticket, verb, pace);
+            return;
+        }
+        afterRollCall(ticket, () -> {
+            boolean covered = !(verb.change() instanceof Replace replace) || isCovered(replace, verb);
+            NodesChange change = covered ? verb.change() : ((Replace) verb.change()).inStandby();
+            put(ticket, entry(verb, change), verb.change().sentence() + (covered ? "" : uncovered(change)));
+        });
+    }
+
+    private void pace(long ticket, Verb.ChangeNodes verb, Pace pace) {
+        ClusterState next = NodesChanges.made(known.state, entry(verb, pace));
+        String tooShort = next.nodes().keySet().stream()
+                .map(node -> NodesChanges.certainlyOffMillis(next, node))
+                .flatMapToLong(OptionalLong::stream)
+                .mapToObj(Duration::ofMillis)
+                .filter(needed -> SelfFencing.isCountedOn(next)
+                        && SelfFencing.waited(next, needed).compareTo(needed) < 0)
+                .max(Duration::compareTo)
+                .map(needed -> "; watchdog fencing is not used until stonith-watchdog-timeout is " + needed.toSeconds()
+                        + " s or more")
+                .orElse("");
+        put(ticket, entry(verb, pace), pace.sentence() + tooShort);
+    }
+
+    /** Who has to be certainly down for it. */
+    private static Optional<NodeId> leaving(NodesChange change) {
+        return change instanceof Replace replace
+                ? Optional.of(replace.old())
+                : change instanceof Witness witness ? Optional.of(witness.node()) : Optional.empty();
+    }
+
+    private Entry.ChangeNodes entry(Verb.ChangeNodes verb, NodesChange change) {
+        return new Entry.ChangeNodes(change, verb.user(), verb.client(), known.at());
+    }
+
+    /** One that is a node already stays as it is. */
+    private boolean isCovered(Replace change, Verb.ChangeNodes verb) {
+        return change.addresses().isEmpty()
+                || covers(NodesChanges.made(known.state, entry(verb, change)), change.next());
+    }
+
+    private static String uncovered(NodesChange change) {
+        return uncovered(((Replace) change).next());
+    }
+
+    private static String uncovered(NodeId node) {
+        return "; it runs no resources until a fence device covers it and you run 'systole online " + node + "'";
+    }
+
+    /** The first time, the log is told whose votes count: until then the settings of each node say it. */
+    private void afterRollCall(long ticket, Runnable next) {
+        if (known.state.level() < LogLevel.VOTERS) {
+            known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, EARLIER));
+        } else if (known.state.roll().called()) {
+            next.run();
+        } else {
+            count(known.state.nodes().keySet(), said -> {
+                if (said.how() == How.ACCEPTED) {
+                    next.run();
+                } else {
+                    known.effect(new Effect.Reply(ticket, Requests.answer(said, "")));
+                }
+            });
+        }
+    }
+
+    private void count(java.util.Set<NodeId> voters, java.util.function.Consumer<Submission> then) {
+        changesIn = known.leadership.term();
+        known.submit(new Entry.Voters(known.leadership.term(), new TreeSet<>(voters), known.at()), said -> {
+            changesIn = -1;
+            then.accept(said);
+        });
+    }
+
+    private void put(long ticket, Entry entry, String sentence) {
+        known.submit(entry, said -> known.effect(new Effect.Reply(ticket, Requests.answer(said, sentence))));
+    }
+
+    /** Has those vote that belong to the cluster. */
+    void decide() {
+        SortedSet<NodeId> voters = known.state.roll().voters();
+        if (!known.coordinating() || voters.isEmpty() || changesIn == known.leadership.term()) {
+            return;
+        }
+        TreeSet<NodeId> next = new TreeSet<>(voters);
+        Optional<NodeId> gone =
+                voters.stream().filter(n -> !known.state.nodes().containsKey(n)).findFirst();
+        Optional<NodeId> come = known.state.nodes().values().stream()
+                .filter(n -> !voters.contains(n.node()) && isThere(n))
+                .map(NodeRecord::node)
+                .findFirst();
+        if (gone.isPresent()) {
+            next.remove(gone.get());
+        } else if (come.isPresent()) {
+            next.add(come.get());
+        } else {
+            return;
+        }
+        count(next, said -> {
+            if (said.how() != How.ACCEPTED) {
+                known.info("SY-1017 cannot change the voters to " + next + " yet: " + said.text());
+            }
+        });
+    }
+
+    private boolean isThere(NodeRecord node) {
+        return known.view.members().containsKey(node.node())
+                && node.online()
+                && !node.agents().isEmpty();
+    }
+}

@@ -1,0 +1,112 @@
+package org.systole.core.controller;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.state.Demand;
+import org.systole.core.state.Entry;
+import org.systole.core.state.FencingOrder;
+import org.systole.core.state.Intent;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.SwitchedOn;
+
+/**
+ * Some devices, such as those that take a node's access to storage away, have to give it back when the node joins, and
+ * again when they are added or changed. Until they have, nothing starts there.
+ */
+final class Unfencing {
+    private final Knowledge known;
+    private final UnfencingDevices devices;
+    private final SortedSet<NodeId> underWay = new TreeSet<>();
+
+    Unfencing(Knowledge known) {
+        this.known = known;
+        this.devices = new UnfencingDevices(known);
+    }
+
+    void forget() {
+        underWay.clear();
+    }
+
+    /** Has nodes switched on that need it. */
+    void decide() {
+        for (NodeRecord node : known.state.nodes().values()) {
+            Optional<Demand> demand = known.state.fencing().demand(node.node());
+            if (needs(node) && demand.isEmpty() && !mayStillUseStorage(node)) {
+                submit(
+                        node,
+                        new Entry.FenceRequest(
+                                node.node(), FencingOrder.ON, Demand.cluster(known.self()), reason(node), known.at()));
+            } else if (node.online() && isSettled(node, demand)) {
+                List<String> all = devices.of(node).stream().map(Device::id).toList();
+                Optional<String> words = Optional.of(SwitchedOn.words(known.state, all));
+                submit(node, new Entry.SetAttribute(node.node(), SwitchedOn.DEVICES, words, known.at()));
+            }
+        }
+    }
+
+    /**
+     * A node that was fenced or confirmed down before it ever joined has no recorded boot, so it may come without
+     * having rebooted. A node is therefore unfenced only when it certainly runs nothing that another node has.
+     */
+    private boolean mayStillUseStorage(NodeRecord node) {
+        return known.state.nodes().values().stream()
+                .filter(other -> !other.node().equals(node.node()))
+                .flatMap(other -> other.resources().entrySet().stream())
+                .filter(held -> !held.getValue().certainlyInactive())
+                .map(Map.Entry::getKey)
+                .anyMatch(id -> known.state.facts().exclusive(id) && !node.certainlyInactive(id));
+    }
+
+    private void submit(NodeRecord node, Entry entry) {
+        if (underWay.add(node.node())) {
+            known.submit(entry, s -> underWay.remove(node.node()));
+        }
+    }
+
+    private static String reason(NodeRecord node) {
+        return node.attributes().containsKey(NodeRecord.UNFENCED)
+                ? "its fence devices were changed and must unfence it again"
+                : "it joined, and its fence devices must unfence it";
+    }
+
+    /**
+     * Whether the devices as they are now are to be written down without being asked: an earlier version had them
+     * switch the node on, or those that were to do it are gone.
+     */
+    private boolean isSettled(NodeRecord node, Optional<Demand> demand) {
+        if (known.state.level() < LogLevel.SWITCHED_ON_BY
+                || known.state.fencings().containsKey(node.node())) {
+            return false;
+        }
+        boolean vain = demand.filter(d -> !d.cuts() && d.byCluster()).isPresent();
+        boolean before = demand.isEmpty()
+                && node.attributes().containsKey(NodeRecord.UNFENCED)
+                && !devices.remembers(node)
+                && !devices.of(node).isEmpty();
+        return before || vain && devices.lacking(node).isEmpty();
+    }
+
+    /** Why an operator's order is refused: it would unfence a node that is seen running in the boot that was fenced. */
+    static Optional<String> refusal(Knowledge known, NodeId node, String how) {
+        return Optional.ofNullable(known.view.members().get(node))
+                .filter(life -> how.equals(FencingOrder.ON))
+                .filter(life -> life.boot().equals(known.state.node(node).barredBoot()))
+                .map(life -> node + " was fenced and has not rebooted since, so it may still use what other nodes have"
+                        + " taken over; reboot it before it is unfenced");
+    }
+
+    /** Whether the intent has to wait until its node was switched on. */
+    boolean holds(Intent intent) {
+        return intent.activates() && needs(known.state.node(intent.node()));
+    }
+
+    private boolean needs(NodeRecord node) {
+        return node.online() && !devices.lacking(node).isEmpty();
+    }
+}

@@ -1,0 +1,94 @@
+package org.systole.core.controller;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import org.systole.api.fencing.FencingDriver.Trait;
+import org.systole.api.model.NodeId;
+import org.systole.core.fencing.config.FencingDeviceCache;
+import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.fencing.config.FencingTopology;
+import org.systole.core.state.DeviceReports;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.SwitchedOn;
+
+/** The devices that have to switch a node on before anything starts there. */
+final class UnfencingDevices {
+    private final Knowledge known;
+    private final FencingDeviceCache cache = new FencingDeviceCache();
+    private SortedMap<NodeId, NodeRecord> offering;
+    private List<String> types;
+
+    UnfencingDevices(Knowledge known) {
+        this.known = known;
+    }
+
+    /**
+     * Those that cover the node and unfence, by their driver or by {@code provides}. Where there is none and a resource
+     * requires unfencing, the node's first fencing level does it.
+     */
+    List<Device> of(NodeRecord node) {
+        if (!known.state.fencingEnabled() || node.witness()) {
+            return List.of();
+        }
+        FencingDevices devices = cache.of(known.state);
+        DeviceReports reports = known.state.fencing().reports();
+        List<Device> unfencing = devices.all().stream().anyMatch(this::unfences)
+                ? devices.covering(node.node(), reports).stream()
+                        .filter(this::unfences)
+                        .toList()
+                : List.of();
+        if (!unfencing.isEmpty() || !devices.view().requiresUnfencing()) {
+            return unfencing;
+        }
+        return FencingTopology.of(devices, reports).of(node.node()).levels().stream()
+                .findFirst()
+                .map(FencingTopology.Level::devices)
+                .orElse(List.of());
+    }
+
+    private boolean unfences(Device device) {
+        if (offering != known.state.nodes()) {
+            offering = known.state.nodes();
+            types = offering.values().stream()
+                    .flatMap(n -> n.offered(NodeRecord.UNFENCES).stream())
+                    .toList();
+        }
+        return device.providesUnfencing() || types.contains(device.type());
+    }
+
+    /** The traits that nodes have reported for the device's driver. */
+    Set<Trait> traits(Device device) {
+        Set<Trait> traits = new TreeSet<>();
+        for (NodeRecord node : known.state.nodes().values()) {
+            if (node.agents().contains(NodeRecord.UNFENCES + device.type())) {
+                traits.add(Trait.UNFENCES);
+            }
+            if (node.agents().contains(NodeRecord.ON_TARGET + device.type())) {
+                traits.add(Trait.ON_TARGET);
+            }
+        }
+        return traits;
+    }
+
+    /** Those of them that have not switched the node on in this boot, or were changed since. */
+    List<Device> lacking(NodeRecord node) {
+        if (!node.attributes().containsKey(NodeRecord.UNFENCED)) {
+            return of(node);
+        }
+        return remembers(node)
+                ? of(node).stream()
+                        .filter(d -> !SwitchedOn.by(known.state, node, d.id()))
+                        .toList()
+                : List.of();
+    }
+
+    /** Whether it is written down which devices switched the node on; earlier versions do not do that. */
+    boolean remembers(NodeRecord node) {
+        return known.state.level() >= LogLevel.SWITCHED_ON_BY
+                && node.attributes().containsKey(SwitchedOn.DEVICES);
+    }
+}

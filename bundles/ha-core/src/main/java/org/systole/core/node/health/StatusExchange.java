@@ -1,0 +1,256 @@
+package org.systole.core.node.health;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.api.model.NodeId;
+import org.systole.core.controller.Event;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Leadership;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.thread.EssentialThread;
+
+/**
+ * Each member regularly reports its progress and its problems to the leader, which answers with the problems of all.
+ * So the leader learns who does not keep up, and every node shows the problems of every other. An answer also
+ * confirms that the member is not lost, which its watchdog depends on. Thread-safe.
+ */
+public final class StatusExchange implements AutoCloseable {
+    static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /** With the interval and the time for the log's answer, this stays within the watchdog's margin. */
+    private static final Duration CONFIRM_WITHIN = Duration.ofMillis(800);
+
+    private static final Logger log = LoggerFactory.getLogger(StatusExchange.class);
+
+    private final Supplier<NodeSnapshot> now;
+    private final LongSupplier appliedIndex;
+    private final Supplier<List<String>> ownProblems;
+    private final BiFunction<NodeId, byte[], CompletableFuture<byte[]>> ask;
+    private final Consumer<Event> controller;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-status"));
+    private final SortedMap<NodeId, List<String>> remoteProblems = new TreeMap<>();
+    private MemberProgress progress = new MemberProgress();
+    private ReportAges ages = new ReportAges();
+    private volatile CompletableFuture<?> lastAnswer = CompletableFuture.completedFuture(null);
+    private Leadership leadership = Leadership.NONE;
+    private NodeSnapshot previous;
+    private volatile int roundsWithoutStep;
+    private int roundsWithoutAnswer;
+    private boolean anyBehind;
+
+    /**
+     * @param ownProblems those of this node that its controller does not know of
+     * @param ask sends a report to the leader
+     */
+    public StatusExchange(
+            Supplier<NodeSnapshot> now,
+            LongSupplier appliedIndex,
+            Supplier<List<String>> ownProblems,
+            BiFunction<NodeId, byte[], CompletableFuture<byte[]>> ask,
+            Consumer<Event> controller) {
+        this.now = now;
+        this.appliedIndex = appliedIndex;
+        this.ownProblems = ownProblems;
+        this.ask = ask;
+        this.controller = controller;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    public // it ends with the executor
+    void start() {
+        timer.scheduleWithFixedDelay(
+                this::guardedRound, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** An exception would cancel all later rounds. */
+    @SuppressWarnings("FutureReturnValueIgnored") // it ends with the executor
+    private void guardedRound() {
+        try {
+            timer.schedule(this::checkContact, CONFIRM_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+            round();
+        } catch (RejectedExecutionException e) {
+            log.debug("The status exchange is closed.");
+        } catch (RuntimeException e) {
+            log.error("SY-1306 Cannot exchange the status with the other nodes; retrying.", e);
+        }
+    }
+
+    void round() {
+        NodeSnapshot snapshot = now.get();
+        follow(snapshot);
+        lastAnswer = CompletableFuture.completedFuture(null);
+        if (snapshot.leadership().self()) {
+            checkMembers(snapshot).ifPresent(controller);
+        } else {
+            snapshot.leadership()
+                    .leader()
+                    .filter(leader -> exchangesStatus(snapshot.state().node(leader)))
+                    .ifPresent(leader -> reportTo(leader, snapshot));
+        }
+    }
+
+    /** Tells the controller of the members with which this round has not confirmed a contact. */
+    void checkContact() {
+        NodeSnapshot snapshot = now.get();
+        SortedSet<NodeId> unconfirmed = silentMembers();
+        if (!lastAnswer.isDone() || lastAnswer.isCompletedExceptionally()) {
+            unconfirmed.addAll(snapshot.view().members().keySet());
+            unconfirmed.remove(snapshot.self());
+        }
+        if (!unconfirmed.isEmpty()) {
+            controller.accept(new Event.OutOfTouch(unconfirmed));
+        }
+    }
+
+    private synchronized SortedSet<NodeId> silentMembers() {
+        return ages.silent();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each step of the controller, even a tick, makes a new snapshot
+    private synchronized void follow(NodeSnapshot snapshot) {
+        roundsWithoutStep = snapshot == previous ? roundsWithoutStep + 1 : 0;
+        previous = snapshot;
+        if (!snapshot.leadership().equals(leadership)) {
+            leadership = snapshot.leadership();
+            progress = new MemberProgress();
+            ages = new ReportAges();
+            remoteProblems.clear();
+            roundsWithoutAnswer = 0;
+        }
+    }
+
+    private static boolean exchangesStatus(NodeRecord node) {
+        return node.level() >= LogLevel.STATUS_REPORTS && !node.agents().isEmpty();
+    }
+
+    private synchronized Optional<Event> checkMembers(NodeSnapshot snapshot) {
+        SortedMap<NodeId, Incarnation> expected = new TreeMap<>(snapshot.view().members());
+        expected.remove(snapshot.self());
+        remoteProblems.keySet().retainAll(expected.keySet());
+        expected.keySet().removeIf(node -> !exchangesStatus(snapshot.state().node(node)));
+        ages.nextRound(expected.keySet());
+        SortedSet<NodeId> behind = progress.nextRound(expected);
+        boolean news = anyBehind || !behind.isEmpty();
+        anyBehind = !behind.isEmpty();
+        return news ? Optional.of(new Event.MembersBehind(behind)) : Optional.empty();
+    }
+
+    private void reportTo(NodeId leader, NodeSnapshot snapshot) {
+        synchronized (this) {
+            roundsWithoutAnswer++;
+        }
+        StatusReport report = new StatusReport(appliedIndex.getAsLong(), problemsOfThisNode(snapshot));
+        lastAnswer = ask.apply(leader, report.encode())
+                .thenAccept(answer -> answered(snapshot.leadership(), StatusReport.decode(answer)));
+    }
+
+    private SortedMap<NodeId, List<String>> problemsOfThisNode(NodeSnapshot snapshot) {
+        List<String> all = Stream.concat(localProblems().stream(), snapshot.problems().stream())
+                .toList();
+        return new TreeMap<>(Map.of(snapshot.self(), all));
+    }
+
+    private List<String> localProblems() {
+        List<String> all = new ArrayList<>(ownProblems.get());
+        if (roundsWithoutStep >= MemberProgress.MAX_ROUNDS) {
+            all.add("the controller has been blocked for several seconds, so this node does nothing");
+        }
+        return all;
+    }
+
+    private synchronized void answered(Leadership asked, StatusReport answer) {
+        if (asked.equals(leadership)) {
+            roundsWithoutAnswer = 0;
+            remoteProblems.clear();
+            remoteProblems.putAll(answer.problems());
+        }
+    }
+
+    /** Takes a member's report and answers it. Refuses if this node does not lead, or cannot confirm the member. */
+    public CompletableFuture<byte[]> answer(NodeId member, byte[] question) {
+        NodeSnapshot snapshot = now.get();
+        if (!snapshot.leadership().self()) {
+            return CompletableFuture.failedFuture(new IllegalStateException(snapshot.self() + " is not the leader"));
+        }
+        StatusReport report = StatusReport.decode(question);
+        SortedMap<NodeId, List<String>> all = problemsOfThisNode(snapshot);
+        long leaderIndex = appliedIndex.getAsLong();
+        synchronized (this) {
+            ages.reported(member);
+            progress.reported(member, report.appliedIndex(), leaderIndex);
+            remoteProblems.put(member, report.problems().getOrDefault(member, List.of()));
+            all.putAll(remoteProblems);
+        }
+        if (snapshot.state().node(member).life() == Life.UNCLEAN || !hearsMajority(snapshot)) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException(snapshot.self() + " cannot confirm that " + member + " is a member"));
+        }
+        all.remove(member);
+        return CompletableFuture.completedFuture(new StatusReport(leaderIndex, all).encode());
+    }
+
+    /** Otherwise the rest may have elected another leader, which this one has not learned of. */
+    private boolean hearsMajority(NodeSnapshot snapshot) {
+        return silentMembers().size() <= snapshot.votes().margin();
+    }
+
+    /** This node's own problems, followed by those of other nodes that it does not have itself. */
+    public List<String> problems(NodeSnapshot snapshot) {
+        List<String> all = localProblems();
+        if (snapshot.quorate() && !hasJoined(snapshot)) {
+            all.add(snapshot.self() + " has not joined the cluster yet, so this status may be out of date");
+        }
+        Map<String, List<String>> nodesByText = new LinkedHashMap<>();
+        synchronized (this) {
+            if (!snapshot.leadership().equals(leadership)) {
+                return all;
+            }
+            if (roundsWithoutAnswer >= MemberProgress.MAX_ROUNDS) {
+                all.add("the coordinator " + leadership.leader().orElseThrow() + " does not respond to "
+                        + snapshot.self() + ", so this status may be out of date");
+            }
+            remoteProblems.forEach((node, texts) -> texts.stream()
+                    .filter(text -> snapshot.view().members().containsKey(node))
+                    .filter(text -> !all.contains(text) && !snapshot.problems().contains(text))
+                    .forEach(text -> nodesByText
+                            .computeIfAbsent(text, key -> new ArrayList<>())
+                            .add(node.value())));
+        }
+        nodesByText.forEach((text, nodes) -> all.add("reported by " + String.join(", ", nodes) + ": " + text));
+        return all;
+    }
+
+    /** Until then the state can be the one that the node had on its disk when it started. */
+    private static boolean hasJoined(NodeSnapshot snapshot) {
+        Incarnation present = snapshot.view().members().get(snapshot.self());
+        return snapshot.state().node(snapshot.self()).incarnation().equals(Optional.ofNullable(present));
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

@@ -1,0 +1,75 @@
+package org.systole.core.node.membership;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.cib.change.NodesChange.Replace;
+import org.systole.core.command.Invitations;
+import org.systole.core.joining.Reception;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
+import org.systole.core.settings.NodeSettings;
+import org.systole.core.settings.NodeSettings.Transport;
+import org.systole.core.state.LogLevel;
+import org.systole.core.transport.Ports;
+
+/** Lets machines join at this node, one at a time. */
+public final class Hosting implements Invitations, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Hosting.class);
+
+    private final NodeSettings settings;
+    private final Supplier<NodeSnapshot> now;
+    private final BiFunction<Verb, Duration, CompletableFuture<Answer>> submit;
+    private Optional<Reception> open = Optional.empty();
+
+    public Hosting(
+            NodeSettings settings,
+            Supplier<NodeSnapshot> now,
+            BiFunction<Verb, Duration, CompletableFuture<Answer>> submit) {
+        this.settings = settings;
+        this.now = now;
+        this.submit = submit;
+    }
+
+    @Override
+    public synchronized String invite(Duration valid, Optional<Replace> place) throws Refused {
+        if (!now.get().quorate()) {
+            throw new Refused("this node has no quorum, so the cluster cannot add a node");
+        }
+        if (now.get().state().level() < LogLevel.VOTERS) {
+            throw new Refused(
+                    "a node runs an earlier version that does not support adding nodes; update all nodes first");
+        }
+        close();
+        Transport transport = settings.transport();
+        try {
+            Reception reception = Reception.open(
+                    new Welcome(settings, now, submit, place),
+                    transport.bindAddress(),
+                    transport.port() + Ports.JOINING,
+                    valid);
+            open = Optional.of(reception);
+            return reception.token().text();
+        } catch (IOException e) {
+            throw new Refused(e.getMessage());
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        open.ifPresent(reception -> {
+            try {
+                reception.close();
+            } catch (IOException e) {
+                log.debug("cannot close an invitation", e);
+            }
+        });
+        open = Optional.empty();
+    }
+}

@@ -1,0 +1,165 @@
+package org.systole.core.node.operation;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.systole.api.model.NodeId;
+import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
+
+/**
+ * Node attributes as the agents of this node set them. Each is put to the cluster until it is written, however long
+ * nobody leads; what is said meanwhile takes its place, and is seen here at once. One request at a time is on its way
+ * for an attribute, so that the newest value is written last.
+ */
+public final class AgentAttributes implements AutoCloseable {
+    /** What an agent waits for the cluster at most, while there is one. */
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private static final Duration TRY = Duration.ofSeconds(30);
+
+    /** What is said of another node is soon out of date. */
+    private static final Duration TRY_OF_OTHERS = Duration.ofSeconds(5);
+
+    private static final Duration AGAIN = Duration.ofMillis(200);
+
+    /** How long a written value is shown if the log of this node does not come to it; somebody may have changed it. */
+    private static final long SHOWN_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Supplier<NodeSnapshot> now;
+    private final Cluster cluster;
+    private final SortedMap<String, Duration> delays = new TreeMap<>();
+    private final SortedMap<NodeId, SortedMap<String, Wanted>> wanted = new TreeMap<>();
+    private boolean closed;
+
+    /** Puts a change to whoever leads. */
+    public interface Cluster {
+        CompletableFuture<Answer> submit(Verb verb, Duration timeout);
+    }
+
+    public AgentAttributes(Supplier<NodeSnapshot> now, Cluster cluster) {
+        this.now = now;
+        this.cluster = cluster;
+    }
+
+    /** What one attribute of one node is to be; guarded by the outer object. */
+    private static final class Wanted {
+        private Verb.SetTransientAttribute newest;
+        private boolean underWay;
+        private CompletableFuture<Answer> written = new CompletableFuture<>();
+        private long writtenAt;
+    }
+
+    /** Answers when it is written, or sooner where that would keep an agent waiting. */
+    public synchronized CompletableFuture<Answer> take(Verb.TakeAttribute verb) {
+        if (!maySpeakOf(verb.node())) {
+            return CompletableFuture.completedFuture(new Answer.Done(
+                    "nothing was written",
+                    List.of("this node has no quorum, so its attribute update for " + verb.node() + " is ignored")));
+        }
+        verb.delay().ifPresent(delay -> delays.put(verb.name(), delay));
+        Duration delay = delays.getOrDefault(verb.name(), Duration.ZERO);
+        SortedMap<String, Wanted> ofNode = wanted.computeIfAbsent(verb.node(), n -> new TreeMap<>());
+        Optional<Wanted> unwritten =
+                Optional.ofNullable(ofNode.get(verb.name())).filter(w -> !w.written.isDone());
+        if (verb.increment().isPresent() && unwritten.isEmpty()) {
+            ofNode.remove(verb.name());
+            return increment(verb);
+        }
+        // An unwritten value will overwrite whatever the log has, so an increment must become part of it.
+        Optional<String> value = verb.increment()
+                .map(i -> i.applyTo(unwritten.orElseThrow().newest.value()))
+                .or(verb::value);
+        Wanted one = ofNode.computeIfAbsent(verb.name(), n -> new Wanted());
+        one.newest = new Verb.SetTransientAttribute(verb.node(), verb.name(), value, verb.origin(), delay.toMillis());
+        if (one.written.isDone()) {
+            one.written = new CompletableFuture<>();
+        }
+        CompletableFuture<Answer> written = one.written;
+        if (!one.underWay) {
+            send(one);
+        }
+        Answer taken = new Answer.Done(verb.name() + " of " + verb.node() + " was accepted and will be written");
+        boolean wait = delay.isZero() && now.get().quorate();
+        return wait
+                ? written.copy().completeOnTimeout(taken, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                : CompletableFuture.completedFuture(taken);
+    }
+
+    /** Submits an increment once: a retry after an unknown outcome could count it twice. */
+    private CompletableFuture<Answer> increment(Verb.TakeAttribute verb) {
+        return cluster.submit(
+                new Verb.SetTransientAttribute(
+                        verb.node(), verb.name(), verb.value(), verb.origin(), 0, verb.increment()),
+                PATIENCE);
+    }
+
+    /**
+     * Of itself a node always knows best. What it said of others while it was cut off must not be written when it is
+     * back: they may have been promoted meanwhile.
+     */
+    private boolean maySpeakOf(NodeId node) {
+        NodeSnapshot here = now.get();
+        return node.equals(here.self())
+                || 2 * here.view().members().size() > here.state().nodes().size();
+    }
+
+    private void send(Wanted one) {
+        one.underWay = true;
+        Verb.SetTransientAttribute sent = one.newest;
+        Duration limit = sent.node().equals(now.get().self()) ? TRY : TRY_OF_OTHERS;
+        cluster.submit(sent, limit.plusMillis(sent.delayMillis()))
+                .exceptionally(failure -> new Answer.Unknown(Dispatch.messageOf(failure)))
+                .thenAccept(answer -> ended(one, sent, answer));
+    }
+
+    private synchronized void ended(Wanted one, Verb.SetTransientAttribute sent, Answer answer) {
+        one.underWay = false;
+        boolean hopeless = !now.get().state().nodes().containsKey(sent.node()) || !maySpeakOf(sent.node());
+        if (one.newest == sent && (answer instanceof Answer.Done || hopeless)) {
+            one.writtenAt = System.nanoTime();
+            one.written.complete(answer);
+        } else if (answer instanceof Answer.Done) {
+            send(one);
+        } else if (!closed) {
+            CompletableFuture.delayedExecutor(AGAIN.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(() -> sendAgain(one));
+        }
+    }
+
+    private synchronized void sendAgain(Wanted one) {
+        if (!closed && !one.underWay) {
+            send(one);
+        }
+    }
+
+    /** The attributes of every node, as they are or as this node has yet to have them written. */
+    public synchronized SortedMap<NodeId, SortedMap<String, String>> seen() {
+        SortedMap<NodeId, SortedMap<String, String>> all = new TreeMap<>();
+        now.get().state().nodes().forEach((node, record) -> all.put(node, new TreeMap<>(record.attributes())));
+        wanted.forEach((node, attributes) -> {
+            SortedMap<String, String> known = all.computeIfAbsent(node, n -> new TreeMap<>());
+            attributes.values().removeIf(one -> isOver(one, known));
+            attributes.forEach((name, one) ->
+                    one.newest.value().ifPresentOrElse(v -> known.put(name, v), () -> known.remove(name)));
+        });
+        return all;
+    }
+
+    private static boolean isOver(Wanted one, SortedMap<String, String> known) {
+        boolean shown = Optional.ofNullable(known.get(one.newest.name())).equals(one.newest.value());
+        return one.written.isDone() && (shown || System.nanoTime() - one.writtenAt > SHOWN_NANOS);
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+    }
+}

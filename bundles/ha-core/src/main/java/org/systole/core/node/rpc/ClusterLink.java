@@ -1,0 +1,63 @@
+package org.systole.core.node.rpc;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.systole.api.model.NodeId;
+import org.systole.core.membership.Membership;
+import org.systole.core.model.Incarnation;
+import org.systole.core.replication.ReplicatedLog;
+import org.systole.core.state.ClusterState;
+import org.systole.core.transport.LostNetwork;
+import org.systole.core.transport.Messenger;
+
+/** What connects this node with the others: one messenger, one membership, one log. */
+public interface ClusterLink extends AutoCloseable {
+    Messenger messenger();
+
+    Membership membership();
+
+    ReplicatedLog log();
+
+    Incarnation incarnation();
+
+    /** Networks that do not reach every member, while another one does. */
+    default List<LostNetwork> lostNetworks() {
+        return List.of();
+    }
+
+    /** Lets these nodes into the view from now on. */
+    default void belonging(Collection<NodeId> nodes) {}
+
+    /** Takes in each state as it is applied, to know who goes with it; never waits. */
+    default void applied(ClusterState state) {}
+
+    /** Goes by these times from now on. */
+    default void use(Duration keepalive, Duration deadtime) {}
+
+    /** Has only these vote until the log says who does: what is left after a majority was lost for ever. */
+    default void outlive(Collection<NodeId> left) throws IOException {
+        throw new IOException("this link has no voters");
+    }
+
+    /** What is wrong with the ways to the others, in sentences for an operator. */
+    default List<String> problems() {
+        return List.of();
+    }
+
+    /** Answers a member that told about its keys. */
+    default CompletableFuture<byte[]> answerKeys(byte[] report) {
+        return CompletableFuture.failedFuture(new IOException("this link has no keys"));
+    }
+
+    /** Leaves the view until a new life begins; returns at once. */
+    void stayAway();
+
+    /** Begins a new life of this node and makes it known to the others. */
+    Incarnation newLife() throws IOException;
+
+    @Override
+    void close();
+}

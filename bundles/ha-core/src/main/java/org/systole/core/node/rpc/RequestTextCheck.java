@@ -1,0 +1,62 @@
+package org.systole.core.node.rpc;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.systole.cib.Element;
+import org.systole.cib.XmlCharacters;
+import org.systole.cib.verify.Secrets;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
+import org.systole.core.state.LogLevel;
+
+/** Refuses a request whose text the log cannot store unchanged. The text is not repeated, as it may be a secret. */
+public final class RequestTextCheck {
+    private static final int BAD_DATA = 65;
+
+    private RequestTextCheck() {}
+
+    /** @param level the log level that all nodes know */
+    public static Optional<Answer> refusal(Verb verb, int level) {
+        Verb asked = verb instanceof Verb.OnBehalf wrapped ? wrapped.verb() : verb;
+        if (level < LogLevel.SECRETS
+                && asked instanceof Verb.ChangeConfiguration change
+                && change.request().payload().filter(Secrets::hasStars).isPresent()) {
+            return Optional.of(new Answer.Refused(
+                    LeaderRequests.NOT_NOW,
+                    "a node runs an earlier version that would store the asterisks as the secret; update all"
+                            + " nodes first"));
+        }
+        return illegalCharacter(asked);
+    }
+
+    private static Optional<Answer> illegalCharacter(Verb verb) {
+        Element request = asElement(verb);
+        return Stream.concat(Stream.of(request), request.descendants())
+                .flatMap(element -> element.attributes().entrySet().stream()
+                        .filter(attribute -> !XmlCharacters.areLegal(attribute.getValue()))
+                        .map(attribute -> "the " + attribute.getKey() + " of " + describe(element)))
+                .findFirst()
+                .map(place -> new Answer.Refused(
+                        BAD_DATA,
+                        "nothing was changed: " + place + " contains a control character or invalid Unicode, which"
+                                + " the cluster cannot store; remove it, or encode the value, for example in Base64"));
+    }
+
+    /** The encoder is a visitor, so every request type that is sent to the coordinator is checked. */
+    private static Element asElement(Verb verb) {
+        if (verb instanceof Verb.TakeAttribute attribute) {
+            return Element.of(
+                    "attribute",
+                    "name",
+                    attribute.name(),
+                    "value",
+                    attribute.value().orElse(""));
+        }
+        return VerbCodec.write(verb);
+    }
+
+    private static String describe(Element element) {
+        String name = element.attribute("name", element.id());
+        return name.isEmpty() ? "the request" : element.name() + " " + XmlCharacters.replaceIllegal(name);
+    }
+}

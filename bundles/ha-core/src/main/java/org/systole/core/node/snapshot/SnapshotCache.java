@@ -1,0 +1,25 @@
+package org.systole.core.node.snapshot;
+
+import java.util.List;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.state.RenderedCib;
+
+/** Keeps the newest snapshot for commands, because many readers ask for it while nothing changes. Thread-safe. */
+public final class SnapshotCache {
+    private final RenderedCib rendered = new RenderedCib();
+    private volatile Cached cached;
+
+    private record Cached(NodeSnapshot source, List<String> problems, Snapshot snapshot) {}
+
+    /** @param problems those that the controller does not know of */
+    public Snapshot get(NodeSnapshot source, List<String> problems) {
+        Cached last = cached;
+        if (last == null || !last.source().shows(source) || !last.problems().equals(problems)) {
+            synchronized (rendered) {
+                last = new Cached(source, problems, source.forCommands(problems, rendered));
+            }
+            cached = last;
+        }
+        return last.snapshot();
+    }
+}

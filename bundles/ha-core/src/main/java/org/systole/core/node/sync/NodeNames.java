@@ -1,0 +1,35 @@
+package org.systole.core.node.sync;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.systole.api.model.NodeId;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
+
+/**
+ * The names of the nodes where pcs looks for them: in the form of {@code corosync.conf}, in a file that {@code systole
+ * clients} puts in the place of that one. Written at each start of the node, as only that takes up other nodes.
+ */
+public final class NodeNames {
+    static final String FILE = "corosync.conf";
+
+    private NodeNames() {}
+
+    public static void write(Path base, List<NodeId> nodes) throws IOException {
+        StringBuilder text = new StringBuilder("# Written by systole node from ha.cf, for pcs to know the nodes.\n"
+                + "totem {\n    version: 2\n    cluster_name: systole\n}\nnodelist {\n");
+        for (int i = 0; i < nodes.size(); i++) {
+            text.append("    node {\n        ring0_addr: ")
+                    .append(nodes.get(i))
+                    .append("\n        name: ")
+                    .append(nodes.get(i))
+                    .append("\n        nodeid: ")
+                    .append(i + 1)
+                    .append("\n    }\n");
+        }
+        byte[] content = text.append("}\n").toString().getBytes(StandardCharsets.UTF_8);
+        AtomicFile.write(base.resolve(FILE), base.resolve("." + FILE + ".new"), content, Durability.NONE);
+    }
+}

@@ -1,0 +1,138 @@
+package org.systole.core.node.sync;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.api.model.NodeId;
+import org.systole.api.text.FileText;
+import org.systole.cib.change.NodesChange.Pace;
+import org.systole.core.settings.NodeLines;
+import org.systole.core.settings.TimeLines;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodesChanges;
+import org.systole.core.state.Roll;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
+import org.systole.support.DaemonThreads;
+
+/**
+ * Keeps this node's {@code ha.cf}, where it begins, and the names for pcs true when nodes come and go or watch each
+ * other by other times. Only the lines that say so change; the file as it was stays beside it.
+ */
+public final class SettingsKeeper implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(SettingsKeeper.class);
+
+    private static final long CALM_MILLIS = 1000;
+
+    private final NodeId self;
+    private final Path base;
+    private final Consumer<Collection<NodeId>> belonging;
+    private final Timekeeper times;
+    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+            1, DaemonThreads.factory("systole-settings"), new ThreadPoolExecutor.DiscardPolicy());
+
+    private volatile Wanted newest = new Wanted(new TreeSet<>(), new Roll(new TreeSet<>(), new TreeMap<>()), false, 0);
+    private volatile Optional<String> problem = Optional.empty();
+
+    /** Goes by the times that the file has. */
+    public interface Timekeeper {
+        /** @param agreed whether all nodes do */
+        void take(Pace pace, boolean agreed);
+    }
+
+    /** @param belonging told which nodes there are */
+    public SettingsKeeper(NodeId self, Path base, Consumer<Collection<NodeId>> belonging, Timekeeper times) {
+        this.times = times;
+        this.belonging = belonging;
+        this.self = self;
+        this.base = base;
+    }
+
+    /** What is wrong, for operators; empty if nothing is. */
+    public Optional<String> problem() {
+        return problem;
+    }
+
+    /** What the log said last of the nodes, and when it was heard. */
+    private record Wanted(SortedSet<NodeId> nodes, Roll roll, boolean inStep, long nanos) {}
+
+    /** Takes in each state as it is applied; never waits. Called on the log's thread. */
+    public void applied(ClusterState state) {
+        Wanted before = newest;
+        boolean others = state.roll().called() && !state.nodes().keySet().equals(before.nodes());
+        boolean inStep = state.roll().pace().isPresent() && NodesChanges.inStep(state);
+        if (others
+                || inStep != before.inStep()
+                || !state.roll().pace().equals(before.roll().pace())
+                || !state.roll().addresses().equals(before.roll().addresses())) {
+            newest = new Wanted(new TreeSet<>(state.nodes().keySet()), state.roll(), inStep, System.nanoTime());
+            if (others) {
+                belonging.accept(newest.nodes());
+            }
+            thread.schedule(this::keepNewest, CALM_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** A node that starts, or catches up, sees states of long ago pass by: these must not change the file. */
+    private void keepNewest() {
+        Wanted now = newest;
+        if (System.nanoTime() - now.nanos() >= TimeUnit.MILLISECONDS.toNanos(CALM_MILLIS)) {
+            keep(now.nodes(), now.roll());
+            now.roll().pace().ifPresent(pace -> times.take(pace, now.inStep()));
+        }
+    }
+
+    private static List<String> lines(List<String> before, SortedSet<NodeId> nodes, Roll roll) {
+        List<String> named = roll.called() ? NodeLines.of(before, nodes, roll.addresses()) : before;
+        return roll.pace().map(pace -> TimeLines.of(named, pace)).orElse(named);
+    }
+
+    private void keep(SortedSet<NodeId> nodes, Roll roll) {
+        if (roll.called() && !nodes.contains(self)) {
+            problem = Optional.of(
+                    self + " was removed from the cluster; stop this node, or add the machine again: run systole invite"
+                            + " on another node, then systole join here");
+            return;
+        }
+        Path file = base.resolve("ha.cf");
+        try {
+            List<String> before = FileText.lines(Files.readAllBytes(file));
+            List<String> next = lines(before, nodes, roll);
+            if (!next.equals(before)) {
+                Files.copy(file, base.resolve("ha.cf.before"), StandardCopyOption.REPLACE_EXISTING);
+                byte[] content = (String.join("\n", next) + "\n").getBytes(StandardCharsets.UTF_8);
+                AtomicFile.write(file, base.resolve(".ha.cf.new"), content, Durability.FILE);
+                log.info("{} was updated; it lists the nodes {}", file, nodes);
+            }
+            NodeNames.write(base, List.copyOf(nodes));
+            problem = Optional.empty();
+        } catch (IOException e) {
+            problem = Optional.of(file + " cannot be updated (" + e
+                    + "); correct it manually before this node is restarted: its nodes are " + nodes
+                    + roll.pace()
+                            .map(pace -> ", keepalive " + pace.keepaliveMillis() + "ms, deadtime "
+                                    + pace.deadtimeMillis() + "ms")
+                            .orElse(""));
+            log.warn("SY-1216 {}", problem.get());
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,266 @@
+package org.systole.core.node.validation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.systole.api.agent.AgentTemplate;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.CibRequest;
+import org.systole.cib.CibRequest.Operation;
+import org.systole.cib.Element;
+import org.systole.cib.change.CibChanges;
+import org.systole.cib.view.Bundle;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.Primitive;
+import org.systole.cib.view.RuleContext;
+import org.systole.cib.view.Score;
+import org.systole.core.controller.Brain;
+import org.systole.core.controller.PolicyBrain;
+import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.node.validation.ParameterCheck.Finding;
+import org.systole.core.node.validation.ParameterCheck.Question;
+import org.systole.core.node.validation.ParameterCheck.Sheet;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.RenderedCib;
+import org.systole.support.DaemonThreads;
+
+/**
+ * Asks, before a change of the configuration is committed, the agents of the nodes that may run what it changes. Nodes
+ * that do not know the question, or do not answer in time, are done without.
+ */
+public final class ChangeCheck {
+    /** For the agents' answers. */
+    static final Duration LIMIT = Duration.ofSeconds(2);
+
+    /** For the way there and back, and for nodes that are slower than others. */
+    private static final Duration WAY = Duration.ofMillis(500);
+
+    /** Exit code of the field: the configuration is invalid. */
+    private static final int INVALID = 78;
+
+    /** Stopping and deleting is never checked. */
+    private static final Set<Operation> NEVER =
+            Set.of(Operation.DELETE, Operation.DELETE_ALL, Operation.ERASE, Operation.BUMP);
+
+    /** The sections that parameters come from. */
+    private static final List<String> CHECKED = List.of("resources", "rsc_defaults", "nodes");
+
+    /** They end by themselves when no change has come for a minute. */
+    private final Executor threads = Executors.newCachedThreadPool(DaemonThreads.factory("systole-change-check"));
+
+    private final RenderedCib rendered = new RenderedCib();
+    private final NodeId self;
+    private final LocalCheck local;
+    private final Dispatch dispatch;
+
+    public ChangeCheck(NodeId self, LocalCheck local, Dispatch dispatch) {
+        this.self = self;
+        this.local = local;
+        this.dispatch = dispatch;
+    }
+
+    /**
+     * What the agents have to say, each sentence with the nodes that say it.
+     *
+     * @param refusals values that can never be right
+     * @param warnings everything else
+     */
+    record Verdict(List<String> refusals, List<String> warnings) {
+        static final Verdict NOTHING = new Verdict(List.of(), List.of());
+    }
+
+    /**
+     * Has the change committed unless an agent refuses it, and tells what the agents had to say.
+     *
+     * @param now what this node knows, which coordinates
+     * @param commit commits it
+     */
+    public CompletableFuture<Answer> before(
+            NodeSnapshot now, Verb.ChangeConfiguration change, Supplier<CompletableFuture<Answer>> commit) {
+        return of(now, change.request()).thenCompose(verdict -> {
+            if (!verdict.refusals().isEmpty() && !change.force()) {
+                return CompletableFuture.completedFuture(new Answer.Refused(
+                        INVALID,
+                        "Nothing was changed, because a value is invalid. "
+                                + String.join(". ", verdict.refusals())
+                                + ". Correct it, or repeat the command with --force."));
+            }
+            return commit.get().thenApply(answer -> told(answer, verdict));
+        });
+    }
+
+    private static Answer told(Answer answer, Verdict verdict) {
+        if (!(answer instanceof Answer.Done done)) {
+            return answer;
+        }
+        List<String> warnings = new ArrayList<>(done.warnings());
+        verdict.refusals().forEach(r -> warnings.add("changed because of --force, although it is invalid. " + r));
+        warnings.addAll(verdict.warnings());
+        return new Answer.Done(done.sentence(), warnings);
+    }
+
+    /** Never fails; takes no longer than the limit, and nothing where no agent has to be asked. */
+    private CompletableFuture<Verdict> of(NodeSnapshot now, CibRequest request) {
+        if (NEVER.contains(request.operation())) {
+            return CompletableFuture.completedFuture(Verdict.NOTHING);
+        }
+        return CompletableFuture.supplyAsync(() -> sheets(now, request), threads)
+                .thenCompose(this::ask)
+                .exceptionally(e -> new Verdict(
+                        List.of(), List.of("the agents could not validate this change: " + Dispatch.messageOf(e))));
+    }
+
+    private synchronized Element cib(NodeSnapshot now) {
+        return rendered.of(now.state(), true);
+    }
+
+    /** What to ask each node. */
+    private Map<NodeId, List<Question>> sheets(NodeSnapshot now, CibRequest request) {
+        Element cib = cib(now);
+        Element draft = CibChanges.draft(cib, request).childOrEmpty("configuration");
+        if (CHECKED.stream()
+                .allMatch(s -> draft.child(s).equals(now.state().configuration().child(s)))) {
+            return Map.of();
+        }
+        Brain.Edited edited = new PolicyBrain().edit(cib, request);
+        boolean same = edited.code() != 0
+                || edited.cib().childOrEmpty("configuration").equals(cib.childOrEmpty("configuration"));
+        if (same) {
+            return Map.of();
+        }
+        EvaluationTime time = now.state().evaluationTime(now.time());
+        Configuration before = Configuration.of(cib, time);
+        Configuration after = Configuration.of(edited.cib(), time);
+        List<NodeRecord> online = now.view().members().keySet().stream()
+                .map(now.state()::node)
+                .filter(NodeRecord::online)
+                .toList();
+        Map<NodeId, List<Question>> sheets = new TreeMap<>();
+        after.resources().stream()
+                .filter(resource -> !(resource instanceof Bundle)) // which is left alone
+                .flatMap(resource -> resource.primitives())
+                .filter(p -> !p.connection())
+                .forEach(p -> online.stream()
+                        .filter(node -> AgentTemplate.covers(node.agents(), p.agent()))
+                        .forEach(node -> question(p, node, before, after)
+                                .filter(q -> mayRun(after, p, node))
+                                .ifPresent(q -> sheets.computeIfAbsent(node.node(), n -> new ArrayList<>())
+                                        .add(q))));
+        return sheets;
+    }
+
+    /** Empty if the resource was there, with the agent and the parameters that it is to have on this node. */
+    private static Optional<Question> question(
+            Primitive primitive, NodeRecord node, Configuration before, Configuration after) {
+        SortedMap<String, String> is = parameters(primitive, node, after);
+        Optional<SortedMap<String, String>> was = before.primitive(primitive.id())
+                .filter(old -> old.agent().equals(primitive.agent()))
+                .map(old -> parameters(old, node, before));
+        return was.filter(is::equals).isPresent()
+                ? Optional.empty()
+                : Optional.of(new Question(primitive.id(), primitive.agent(), is, was.orElse(new TreeMap<>())));
+    }
+
+    /** Rules may choose other values for each node, by attributes that may be what is changed. */
+    private static SortedMap<String, String> parameters(Primitive primitive, NodeRecord node, Configuration in) {
+        if (!primitive.parametersVary()) {
+            return primitive.parameters();
+        }
+        TreeMap<String, String> attributes = new TreeMap<>();
+        in.nodes().stream().filter(n -> n.id().equals(node.node())).forEach(n -> {
+            attributes.putAll(n.attributes());
+            attributes.put("#id", n.uuid());
+        });
+        attributes.putAll(node.attributes());
+        attributes.put("#uname", node.node().value());
+        attributes.put("#kind", "cluster");
+        return primitive.parameters(RuleContext.at(Instant.now()).onNode(attributes));
+    }
+
+    /** By the constraints that name nodes; rules may say something else tomorrow. */
+    private static boolean mayRun(Configuration configuration, Primitive primitive, NodeRecord node) {
+        Set<ResourceId> with = new TreeSet<>(Set.of(primitive.id()));
+        for (var parent = primitive.parent(); parent.isPresent(); ) {
+            with.add(parent.get());
+            parent = configuration.resource(parent.get()).flatMap(r -> r.parent());
+        }
+        return configuration.locations().stream()
+                .filter(l -> with.contains(l.resource()) && l.rules().isEmpty() && !l.promotedOnly())
+                .filter(l -> l.score() <= Score.MINUS_INFINITY)
+                .noneMatch(l -> l.node().equalsIgnoreCase(node.node().value()));
+    }
+
+    private CompletableFuture<Verdict> ask(Map<NodeId, List<Question>> sheets) {
+        Map<NodeId, CompletableFuture<List<Finding>>> asked = new TreeMap<>();
+        sheets.forEach((node, questions) -> asked.put(node, ask(node, new Sheet(questions, LIMIT))));
+        CompletableFuture<Void> all = CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new));
+        return CompletableFuture.anyOf(all, answered(sheets, asked.values()))
+                .completeOnTimeout(null, LIMIT.plus(WAY).toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(done -> verdict(asked));
+    }
+
+    /** A moment after some node has answered each question: agents are the same everywhere, and one node may hang. */
+    private static CompletableFuture<Void> answered(
+            Map<NodeId, List<Question>> sheets, Collection<CompletableFuture<List<Finding>>> answers) {
+        Set<ResourceId> open = new ConcurrentSkipListSet<>();
+        sheets.values().forEach(questions -> questions.forEach(q -> open.add(q.resource())));
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        answers.forEach(answer -> answer.thenAccept(findings -> {
+            findings.forEach(f -> open.remove(f.resource()));
+            if (open.isEmpty()) {
+                answered.completeOnTimeout(null, WAY.toMillis(), TimeUnit.MILLISECONDS);
+            }
+        }));
+        return answered;
+    }
+
+    private CompletableFuture<List<Finding>> ask(NodeId node, Sheet sheet) {
+        CompletableFuture<List<Finding>> answer = node.equals(self)
+                ? local.check(sheet)
+                : dispatch.ask(node, Dispatch.CHECK, ParameterCheck.encode(sheet), LIMIT.plus(WAY))
+                        .thenApply(ParameterCheck::findings);
+        return answer.exceptionally(e -> List.of());
+    }
+
+    private static Verdict verdict(Map<NodeId, CompletableFuture<List<Finding>>> answers) {
+        Map<String, List<String>> refusals = new TreeMap<>();
+        Map<String, List<String>> warnings = new TreeMap<>();
+        answers.forEach((node, findings) -> findings.getNow(List.of()).stream()
+                .filter(f -> !f.silent())
+                .forEach(f -> (f.refuses() ? refusals : warnings)
+                        .computeIfAbsent(sentence(f), s -> new ArrayList<>())
+                        .add(node.value())));
+        return new Verdict(sentences(refusals), sentences(warnings));
+    }
+
+    private static String sentence(Finding finding) {
+        String text = finding.text().isBlank() ? "validate-all returned " + finding.rc() : finding.text();
+        return text.contains(finding.resource().value()) ? text : finding.resource() + ": " + text;
+    }
+
+    private static List<String> sentences(Map<String, List<String>> nodesByText) {
+        return nodesByText.entrySet().stream()
+                .map(e -> e.getValue().stream().collect(Collectors.joining(", ")) + ": " + e.getKey())
+                .toList();
+    }
+}

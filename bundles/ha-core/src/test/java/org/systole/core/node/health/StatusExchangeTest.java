@@ -1,0 +1,231 @@
+package org.systole.core.node.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.core.controller.Event;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.Position;
+import org.systole.core.model.View;
+import org.systole.core.model.Votes;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.state.Applier;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
+
+class StatusExchangeTest {
+    private static final List<NodeId> NAMES =
+            Stream.of("n1", "n2", "n3").map(NodeId::new).toList();
+    private static final Incarnation LIFE = new Incarnation("uuid", "boot", 1);
+
+    private final List<Event> events = new ArrayList<>();
+    private final List<Node> nodes = NAMES.stream().map(Node::new).toList();
+    private final Node leader = nodes.get(0);
+    private final Node second = nodes.get(1);
+    private final Node third = nodes.get(2);
+    private ClusterState state = ClusterState.empty();
+
+    private final class Node {
+        private final NodeId name;
+        private final List<String> problems = new ArrayList<>();
+        private final StatusExchange exchange;
+        private Incarnation incarnation = LIFE;
+        private boolean connected = true;
+        private NodeSnapshot frozen;
+
+        Node(NodeId name) {
+            this.name = name;
+            this.exchange = new StatusExchange(this::snapshot, () -> 9, () -> problems, this::ask, events::add);
+        }
+
+        private CompletableFuture<byte[]> ask(NodeId to, byte[] report) {
+            return connected ? nodes.get(NAMES.indexOf(to)).exchange.answer(name, report) : new CompletableFuture<>();
+        }
+
+        private NodeSnapshot snapshot() {
+            if (frozen != null) {
+                return frozen;
+            }
+            SortedMap<NodeId, Incarnation> members = new TreeMap<>();
+            NAMES.forEach(member -> members.put(member, LIFE));
+            members.put(name, incarnation);
+            Leadership leadership = new Leadership(1, Optional.of(leader.name), name.equals(leader.name));
+            return new NodeSnapshot(
+                    name,
+                    state,
+                    new View(1, members),
+                    leadership,
+                    true,
+                    Optional.empty(),
+                    List.of(),
+                    100,
+                    new Votes(3, 3));
+        }
+
+        List<String> shown() {
+            return exchange.problems(snapshot());
+        }
+    }
+
+    private void form(Map<NodeId, Integer> olderLevels) {
+        List<Entry> entries = new ArrayList<>(List.of(
+                new Entry.Barrier(1, leader.name, 100),
+                new Entry.Seed("id", Element.of("cib").and(Element.of("configuration")), NAMES, 100)));
+        for (NodeId name : NAMES) {
+            String level = LogLevel.WORD + olderLevels.getOrDefault(name, LogLevel.NEWEST);
+            entries.add(new Entry.Joined(1, name, LIFE, 100));
+            entries.add(new Entry.Agents(name, LIFE, new TreeSet<>(List.of(level)), 100));
+        }
+        entries.forEach(
+                entry -> state = Applier.apply(state, new Position(1, 1), entry).state());
+    }
+
+    private void rounds(int count) {
+        for (int round = 0; round < count; round++) {
+            nodes.forEach(node -> node.exchange.round());
+        }
+    }
+
+    @AfterEach
+    void close() {
+        nodes.forEach(node -> node.exchange.close());
+    }
+
+    @Test
+    void aProblemIsShownOnceOnEveryNodeWhileItLasts() {
+        form(Map.of());
+        second.problems.add("bad <bundle>");
+        third.problems.add("bad <bundle>");
+        leader.problems.add("disk full");
+
+        rounds(2);
+
+        assertThat(leader.shown()).containsExactly("disk full", "reported by n2, n3: bad <bundle>");
+        assertThat(second.shown()).containsExactly("bad <bundle>", "reported by n1: disk full");
+        nodes.forEach(node -> node.problems.clear());
+        rounds(2);
+        assertThat(nodes).allMatch(node -> node.shown().isEmpty());
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void bothEndsNoticeMissingReports() {
+        form(Map.of());
+        second.connected = false;
+
+        rounds(MemberProgress.MAX_ROUNDS);
+
+        assertThat(events).containsExactly(new Event.MembersBehind(new TreeSet<>(List.of(second.name))));
+        assertThat(second.shown()).singleElement().asString().contains("the coordinator n1 does not respond to n2");
+        second.connected = true;
+        rounds(2);
+        assertThat(events).endsWith(new Event.MembersBehind(new TreeSet<>()));
+        assertThat(second.shown()).isEmpty();
+    }
+
+    @Test
+    void aBlockedControllerOfTheLeaderIsShownOnTheMembers() {
+        form(Map.of());
+        leader.frozen = leader.snapshot();
+
+        rounds(MemberProgress.MAX_ROUNDS + 1);
+
+        assertThat(second.shown()).singleElement().asString().startsWith("reported by n1: the controller has been");
+    }
+
+    @Test
+    void aMemberOfAReleasedVersionNeedNotReport() {
+        form(Map.of(second.name, 3));
+        second.connected = false;
+
+        rounds(2 * MemberProgress.MAX_ROUNDS);
+
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void aLeaderOfAReleasedVersionNeedNotAnswer() {
+        form(Map.of(leader.name, 3));
+        second.connected = false;
+
+        rounds(2 * MemberProgress.MAX_ROUNDS);
+
+        assertThat(doubtsOf(second)).isEmpty();
+        assertThat(second.shown()).isEmpty();
+    }
+
+    @Test
+    void aRestartedNodeDoesNotTrustItsStateBeforeItHasJoined() {
+        form(Map.of());
+        second.incarnation = new Incarnation("uuid", "next boot", 2);
+
+        assertThat(second.shown()).singleElement().asString().startsWith("n2 has not joined the cluster yet");
+        state = Applier.apply(state, new Position(1, 1), new Entry.Joined(1, second.name, second.incarnation, 100))
+                .state();
+        assertThat(second.shown()).isEmpty();
+    }
+
+    private List<Event> doubtsOf(Node node) {
+        events.clear();
+        node.exchange.checkContact();
+        return List.copyOf(events);
+    }
+
+    private static Event outOfTouch(Node... members) {
+        return new Event.OutOfTouch(
+                new TreeSet<>(Stream.of(members).map(node -> node.name).toList()));
+    }
+
+    @Test
+    void aMemberWithoutAnAnswerDoubtsItsMembershipAtOnce() {
+        form(Map.of());
+        rounds(3);
+        assertThat(nodes).allMatch(node -> doubtsOf(node).isEmpty());
+
+        second.connected = false;
+        rounds(1);
+
+        assertThat(doubtsOf(second)).containsExactly(outOfTouch(leader, third));
+        assertThat(doubtsOf(third)).isEmpty();
+    }
+
+    @Test
+    void aLostMemberGetsNoAnswer() {
+        form(Map.of());
+        second.frozen = second.snapshot();
+        Entry lost = new Entry.Lost(1, second.name, Optional.of(LIFE), "does not keep up", 100, true);
+        state = Applier.apply(state, new Position(1, 1), lost).state();
+
+        rounds(1);
+
+        assertThat(doubtsOf(second)).containsExactly(outOfTouch(leader, third));
+    }
+
+    @Test
+    void aLeaderToWhichNobodyReportsDoubtsItsMembership() {
+        form(Map.of());
+        rounds(1);
+        second.connected = false;
+        third.connected = false;
+
+        rounds(1);
+        assertThat(doubtsOf(leader)).isEmpty();
+        rounds(1);
+
+        assertThat(doubtsOf(leader)).containsExactly(outOfTouch(second, third));
+    }
+}

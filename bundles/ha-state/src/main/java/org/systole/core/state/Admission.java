@@ -1,0 +1,197 @@
+package org.systole.core.state;
+
+import java.util.Optional;
+import java.util.Set;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.model.Incarnation;
+
+/**
+ * The rule that nothing starts twice, nor is promoted more often than it may be. Applying the log asks it for every
+ * intent, on every node alike, so that no mistake of a plan, a leader or a network can get past it; the coordinator
+ * asks it before, to spare the log.
+ */
+public final class Admission {
+    private Admission() {}
+
+    /**
+     * Why the intent must not be carried out if who decided it knew the log only up to some place: what was decided and
+     * done since may be the very same. Empty if nothing was.
+     */
+    static Optional<String> refusalAfter(ClusterState state, Intent intent, long seen) {
+        ResourceRecord here = state.node(intent.node()).resources().get(intent.resource());
+        boolean overtaken = seen > 0 && here != null && here.last().index() > seen;
+        return overtaken && state.level() >= LogLevel.DEFINITIONS
+                ? because(intent, "a later operation has superseded it on that node")
+                : Optional.empty();
+    }
+
+    /** Why the intent must not be carried out in this state; empty if it may. */
+    public static Optional<String> refusal(ClusterState state, Intent intent) {
+        NodeRecord node = state.node(intent.node());
+        if (!node.isLiving(intent.incarnation())) {
+            return because(
+                    intent,
+                    "it was scheduled for another incarnation of the node, which is now " + node.life() + " "
+                            + node.incarnation().map(Incarnation::toString).orElse(""));
+        }
+        ResourceRecord here = node.resources().get(intent.resource());
+        if (here != null && here.pending().isPresent()) {
+            return because(intent, "its " + here.pending().get().intent().operation() + " there is in progress");
+        }
+        boolean gone = here == null && state.facts().of(intent.resource()).isEmpty();
+        if (gone && state.level() >= LogLevel.DEFINITIONS) {
+            return because(intent, "it is not configured and has no remaining state there");
+        }
+        boolean tells = intent.notice().isPresent();
+        if (tells && (here == null || here.certainlyInactive())) {
+            return because(intent, "it is not running there");
+        }
+        if ((intent.sends() || intent.receives()) && intent.peer().isEmpty()) {
+            return because(intent, "the other node of the migration is unknown");
+        }
+        Optional<NodeId> sender = LiveMigration.sender(state, intent);
+        if (sender.isPresent()) {
+            return because(intent, sender.get() + " is migrating it there");
+        }
+        if (intent.sends()) {
+            return refusalToSend(state, intent, here);
+        }
+        if (intent.isReload() && (here == null || !here.runs())) {
+            return because(intent, "it is " + (here == null ? Known.UNHEARD : here.known()) + " there");
+        }
+        Optional<String> refusal = intent.activates() ? refusalToActivate(state, intent, node, here) : Optional.empty();
+        return refusal.or(() -> refusalToShare(state, intent));
+    }
+
+    /** What only one resource can have is free only when its holder has stopped. */
+    private static Optional<String> refusalToShare(ClusterState state, Intent intent) {
+        boolean concerned = intent.isProbe() || intent.operation().equals("start");
+        return concerned && state.level() >= LogLevel.DEFINITIONS
+                ? Claims.refusal(state, intent).flatMap(other -> because(intent, other))
+                : Optional.empty();
+    }
+
+    private static Optional<String> refusalToActivate(
+            ClusterState state, Intent intent, NodeRecord node, ResourceRecord here) {
+        if (state.facts().of(intent.resource()).isEmpty()) {
+            return because(intent, "the configuration has no such resource");
+        }
+        Optional<String> unfit = unfit(state, node);
+        if (unfit.isPresent()) {
+            return because(intent, unfit.get());
+        }
+        if (intent.receives()) {
+            return refusalToReceive(state, intent, here);
+        }
+        if (intent.operation().equals("start") && (here == null || !here.known().certainlyInactive())) {
+            Known known = here == null ? Known.UNKNOWN : here.known();
+            return because(intent, "it is " + known + " there" + first(known));
+        }
+        if (intent.operation().equals("promote")) {
+            return Promotions.refusal(state, intent).flatMap(why -> because(intent, why));
+        }
+        if (!intent.operation().equals("start")) {
+            return Optional.empty();
+        }
+        if (!state.facts().exclusive(intent.resource())) {
+            return Optional.empty();
+        }
+        return elsewhere(state, intent.resource(), Set.of(intent.node())).flatMap(other -> because(intent, other));
+    }
+
+    /** Why nothing may become active on the node. */
+    private static Optional<String> unfit(ClusterState state, NodeRecord node) {
+        if (node.witness()) {
+            return Optional.of("the node is a witness: it votes but runs no resources");
+        }
+        if (state.beingFenced().contains(node.node())) {
+            return Optional.of("the node is being fenced");
+        }
+        return state.beingSwitchedOn(node.node())
+                ? Optional.of("the node has not been unfenced yet")
+                : Optional.empty();
+    }
+
+    /** It runs here, nowhere else, and the other node can take it: from then on it may be active on both. */
+    private static Optional<String> refusalToSend(ClusterState state, Intent intent, ResourceRecord here) {
+        Optional<ResourceFacts.Fact> fact = state.facts().of(intent.resource());
+        if (fact.isEmpty() || fact.get().fencing()) {
+            return because(intent, "the configuration has no such resource, or it is a fence device");
+        }
+        if (fact.get().anonymous() && state.level() < LogLevel.COPIES_MIGRATE) {
+            return because(intent, "it is a clone instance, and not all nodes run a version that can migrate those");
+        }
+        if (here == null || here.known() != Known.STARTED) {
+            return because(intent, "it is " + (here == null ? Known.UNHEARD : here.known()) + " there");
+        }
+        NodeRecord target = state.nodes().get(new NodeId(intent.peer()));
+        if (target == null || !target.online() || target.node().equals(intent.node())) {
+            return because(intent, "it cannot be migrated to " + intent.peer() + ", which is not another online node");
+        }
+        Optional<String> unfit = unfit(state, target);
+        if (unfit.isPresent()) {
+            return because(intent, "it cannot be migrated to " + target.node() + ": " + unfit.get());
+        }
+        ResourceRecord there = target.resources().get(intent.resource());
+        if (there == null || !there.certainlyInactive() || there.pending().isPresent()) {
+            return because(
+                    intent,
+                    "on " + target.node() + " it is "
+                            + (there == null
+                                    ? Known.UNHEARD
+                                    : there.known()
+                                            + (there.pending().isEmpty() ? "" : ", with an operation pending")));
+        }
+        return besides(state, intent);
+    }
+
+    private static Optional<String> refusalToReceive(ClusterState state, Intent intent, ResourceRecord here) {
+        if (here == null || here.known() != Known.ARRIVING || !LiveMigration.isSent(state, intent)) {
+            return because(intent, intent.peer() + " has not migrated it there");
+        }
+        return besides(state, intent);
+    }
+
+    /** Why a migration may not go on besides what its two nodes have: copies may run elsewhere, and nothing else. */
+    private static Optional<String> besides(ClusterState state, Intent intent) {
+        boolean copies = !state.facts().exclusive(intent.resource()) && state.level() >= LogLevel.COPIES_MIGRATE;
+        return copies
+                ? Optional.empty()
+                : elsewhere(state, intent.resource(), Set.of(intent.node(), new NodeId(intent.peer())))
+                        .flatMap(other -> because(intent, other));
+    }
+
+    /** Where else the resource is, or may be, active: a sentence for the first such node. */
+    private static Optional<String> elsewhere(ClusterState state, ResourceId resource, Set<NodeId> except) {
+        return state.nodes().values().stream()
+                .filter(n -> !except.contains(n.node()))
+                .filter(n -> !n.certainlyInactive(resource))
+                .findFirst()
+                .map(n -> {
+                    Known known = n.resources().containsKey(resource)
+                            ? n.resources().get(resource).known()
+                            : Known.UNHEARD;
+                    return "it may still be active on " + n.node() + " (" + n.life()
+                            + (n.online()
+                                    ? ", " + known + ")" + first(known)
+                                    : "): that node must be fenced first; if you are certain that it is off, run: stonith_admin"
+                                            + " --confirm " + n.node());
+                });
+    }
+
+    /** What must come before it starts where, or while, it is known like that. */
+    private static String first(Known known) {
+        return switch (known) {
+            case STOPPED -> "";
+            case UNHEARD, UNKNOWN -> ": a probe must complete first";
+            case STARTED, PROMOTED, FAILED, FAILED_PROMOTED, STRAY -> ": it must stop there first";
+            case SENT, ARRIVING -> ": its migration must finish first";
+        };
+    }
+
+    private static Optional<String> because(Intent intent, String why) {
+        return Optional.of(
+                intent.operation() + " of " + intent.resource() + " on " + intent.node() + " refused: " + why);
+    }
+}

@@ -1,0 +1,345 @@
+package org.systole.core.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import org.systole.api.model.NodeId;
+import org.systole.cib.CibVersion;
+import org.systole.cib.Element;
+import org.systole.cib.patch.CibPatch;
+import org.systole.cib.patch.CibPatch.Application;
+import org.systole.core.model.Position;
+
+/**
+ * Applies one entry of the log to the state. The same on every node, whatever its clock or its view: only the state,
+ * the entry and its position count.
+ */
+public final class Applier implements Entry.Visitor<Applier.Applied> {
+    private final ClusterState state;
+    private final Position position;
+
+    private Applier(ClusterState state, Position position) {
+        this.state = state;
+        this.position = position;
+    }
+
+    /** The next state and what the proposer is told. */
+    public record Applied(ClusterState state, Verdict verdict) {}
+
+    public static Applied apply(ClusterState state, Position position, Entry entry) {
+        boolean early = !(entry instanceof Entry.Seed) && !(entry instanceof Entry.Barrier);
+        if (!state.seeded() && early) {
+            return new Applied(state, Verdict.refused("the cluster has no configuration yet"));
+        }
+        Applied applied = entry.accept(new Applier(state, position));
+        ClusterState next = LiveMigration.settled(state, applied.state(), entry.at());
+        return new Applied(LogLevel.settled(state, next), applied.verdict());
+    }
+
+    private Applied changed(ClusterState next, long at) {
+        return new Applied(FencingRules.settled(next).counted(0, at), Verdict.DONE);
+    }
+
+    private Applied refused(String why) {
+        return new Applied(state, Verdict.refused(why));
+    }
+
+    /** A decision of a leader whose term is over, or that was never proved by a barrier. */
+    private Optional<Applied> stale(long term) {
+        if (term == position.term() && term == state.coordinatorTerm()) {
+            return Optional.empty();
+        }
+        return Optional.of(refused("decided in term " + term + ", but committed in term " + position.term()
+                + " under the coordinator of term " + state.coordinatorTerm()));
+    }
+
+    @Override
+    public Applied seed(Entry.Seed entry) {
+        if (state.seeded()) {
+            return refused("the cluster is already initialized, with id " + state.clusterId());
+        }
+        CibVersion version = CibVersion.of(entry.cib());
+        Element configuration = Seeding.configuration(entry.cib(), entry.voters());
+        ClusterState next = state.withConfiguration(
+                entry.clusterId(),
+                configuration,
+                new CibVersion(version.adminEpoch(), Math.max(1, version.epoch()), 0),
+                "\tsystole node\t" + entry.at() + "\tseed");
+        for (NodeId voter : entry.voters()) {
+            next = next.withNode(NodeRecord.unseen(voter));
+        }
+        return changed(next, entry.at());
+    }
+
+    @Override
+    public Applied barrier(Entry.Barrier entry) {
+        if (entry.term() != position.term() || entry.term() < state.coordinatorTerm()) {
+            return refused("barrier of term " + entry.term() + " committed in term " + position.term());
+        }
+        ClusterState next = state.withCoordinator(entry.term(), entry.leader());
+        return changed(entry.setsBack() ? TimeSetBack.to(next, entry.at()) : next, entry.at());
+    }
+
+    @Override
+    public Applied joined(Entry.Joined entry) {
+        return stale(entry.term()).orElseGet(() -> Membership.joined(state, entry)
+                .map(next -> changed(next, entry.at()))
+                .orElseGet(() -> refused(Membership.refusal(state, entry))));
+    }
+
+    @Override
+    public Applied lost(Entry.Lost entry) {
+        return stale(entry.term()).orElseGet(() -> {
+            NodeRecord node = state.node(entry.node());
+            boolean unseen = node.life() == Life.UNSEEN && entry.incarnation().isEmpty();
+            if (!unseen && !entry.incarnation().map(node::isLiving).orElse(false)) {
+                return refused(entry.node() + " is not a member in that incarnation");
+            }
+            if (entry.running() && !state.fencingEnabled() && state.level() >= LogLevel.RUNNING_NODES) {
+                return refused(entry.node() + " is still running, and fencing is disabled");
+            }
+            boolean dangerous = state.fencingEnabled() && (!unseen || AppliedOption.STARTUP_FENCING.in(state));
+            NodeRecord after;
+            if (node.harmless()) {
+                after = node.down("", entry.why() + "; it is a witness and ran nothing, so it need not be fenced");
+            } else if (dangerous) {
+                after = node.withLife(Life.UNCLEAN, entry.why());
+            } else {
+                after = node.down(
+                        "", entry.why() + "; assumed to be down without confirmation, because fencing is disabled");
+            }
+            ClusterState next = state.withNode(after);
+            if (after.life() == Life.UNCLEAN) {
+                next = FencingRules.demanded(next, demand(entry));
+            }
+            return changed(Membership.withoutExecutor(next, entry.node(), entry.at()), entry.at());
+        });
+    }
+
+    private Demand demand(Entry.Lost entry) {
+        String who = Demand.cluster(state.coordinator().orElse(new NodeId("nobody")));
+        return new Demand(entry.node(), "", who, entry.why(), entry.at(), 0, 0);
+    }
+
+    @Override
+    public Applied drained(Entry.Drained entry) {
+        return stale(entry.term()).orElseGet(() -> {
+            NodeRecord node = state.node(entry.node());
+            if (!node.isLiving(entry.incarnation()) || !node.draining() || !node.idle()) {
+                return refused(entry.node() + " is not drained: it is " + node.life() + ", draining " + node.draining()
+                        + ", idle " + node.idle());
+            }
+            ClusterState next = state.withNode(ShutdownLocks.left(node));
+            return changed(Membership.withoutExecutor(next, entry.node(), entry.at()), entry.at());
+        });
+    }
+
+    @Override
+    public Applied agents(Entry.Agents entry) {
+        NodeRecord node = state.node(entry.node());
+        if (!node.incarnation().filter(entry.incarnation()::equals).isPresent()) {
+            return refused(entry.node() + " has a different incarnation");
+        }
+        NodeRecord asked = History.askedAgain(state, node, entry.offered());
+        SortedSet<String> counting = NodesChanges.counting(state, entry.node(), entry.offered());
+        Applied applied = changed(state.withNode(asked.withAgents(counting)), entry.at());
+        String doubt = node.online() ? "" : entry.node() + " is " + node.life();
+        return new Applied(applied.state(), new Verdict(true, doubt));
+    }
+
+    @Override
+    public Applied intents(Entry.Intents entry) {
+        return stale(entry.term()).orElseGet(() -> {
+            ClusterState next = state;
+            List<String> refusals = new ArrayList<>();
+            for (int i = 0; i < entry.intents().size(); i++) {
+                Intent intent = entry.intents().get(i);
+                ClusterState before = next;
+                Optional<String> refusal = Admission.refusalAfter(before, intent, entry.seen())
+                        .or(() -> Admission.refusal(before, intent));
+                if (refusal.isPresent()) {
+                    refusals.add(refusal.get());
+                } else {
+                    next = next.withNode(pending(next, new IntentId(position.index(), i), intent));
+                    next = LiveMigration.begun(next, intent);
+                }
+            }
+            boolean any = refusals.size() < entry.intents().size();
+            return new Applied(
+                    any ? next.counted(0, entry.at()) : state, new Verdict(any, String.join("\n", refusals)));
+        });
+    }
+
+    private static NodeRecord pending(ClusterState state, IntentId id, Intent intent) {
+        NodeRecord node = state.node(intent.node());
+        ResourceFacts facts = state.facts();
+        String agent =
+                facts.of(intent.resource()).map(ResourceFacts.Fact::agent).orElse("");
+        ResourceRecord record = node.resources().getOrDefault(intent.resource(), ResourceRecord.unheard(agent));
+        return node.with(intent.resource(), record.withPending(id, intent, () -> facts.definition(intent.resource())));
+    }
+
+    @Override
+    public Applied results(Entry.Results entry) {
+        NodeRecord node = state.node(entry.node());
+        if (!node.incarnation().filter(entry.incarnation()::equals).isPresent() || node.life() == Life.DOWN) {
+            return refused(entry.node() + " has a different incarnation");
+        }
+        History history = new History(state, node, entry.at());
+        entry.results().forEach(history::settle);
+        boolean all = entry.results().stream()
+                .allMatch(r -> state.facts().of(r.resource()).isPresent());
+        ClusterState after = state.withNode(history.node());
+        ClusterState next = all ? after : Orphans.forgotten(after);
+        return new Applied(
+                next.counted(history.lines(), entry.at()), new Verdict(true, String.join("\n", history.refusals())));
+    }
+
+    /** A rule about fencing. */
+    @FunctionalInterface
+    private interface Rule {
+        ClusterState apply(FencingRules rules) throws FencingRules.Refused;
+    }
+
+    private Applied fencing(long at, Rule rule) {
+        try {
+            return changed(rule.apply(new FencingRules(state)), at);
+        } catch (FencingRules.Refused e) {
+            return refused(e.getMessage());
+        }
+    }
+
+    @Override
+    public Applied fenceIntent(Entry.FenceIntent entry) {
+        return stale(entry.term()).orElseGet(() -> fencing(entry.at(), r -> r.intent(position, entry.order())));
+    }
+
+    @Override
+    public Applied fenceResult(Entry.FenceResult entry) {
+        return fencing(entry.at(), r -> r.result(entry));
+    }
+
+    @Override
+    public Applied fenceRequest(Entry.FenceRequest entry) {
+        return fencing(entry.at(), r -> r.request(entry));
+    }
+
+    @Override
+    public Applied confirmDown(Entry.ConfirmDown entry) {
+        return fencing(entry.at(), r -> r.confirmed(entry));
+    }
+
+    @Override
+    public Applied releaseBrake(Entry.ReleaseBrake entry) {
+        return fencing(entry.at(), r -> r.brakeReleased(entry));
+    }
+
+    @Override
+    public Applied forgetFencings(Entry.ForgetFencings entry) {
+        return fencing(entry.at(), r -> r.forgotten(entry));
+    }
+
+    @Override
+    public Applied devicesProved(Entry.DevicesProved entry) {
+        return fencing(entry.at(), r -> r.proved(entry));
+    }
+
+    @Override
+    public Applied proveDevices(Entry.ProveDevices entry) {
+        return fencing(entry.at(), r -> r.proofAsked(entry));
+    }
+
+    @Override
+    public Applied configure(Entry.Configure entry) {
+        Application patched = CibPatch.apply(state.configurationDocument(), entry.patch());
+        if (patched instanceof Application.Refused refused) {
+            return refused(refused.sentence());
+        }
+        Element document = ((Application.Applied) patched).document();
+        // New date rules must not be evaluated at the time of the entry before, which may be long ago.
+        ClusterState current =
+                state.level() >= LogLevel.RESOLVED_OPTIONS ? state.withTime(Math.max(state.time(), entry.at())) : state;
+        ClusterState next = Orphans.remembered(current)
+                .withConfiguration(
+                        state.clusterId(),
+                        document.childOrEmpty("configuration"),
+                        CibVersion.of(document),
+                        entry.user() + "\t" + entry.client() + "\t" + entry.at() + "\t" + entry.reason());
+        return new Applied(Orphans.forgotten(ShutdownLocks.configured(next)), Verdict.DONE);
+    }
+
+    @Override
+    public Applied setAttribute(Entry.SetAttribute entry) {
+        if (!state.nodes().containsKey(entry.node())) {
+            return refused("there is no node " + entry.node() + "; nodes are "
+                    + state.nodes().keySet());
+        }
+        NodeRecord node = state.node(entry.node()).withAttribute(entry.name(), entry.valueIn(state));
+        boolean settles = entry.name().equals(SwitchedOn.DEVICES) && state.level() >= LogLevel.SWITCHED_ON_BY;
+        ClusterState next = settles ? new FencingRules(state).switchedOn(node) : state;
+        return changed(next.withNode(node), entry.at());
+    }
+
+    @Override
+    public Applied setAttributes(Entry.SetAttributes entry) {
+        ClusterState next = state;
+        for (Entry.SetAttribute one : entry.all()) {
+            if (next.nodes().containsKey(one.node())) {
+                next = next.withNode(next.node(one.node()).withAttribute(one.name(), one.valueIn(next)));
+            }
+        }
+        return changed(next, entry.at());
+    }
+
+    @Override
+    public Applied secret(Entry.Secret entry) {
+        return changed(
+                state.withSecrets(state.secrets().with(entry.resource(), entry.name(), entry.value())), entry.at());
+    }
+
+    @Override
+    public Applied user(Entry.User entry) {
+        return changed(state.withUsers(state.users().with(entry.name(), entry.user())), entry.at());
+    }
+
+    @Override
+    public Applied addNode(Entry.AddNode entry) {
+        return Belonging.added(state, entry)
+                .map(next -> changed(next, entry.at()))
+                .orElseGet(() -> refused(entry.node() + " is already a node of this cluster"));
+    }
+
+    @Override
+    public Applied removeNode(Entry.RemoveNode entry) {
+        Optional<String> refusal = Belonging.mustStay(state, entry.node());
+        return refusal.map(this::refused).orElseGet(() -> changed(Belonging.removed(state, entry), entry.at()));
+    }
+
+    @Override
+    public Applied changeNodes(Entry.ChangeNodes entry) {
+        Optional<String> refusal = NodesChanges.refusal(state, entry.change());
+        return refusal.map(this::refused).orElseGet(() -> changed(NodesChanges.made(state, entry), entry.at()));
+    }
+
+    /** Never refused: the log counts by it already. */
+    @Override
+    public Applied voters(Entry.Voters entry) {
+        return changed(state.withRoll(state.roll().withVoters(entry.voters())), entry.at());
+    }
+
+    @Override
+    public Applied ticket(Entry.Ticket entry) {
+        return changed(state.withTickets(entry.change().in(state.tickets())), entry.at());
+    }
+
+    @Override
+    public Applied cleanUp(Entry.CleanUp entry) {
+        ClusterState next =
+                state.mapNodes(n -> entry.node().map(n.node()::equals).orElse(true)
+                        ? ShutdownLocks.cleanedUp(
+                                n, entry.resource(), entry.node().isPresent())
+                        : n);
+        return changed(next, entry.at());
+    }
+}

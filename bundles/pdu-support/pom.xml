@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.systole</groupId>
+    <artifactId>systole</artifactId>
+    <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>pdu-support</artifactId>
+  <name>Systole: shared library for PDU drivers</name>
+  <description>A plain library; each driver bundle embeds a private copy, so it is not shared at run time.</description>
+
+  <dependencies>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>com.hierynomus</groupId><artifactId>sshj</artifactId></dependency>
+    <dependency><groupId>com.hierynomus</groupId><artifactId>asn-one</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>pdu-simulator</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,316 @@
+package org.systole.simulator;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.controller.Event.Submission;
+import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.Position;
+import org.systole.core.state.Applier.Applied;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.EntryCodec;
+import org.systole.core.state.Intent;
+import org.systole.core.state.IntentId;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.StateCodec;
+
+/**
+ * A log with the promises of the real port and its unpleasantness: a leader that does not know yet that it is none,
+ * proposals whose outcome stays unknown and that turn up later under their old term, nodes that lag behind or skip
+ * entries by a snapshot, elections only when views change.
+ */
+final class SimulatedLog {
+    /** A committed entry. */
+    private record Slot(Position position, Entry entry) {}
+
+    /** Proposed, perhaps on a majority's disks, its leader lost: the next leader's log may have it. */
+    private record Limbo(long term, byte[] entry) {}
+
+    private final Agenda agenda;
+    private final World world;
+    private final Planted rules;
+    /** Whose votes count by the newest list, committed or not. */
+    private Collection<NodeId> voters;
+
+    private final BrakeWatch brake;
+    private final MigrationWatch migrations;
+    private final List<Slot> slots = new ArrayList<>();
+    private final List<Limbo> limbo = new ArrayList<>();
+    private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
+    private ClusterState committed = ClusterState.empty();
+    private final SortedSet<IntentId> copies = new TreeSet<>();
+    final SortedSet<ResourceId> unknown = new TreeSet<>();
+    private long term;
+    private Optional<NodeId> leader = Optional.empty();
+
+    SimulatedLog(Agenda agenda, World world, List<NodeId> founders, Planted rules, Coverage coverage) {
+        this.agenda = agenda;
+        this.rules = rules;
+        this.world = world;
+        this.brake = new BrakeWatch(world);
+        this.migrations = new MigrationWatch(coverage);
+        this.voters = founders;
+    }
+
+    /**
+     * With what it runs nobody knows that was on its way when all nodes first knew the level of the log: see LogLevel.
+     */
+    private void noteUnknown(ClusterState next) {
+        if (committed.level() < LogLevel.DEFINITIONS && next.level() >= LogLevel.DEFINITIONS) {
+            next.nodes().values().forEach(n -> n.resources().forEach((id, record) -> {
+                if (record.known().brought()) {
+                    unknown.add(id);
+                }
+            }));
+        }
+    }
+
+    /** One node's part of the log; gone when its process ends. */
+    final class Replica {
+        final NodeId node;
+        private final BiConsumer<Position, ClusterState> onState;
+        private final java.util.function.Consumer<Leadership> onLeadership;
+        private ClusterState state = ClusterState.empty();
+        private int applied;
+        private Leadership leadership = Leadership.NONE;
+        boolean open = true;
+
+        Replica(
+                NodeId node,
+                BiConsumer<Position, ClusterState> onState,
+                java.util.function.Consumer<Leadership> onLeadership) {
+            this.node = node;
+            this.onState = onState;
+            this.onLeadership = onLeadership;
+        }
+
+        Leadership leadership() {
+            return leadership;
+        }
+
+        private void learn(Leadership now) {
+            if (open && !now.equals(leadership)) {
+                leadership = now;
+                onLeadership.accept(now);
+            }
+        }
+
+        private void catchUp() {
+            if (!open || applied >= slots.size()) {
+                return;
+            }
+            if (slots.size() - applied > 8 && agenda.chance(0.5)) {
+                state = StateCodec.decode(StateCodec.encode(committed));
+                applied = slots.size();
+            } else {
+                Slot slot = slots.get(applied++);
+                state = rules.apply(state, slot.position, slot.entry).state();
+            }
+            onState.accept(slots.get(applied - 1).position, state);
+        }
+    }
+
+    ClusterState committed() {
+        return committed;
+    }
+
+    int size() {
+        return slots.size();
+    }
+
+    /** Whether an entry that gives up a node is neither committed nor dropped yet. */
+    boolean mayStillCommitLoss() {
+        return limbo.stream().anyMatch(open -> EntryCodec.decode(open.entry) instanceof Entry.Lost);
+    }
+
+    /** The kinds of the newest entries. */
+    List<String> newest() {
+        return slots.subList(Math.max(0, slots.size() - 12), slots.size()).stream()
+                .map(s -> s.entry.getClass().getSimpleName())
+                .toList();
+    }
+
+    Optional<NodeId> leader() {
+        return leader;
+    }
+
+    Replica open(
+            NodeId node,
+            BiConsumer<Position, ClusterState> onState,
+            java.util.function.Consumer<Leadership> onLeadership) {
+        Replica replica = new Replica(node, onState, onLeadership);
+        replicas.put(node, replica);
+        return replica;
+    }
+
+    void close(NodeId node) {
+        Replica replica = replicas.remove(node);
+        if (replica != null) {
+            replica.open = false;
+        }
+        connectivityChanged();
+    }
+
+    private List<NodeId> reachableFrom(NodeId from) {
+        return replicas.values().stream()
+                .filter(r -> r.open && voters.contains(r.node) && world.connected(from, r.node))
+                .map(r -> r.node)
+                .toList();
+    }
+
+    private boolean leads(NodeId node) {
+        return leader.filter(node::equals).isPresent() && replicas.containsKey(node) && isMajority(reachableFrom(node));
+    }
+
+    private boolean isMajority(List<NodeId> nodes) {
+        return nodes.size() > voters.size() / 2;
+    }
+
+    /** Something happened to the network or the nodes: after a while, those concerned notice. */
+    void connectivityChanged() {
+        agenda.within(5, 80, this::elect);
+    }
+
+    private void elect() {
+        if (leader.isPresent() && leads(leader.get())) {
+            announce();
+            return;
+        }
+        List<NodeId> able = replicas.keySet().stream()
+                .filter(n -> voters.contains(n) && isMajority(reachableFrom(n)))
+                .toList();
+        leader = able.isEmpty() ? Optional.empty() : Optional.of(able.get(agenda.pick(able.size())));
+        if (leader.isPresent()) {
+            term++;
+            for (Limbo lost : limbo) {
+                if (rules.carriesOldDecisions()) {
+                    append(term, lost.entry);
+                } else if (agenda.chance(0.5)) {
+                    append(lost.term, lost.entry);
+                }
+            }
+            limbo.clear();
+        }
+        announce();
+    }
+
+    /** Followers in touch learn of the leader soon; a leader out of touch goes on believing for a while. */
+    private void announce() {
+        for (Replica replica : replicas.values()) {
+            boolean inTouch = leader.isPresent()
+                    && (leader.get().equals(replica.node) || world.connected(leader.get(), replica.node));
+            Leadership now = inTouch
+                    ? new Leadership(term, leader, leader.get().equals(replica.node))
+                    : new Leadership(replica.leadership.term(), Optional.empty(), false);
+            long delay = inTouch ? 10 : 1500;
+            agenda.within(1, delay, () -> {
+                boolean stillOut = leader.isEmpty() || !world.connected(leader.get(), replica.node);
+                if (inTouch
+                        ? now.term() == term
+                        : stillOut && !world.machine(replica.node).isMute()) {
+                    replica.learn(now);
+                }
+            });
+        }
+    }
+
+    private Applied append(long entryTerm, byte[] entry) {
+        Position position = new Position(entryTerm, slots.size() + 1L);
+        Entry decoded = EntryCodec.decode(entry);
+        slots.add(new Slot(position, decoded));
+        if (decoded instanceof Entry.Voters list) {
+            voters = list.voters();
+        }
+        Applied applied = rules.apply(committed, position, decoded);
+        boolean stale =
+                Planted.termOf(decoded).filter(t -> t != position.term()).isPresent();
+        if (stale && applied.verdict().accepted()) {
+            world.violation("S5 a decision of another term was accepted at " + position + ": "
+                    + new String(entry, java.nio.charset.StandardCharsets.UTF_8));
+        }
+        if (applied.verdict().accepted()) {
+            brake.committed(decoded, committed);
+            migrations.committed(committed, decoded, applied.state());
+        }
+        noteUnknown(applied.state());
+        committed = applied.state();
+        if (decoded instanceof Entry.Intents intents) {
+            intents.intents().forEach(this::noteCopy);
+        }
+        replicas.values().forEach(this::deliver);
+        return applied;
+    }
+
+    private void noteCopy(Intent intent) {
+        Optional<ResourceRecord.Pending> pending = Optional.ofNullable(
+                        committed.node(intent.node()).resources().get(intent.resource()))
+                .flatMap(ResourceRecord::pending);
+        if (pending.isPresent() && !committed.facts().exclusive(intent.resource())) {
+            copies.add(pending.get().id());
+        }
+    }
+
+    /** Whether an operation was decided for one of several copies, whatever has become of these since. */
+    boolean decidedForCopy(IntentId id) {
+        return copies.contains(id);
+    }
+
+    private void deliver(Replica replica) {
+        agenda.within(1, agenda.chance(0.05) ? 400 : 8, () -> {
+            if (leader.isPresent() && world.connected(leader.get(), replica.node)) {
+                replica.catchUp();
+            }
+        });
+    }
+
+    /** Nodes that missed deliveries catch up a little at every call. */
+    void trickle() {
+        replicas.values().forEach(r -> {
+            if (leader.isPresent() && world.connected(leader.get(), r.node) && leads(leader.get())) {
+                r.catchUp();
+            }
+        });
+    }
+
+    /** A node that believes it leads proposes; {@code then} hears what came of it, if anything is ever heard. */
+    void propose(NodeId proposer, byte[] entry, java.util.function.Consumer<Submission> then) {
+        Replica replica = replicas.get(proposer);
+        if (replica == null || !replica.leadership.self()) {
+            then.accept(new Submission(How.REFUSED, proposer + " does not lead"));
+            return;
+        }
+        long proposedIn = replica.leadership.term();
+        agenda.within(1, 12, () -> commit(proposer, proposedIn, entry, then));
+    }
+
+    private void commit(NodeId proposer, long proposedIn, byte[] entry, java.util.function.Consumer<Submission> then) {
+        boolean current = proposedIn == term && leads(proposer);
+        if (!current) {
+            if (agenda.chance(0.5)) {
+                limbo.add(new Limbo(proposedIn, entry));
+            }
+            agenda.after(500, () -> then.accept(new Submission(How.UNKNOWN, "leadership lost")));
+            return;
+        }
+        var verdict = append(term, entry).verdict();
+        if (agenda.chance(0.02)) {
+            agenda.after(500, () -> then.accept(new Submission(How.UNKNOWN, "answer lost")));
+        } else {
+            agenda.within(
+                    1,
+                    10,
+                    () -> then.accept(new Submission(verdict.accepted() ? How.ACCEPTED : How.REFUSED, verdict.text())));
+        }
+    }
+}
