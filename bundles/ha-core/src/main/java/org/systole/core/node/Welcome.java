@@ -62,7 +62,8 @@ final class Welcome implements Reception.Household {
         }
         boolean itself = place.filter(p -> p.old().equals(name)).isPresent();
         if (record != null && !record.isAwaited() && !itself) {
-            return Optional.of("the cluster already has a node " + name + name
+            return Optional.of("the cluster already has a node " + name
+                    + "; to replace it with this machine, run 'systole replace " + name
                     + "' on another node; otherwise choose another name with --node");
         }
         return level < state.level()
