@@ -371,8 +371,7 @@ public final class EntryCodec {
                     Fencing.Outcome.valueOf(need(e, "outcome")),
                     need(e, "said"),
                     at);
-            case "configure" -> new Entry.Configure(
-                    withoutLocations(only(e)), need(e, "user"), need(e, "client"), need(e, "reason"), at);
+            case "configure" -> readConfigure(e, at);
             case "attribute" -> attribute(e, at);
             case "attributes" -> new Entry.SetAttributes(
                     e.children().stream()
@@ -400,13 +399,7 @@ public final class EntryCodec {
             case "secret" -> new Entry.Secret(
                     new ResourceId(need(e, "resource")), need(e, "name"), e.attribute("value"), at);
             case "user" -> new Entry.User(need(e, "name"), ClusterUsers.user(e), at);
-            case "add-node" -> new Entry.AddNode(
-                    node(e, "node"),
-                    words(need(e, "reached-at")),
-                    Boolean.parseBoolean(need(e, "standby")),
-                    need(e, "user"),
-                    need(e, "client"),
-                    at);
+            case "add-node" -> readAddNode(e, at);
             case "remove-node" -> new Entry.RemoveNode(node(e, "node"), need(e, "user"), need(e, "client"), at);
             case "nodes" -> new Entry.ChangeNodes(NodesChange.of(only(e)), need(e, "user"), need(e, "client"), at);
             case VOTERS -> new Entry.Voters(number(e, "term"), new TreeSet<>(nodes(need(e, "nodes"))), at);
@@ -414,6 +407,17 @@ public final class EntryCodec {
             default -> throw new IllegalArgumentException(
                     "<" + e.name() + "> is not an entry type that this version supports");
         };
+    }
+
+    private static Entry readConfigure(Element e, long at) {
+        return new Entry.Configure(
+                withoutLocations(only(e)), need(e, "user"), need(e, "client"), need(e, "reason"), at);
+    }
+
+    private static Entry readAddNode(Element e, long at) {
+        boolean standby = Boolean.parseBoolean(need(e, "standby"));
+        return new Entry.AddNode(
+                node(e, "node"), words(need(e, "reached-at")), standby, need(e, "user"), need(e, "client"), at);
     }
 
     /** Findings print an element's location, and a position inside an entry or a snapshot means nothing to a user. */

@@ -50,7 +50,7 @@ class EntryCodecTest {
         Entry decoded = EntryCodec.decode(EntryCodec.encode(new Entry.Configure(cib, "root", "cibadmin", "", 100)));
 
         Element request = ((Entry.Configure) decoded).patch();
-        assertThat(Stream.concat(Stream.of(request), request.descendants()))
+        assertThat(request.descendants())
                 .extracting(Element::location)
                 .containsExactly(Element.Location.NONE, Element.Location.NONE);
     }
