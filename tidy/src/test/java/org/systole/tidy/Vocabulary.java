@@ -13,14 +13,13 @@ import java.util.regex.Pattern;
 final class Vocabulary {
     private record Rule(Pattern pattern, String replacement) {
         Rule(String words, String replacement) {
-            this(
-                    Pattern.compile("(?i)(?<![\\w/-])(?:" + words.replace(" ", "\\s+") + ")(?![\\w-])"),
-                    replacement);
+            this(Pattern.compile("(?i)(?<![\\w/-])(?:" + words.replace(" ", "\\s+") + ")(?![\\w-])"), replacement);
         }
     }
 
     private static final List<Rule> RULES = List.of(
-            new Rule("somebody|whoever|(?<![`'])nobody", "the name of the actor"),
+            // "nobody" is also a Linux account: quoted, as a whole literal, or at the start of its passwd line.
+            new Rule("somebody|whoever|(?<![`'])(?!\\Anobody(?:\\z|:x:))nobody", "the name of the actor"),
             new Rule("anew", "again"),
             new Rule("mend(s|ed|ing)?", "fix"),
             new Rule("vouch(es|ed|ing)?", "confirm"),

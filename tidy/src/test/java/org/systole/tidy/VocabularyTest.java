@@ -59,6 +59,14 @@ class VocabularyTest {
     }
 
     @Test
+    void theLinuxAccountAndFileNamesAreAllowed() {
+        assertThat(List.of("nobody", "nobody:x:65534:65534::/:", "scenarios/migrate-under-way-nobody.txt"))
+                .allSatisfy(
+                        text -> assertThat(Vocabulary.check("A.java", 1, text)).isEmpty());
+        assertThat(Vocabulary.check("A.java", 1, "nobody leads")).hasSize(1);
+    }
+
+    @Test
     void literalsAreCheckedButCommentsAreNot(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("A.java"),
