@@ -70,9 +70,9 @@ def select(arguments: list[str], classes: list[TestClass]) -> Selection:
     seeds = [argument for argument in arguments if argument.startswith("--seed")]
     rest = [argument for argument in arguments if argument not in (*properties, *seeds)]
     if seeds and (rest != ["--full"] or not re.fullmatch(r"--seed=[0-9]{1,9}", " ".join(seeds))):
-        raise UsageError("--seed goes with --full and takes a number of up to 9 digits: ./test --full --seed=42")
+        raise UsageError("--seed requires --full and takes a number of up to 9 digits: ./test --full --seed=42")
     if len(rest) > 1:
-        raise UsageError(f"give one form or one test class, not {' and '.join(rest)}")
+        raise UsageError(f"specify one form or one test class, not {' and '.join(rest)}")
     if rest and not rest[0].startswith("-"):
         name, _, method = rest[0].partition("#")
         return Selection(Form.SINGLE, _named(name, classes), method=method or None, properties=properties)

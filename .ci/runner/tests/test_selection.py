@@ -40,7 +40,7 @@ class SelectionTest(unittest.TestCase):
             ([""], "no test class"),
             (["--ful"], "unknown option '--ful'"),
             (["--fast", "StoryIT"], "one form or one test class"),
-            (["--seed=1"], "--seed goes with --full"),
+            (["--seed=1"], "--seed requires --full"),
             (["--full", "--seed=x"], "takes a number"),
         ]:
             with self.assertRaisesRegex(UsageError, message):

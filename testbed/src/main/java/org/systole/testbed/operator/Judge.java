@@ -91,7 +91,8 @@ final class Judge {
             throw new Unexpected("on two nodes at once: " + cluster.watcher().doublings() + "\n" + state());
         }
         if (losses.areExceeded()) {
-            throw new Unexpected("a node was fenced that nobody had cut off: " + losses.cuts() + "\n" + state());
+            throw new Unexpected(
+                    "a node was fenced although the test did not cut its power: " + losses.cuts() + "\n" + state());
         }
         for (String node : bed.nodes()) {
             Optional<NodeProcess> ended = bed.nodeProcess(node).filter(process -> !process.isAlive());

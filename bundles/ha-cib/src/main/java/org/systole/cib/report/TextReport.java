@@ -362,7 +362,7 @@ public final class TextReport {
         String outcome =
                 switch (f.outcome()) {
                     case "confirmed" -> "successful";
-                    case "pending" -> "under way";
+                    case "pending" -> "in progress";
                     default -> f.outcome();
                 };
         return "* " + f.how() + " of " + f.target() + " " + outcome + by + device + " " + when
