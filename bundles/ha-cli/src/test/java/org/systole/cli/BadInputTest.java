@@ -63,7 +63,7 @@ class BadInputTest {
                 "65 | document types and their entities are not supported | <!DOCTYPE c [<!ENTITY a 'aa'><!ENTITY b '&a;&a;'>]><cib x='&b;'/>",
                 "65 | document types and their entities are not supported | <!DOCTYPE c [<!ENTITY a SYSTEM 'file:///etc/hostname'>]><cib>&a;</cib>",
                 "65 | <cib> has the attribute x twice | <cib x='1' x='2'/>",
-                "78 | schema pacemaker-9.9, which is unknown to Systole | <cib validate-with='pacemaker-9.9'><configuration/></cib>",
+                "78 | schema pacemaker-9.9, which is not supported | <cib validate-with='pacemaker-9.9'><configuration/></cib>",
                 "78 | duplicate-id | <resources><primitive id='a' class='ocf' provider='x' type='Y'/><group id='a'/></resources>",
             })
     void theConfigurationStaysAsItWas(int code, String sentence, String xml) throws IOException {

@@ -213,7 +213,7 @@ class ConsoleSiteTest {
                         new Call(List.of("systole", "standby", "node2", "--dry-run"), "admin", "web", "127.0.0.1"),
                         new Call(List.of("systole", "standby", "node2"), "admin", "web", "127.0.0.1"));
         assertThat(post("/api/order", login, "kind=NODE&object=node2&verb=explode"))
-                .contains("there is: standby");
+                .contains("valid actions: standby");
     }
 
     @Test

@@ -77,7 +77,8 @@ class AlertsIT {
             allAreTold(servers, "r0 stopped on");
             allAreTold(servers, "coordinator.changed");
             allAreTold(servers, first + " is down");
-            String next = found("(\\w+) coordinates", servers.printed("each")).get(0);
+            String next = found("(\\w+) is now the coordinator", servers.printed("each"))
+                    .get(0);
             others.stream().filter(node -> !node.equals(next)).forEach(bed::powerCut);
             allAreTold(servers, next + " has no quorum");
             await().atMost(SOON).untilAsserted(() -> assertThat(servers.printed("digest"))

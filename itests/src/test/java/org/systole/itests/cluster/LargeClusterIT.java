@@ -77,8 +77,8 @@ class LargeClusterIT {
                     .untilAsserted(() -> assertThat(cluster.views()).isEqualTo(before));
             cluster.bed().plug(victim);
             await().atMost(SOON).until(this::resting, nodes -> nodes.size() == 6);
-            await().atMost(SOON).untilAsserted(() -> assertThat(all)
-                    .allSatisfy(node -> assertThat(status(node)).doesNotContain("has lost the connection between", "large")));
+            await().atMost(SOON).untilAsserted(() -> assertThat(all).allSatisfy(node -> assertThat(status(node))
+                    .doesNotContain("has lost the connection between", "large")));
             assertThat(cluster.views()).as("nobody left the view").isEqualTo(before);
 
             cluster.bed().powerCut(victim);
@@ -86,7 +86,7 @@ class LargeClusterIT {
                     all.stream().filter(node -> !node.equals(victim)).toList();
             see(others);
             assertThat(others)
-                    .anySatisfy(node -> assertThat(said(node, "SY-1101")).contains(victim + " gone"));
+                    .anySatisfy(node -> assertThat(said(node, "SY-1101")).contains("considers " + victim + " lost"));
         }
     }
 

@@ -85,10 +85,12 @@ class LinksIT {
 
     private void aNetworkIsLostForAWhile() {
         cluster.bed().detachPort("node3");
-        await().atMost(SOON).untilAsserted(() -> assertThat(status("node3")).contains("eth0 has lost the connection between node3"));
+        await().atMost(SOON).untilAsserted(() -> assertThat(status("node3"))
+                .contains("eth0 has lost the connection between node3"));
         cluster.ask("node3", "crm_attribute -n seen -v yes");
         cluster.bed().plug("node3");
-        await().atMost(SOON).untilAsserted(() -> assertThat(status("node3")).doesNotContain("has lost the connection between"));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(status("node3")).doesNotContain("has lost the connection between"));
     }
 
     /** What is larger than a packet has to reach a majority, or the change is never acknowledged. */

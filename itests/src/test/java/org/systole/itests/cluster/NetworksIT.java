@@ -94,7 +94,8 @@ class NetworksIT {
             cluster.ask("node3", "crm_attribute -n seen -v " + System.nanoTime());
         }
         cluster.bed().plug("node3");
-        await().atMost(SOON).untilAsserted(() -> assertThat(status("node1")).doesNotContain("has lost the connection between"));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(status("node1")).doesNotContain("has lost the connection between"));
         await().atMost(SOON).untilAsserted(() -> assertThat(told()).contains("network.back " + network));
     }
 

@@ -136,7 +136,7 @@ class NodesComeAndGoIT {
             cluster.bed().boot("node1");
             Programs.Ended again = cluster.bed().exec("node1", "bash", "-c", join(invitation("node5")));
             assertThat(again.exit()).isEqualTo(73);
-            assertThat(again.text()).contains("ha.cf is there");
+            assertThat(again.text()).contains("ha.cf already exists");
             cluster.ask("node1", "mv /var/lib/systole/ha.cf /var/lib/systole/ha.cf.old");
             joins("node1", "node5");
 

@@ -90,7 +90,8 @@ class BadInputIT {
                     .replace(
                             "<constraints/>",
                             "<constraints><rsc_location id='l' rsc='absent' node='n1' score='1'/></constraints>"));
-            isRefusedByNodeAndVerifier("error [dangling-reference]", "refers to the resource 'absent'", "add the resource");
+            isRefusedByNodeAndVerifier(
+                    "error [dangling-reference]", "refers to the resource 'absent'", "add the resource");
         }
 
         @Test
@@ -116,7 +117,7 @@ class BadInputIT {
         try (ServerSocket other =
                 new ServerSocket(Integer.parseInt(port.group(1)), 1, InetAddress.getByName("127.0.0.1"))) {
             assertThat(other.isBound()).isTrue();
-            ends(69, "TCP port " + port.group(1) + " of 127.0.0.1 is taken", "ss -ltnp", "udpport in ha.cf");
+            ends(69, "TCP port " + port.group(1) + " of 127.0.0.1 is in use", "ss -ltnp", "udpport in ha.cf");
         }
     }
 

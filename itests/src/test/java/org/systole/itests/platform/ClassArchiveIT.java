@@ -121,7 +121,7 @@ class ClassArchiveIT {
         NodeUnderTest.Ended ended = systole("archive", "please");
 
         assertThat(ended.code()).isEqualTo(64);
-        assertThat(ended.text()).contains("unknown word 'please'").doesNotContain("\tat ");
+        assertThat(ended.text()).contains("unexpected argument 'please'").doesNotContain("\tat ");
         assertThat(home.resolve("lib/node.jsa")).doesNotExist();
     }
 }

@@ -163,7 +163,8 @@ class HotDeployIT {
         platform.drop(broken, "hello.jar");
 
         awaitProblem(
-                "deploy/hello.jar (demo.hello 2.0.0) failed to start, so the previous version stays active", "no.such.pkg");
+                "deploy/hello.jar (demo.hello 2.0.0) failed to start, so the previous version stays active",
+                "no.such.pkg");
         awaitVersion("1.0.0");
         assertThat(platform.types("ResourceAgents").contains(HELLO)).isTrue();
     }

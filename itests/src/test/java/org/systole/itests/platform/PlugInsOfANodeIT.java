@@ -105,10 +105,10 @@ class PlugInsOfANodeIT {
     void aStartUnderWayIsFinishedThoughItsPlugInIsRemoved() throws IOException {
         Files.createFile(hold);
         node.drop(hello("1.0.0"), "hello.jar");
-        node.awaitPrinted("start hello begins");
+        node.awaitPrinted("start hello started");
 
         node.remove("hello.jar");
-        node.awaitPrinted("Agent ocf:demo:Hello is gone");
+        node.awaitPrinted("Agent ocf:demo:Hello was removed");
         await().during(Duration.ofSeconds(1)).atMost(NodeUnderTest.SOON).untilAsserted(() -> assertThat(node.printed())
                 .doesNotContain("Removed demo.hello"));
         Files.delete(hold);

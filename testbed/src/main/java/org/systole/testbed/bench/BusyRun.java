@@ -77,7 +77,7 @@ public final class BusyRun {
         List<String> views = new ArrayList<>();
         for (String node : cluster.bed().nodes()) {
             Files.readAllLines(cluster.bed().nodeProcess(node).orElseThrow().console()).stream()
-                    .filter(line -> line.contains("JGroupsMembership: ") || line.contains(" gone: "))
+                    .filter(line -> line.contains("JGroupsMembership: ") || line.contains("SY-1101 "))
                     .forEach(views::add);
         }
         return views;

@@ -337,7 +337,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
         assertThat(calls().without("alias").start().reason()).contains("alias", "serverconfig");
         assertThat(calls().with("serverconfig", "/x").start().reason()).contains("not both");
         assertThat(calls().with("fsconfig", "etc/pvfs2//pvfs2-fs.conf").start().reason())
-                .contains("relative path", "write /etc/pvfs2/pvfs2-fs.conf");
+                .contains("relative path", "specify /etc/pvfs2/pvfs2-fs.conf");
         assertThat(calls().with("pidfile", "run/x.pid").validate().status()).isEqualTo(Status.INVALID_PARAMETER);
         assertThat(calls().with("port", "70000").validate().reason()).contains("port=70000", "1 to 65535");
         assertThat(calls().with("port", "3335").validate().reason()).contains("port=3335", ":" + server.port);

@@ -310,7 +310,7 @@ class RunningNodeTest {
         LocalAgents.Outcome started = byHand(ResourceAgent.Operation.START);
         assertThat(started.rc()).as(started.reason()).isZero();
         assertThat(started.end()).as(started.reason()).isEqualTo(LocalAgents.End.DONE);
-        assertThat(started.remark()).contains("looks at web again");
+        assertThat(started.remark()).contains("will probe web again");
         untilTheClusterKnows(true);
         await().atMost(LONG).until(() -> node.attributes().values().stream()
                 .flatMap(a -> a.keySet().stream())

@@ -21,7 +21,7 @@ class TakenPortTest {
             assertThatThrownBy(() -> TakenPort.refuse(at("127.0.0.1", other.getLocalPort())))
                     .isInstanceOf(IOException.class)
                     .hasMessageContainingAll(
-                            "TCP port " + other.getLocalPort() + " of 127.0.0.1 is taken", "ss -ltnp", "udpport");
+                            "TCP port " + other.getLocalPort() + " of 127.0.0.1 is in use", "ss -ltnp", "udpport");
         }
     }
 

@@ -134,7 +134,7 @@ class FenceAgentDriverTest {
     @Test
     void describesWhatTheAgentSaysOfItself() {
         Metadata metadata = bench.calls().driver().metadata();
-        assertThat(metadata.shortDescription()).startsWith("Fence agent of a test, by ");
+        assertThat(metadata.shortDescription()).startsWith("Fence agent of a test, using ");
         assertThat(metadata.traits()).containsExactlyInAnyOrder(Trait.UNFENCES, Trait.ON_TARGET, Trait.OFF_ONLY);
         assertThat(metadata.parameters())
                 .extracting(Parameter::name)
