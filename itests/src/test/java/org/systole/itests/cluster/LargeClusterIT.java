@@ -86,7 +86,7 @@ class LargeClusterIT {
                     all.stream().filter(node -> !node.equals(victim)).toList();
             see(others);
             assertThat(others)
-                    .anySatisfy(node -> assertThat(said(node, "SY-1101")).contains(victim + " gone"));
+                    .anySatisfy(node -> assertThat(said(node, "SY-1101")).contains("considers " + victim + " lost"));
         }
     }
 
