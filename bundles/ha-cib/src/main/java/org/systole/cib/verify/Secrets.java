@@ -9,11 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.systole.cib.Element;
+import org.systole.support.SecretNames;
 
 /** Which parameters hold secrets, by their names, and how to show them without. */
 public final class Secrets {
-    private static final Pattern NAME =
-            Pattern.compile("(?i).*(passw|passphrase|secret|community|token|authkey).*|pass");
     private static final Pattern REFERENCE = Pattern.compile("(?i).*(_|-)(file|script|path|name|type|prot|protocol)");
     private static final Set<String> PREFIXES = Set.of("file:", "lrm://", "@", "env:", "secret:");
 
@@ -25,9 +24,9 @@ public final class Secrets {
     private Secrets() {}
 
     /** Whether a pair of name and value holds a secret itself, and not only says where one is. */
-    static boolean inClear(String name, String value) {
+    public static boolean inClear(String name, String value) {
         String lower = value.toLowerCase(Locale.ROOT);
-        return NAME.matcher(name).matches()
+        return SecretNames.matches(name)
                 && !REFERENCE.matcher(name).matches()
                 && !value.isBlank()
                 && PREFIXES.stream().noneMatch(lower::startsWith);

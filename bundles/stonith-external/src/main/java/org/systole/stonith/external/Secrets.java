@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.systole.support.SecretNames;
 import org.systole.api.process.SecretFile;
 
 /** Which parameters are secret, by their names, and keeping what programs say free of them. */
 record Secrets(List<String> values) {
-    private static final Pattern NAME = Pattern.compile("(?i).*(passw|passphrase|secret|community|token).*");
     private static final Pattern NO_SECRET = Pattern.compile("(?i).*(script|method|file)$");
 
     /** Shorter values would turn every other word into stars. */
@@ -25,7 +25,7 @@ record Secrets(List<String> values) {
     }
 
     static boolean isSecret(String name) {
-        return NAME.matcher(name).matches() && !NO_SECRET.matcher(name).matches();
+        return SecretNames.matches(name) && !NO_SECRET.matcher(name).matches();
     }
 
     static Secrets of(Map<String, String> parameters) {

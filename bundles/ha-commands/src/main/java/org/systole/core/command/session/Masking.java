@@ -2,15 +2,23 @@ package org.systole.core.command.session;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.systole.cib.verify.Secrets;
 
 /** Hides secrets in command lines before they are kept. */
 final class Masking {
-    private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i).*(passw|passphrase|secret|community|token|authkey).*");
-    private static final Pattern SECRET_PAIR =
-            Pattern.compile("(?i)(name=[\"'][^\"']*(?:passw|passphrase|secret|community|token)[^\"']*[\"'][^>]*?value=)"
-                    + "([\"'])[^\"']*\\2");
+    private static final String QUOTED = "\"[^\"]*+\"|'[^']*+'";
+    private static final Pattern TAG = Pattern.compile("<(?:[^<>\"']++|" + QUOTED + ")*+>");
+    private static final Pattern ATTRIBUTE = Pattern.compile("(?<=\\s)([\\w:-]++)(\\s*+=\\s*+)(" + QUOTED + ")");
+
+    /** An option that sets the value of a name given elsewhere, and the value if it is attached. */
+    private static final Pattern VALUE_OPTION =
+            Pattern.compile("(?s)(-[a-zA-Z]*?[vUB]|--(?:parameter-val|attr-val|update)[a-z-]*+=?)(.*)");
+
+    /** {@code NAME=VALUE}, alone or attached to its option. */
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?s)(--option=|-o|(?!-))([\\w.-]++)=(.*)");
 
     private Masking() {}
 
@@ -27,19 +35,52 @@ final class Masking {
                     + " ***";
         }
         List<String> out = new ArrayList<>();
-        boolean secret = words.stream().anyMatch(w -> SECRET_NAME.matcher(w).matches() && !w.startsWith("<"));
+        boolean secret = words.stream().anyMatch(Masking::namesSecret);
         boolean valueNext = false;
         for (String word : words) {
-            out.add(valueNext && secret ? "***" : shown(word, secret));
-            valueNext = word.equals("-v") || word.equals("--parameter-value") || word.equals("--update");
+            Matcher option = VALUE_OPTION.matcher(word);
+            if (valueNext) {
+                out.add(Secrets.STARS);
+                valueNext = false;
+            } else if (secret && option.matches()) {
+                valueNext = option.group(2).isEmpty() && !word.endsWith("=");
+                out.add(valueNext ? word : option.group(1) + Secrets.STARS);
+            } else {
+                out.add(shown(word));
+            }
         }
         return String.join(" ", out);
     }
 
-    private static String shown(String word, boolean secret) {
-        String text = SECRET_PAIR.matcher(word).replaceAll("$1$2***$2");
-        return secret && text.matches("(-v.+|--(parameter-value|update)=.*)")
-                ? text.replaceFirst("^(-v|--[a-z-]+=).*", "$1***")
-                : text;
+    /** The name can be attached to its option. */
+    private static boolean namesSecret(String argument) {
+        return !argument.contains("<") && Secrets.inClear(argument.replaceFirst("^(--[a-z-]+=|-[a-zA-Z])", ""), "x");
+    }
+
+    private static String shown(String word) {
+        Matcher assignment = ASSIGNMENT.matcher(word);
+        if (assignment.matches() && Secrets.inClear(assignment.group(2), assignment.group(3))) {
+            return word.substring(0, assignment.start(3)) + Secrets.STARS;
+        }
+        return TAG.matcher(word).replaceAll(tag -> Matcher.quoteReplacement(maskTag(tag.group())));
+    }
+
+    private static String maskTag(String tag) {
+        String name = "";
+        MatchResult value = null;
+        for (MatchResult attribute : ATTRIBUTE.matcher(tag).results().toList()) {
+            if (attribute.group(1).equals("name")) {
+                name = unquoted(attribute);
+            } else if (attribute.group(1).equals("value")) {
+                value = attribute;
+            }
+        }
+        return value != null && Secrets.inClear(name, unquoted(value))
+                ? tag.substring(0, value.start(3) + 1) + Secrets.STARS + tag.substring(value.end(3) - 1)
+                : tag;
+    }
+
+    private static String unquoted(MatchResult attribute) {
+        return attribute.group(3).substring(1, attribute.group(3).length() - 1);
     }
 }

@@ -1,0 +1,19 @@
+package org.systole.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SecretNamesTest {
+    @Test
+    void matchesSecretsInAnyCaseAndPosition() {
+        assertThat(List.of("pass", "PASSWORD", "snmp_priv_passwd", "community", "api-token", "authkey"))
+                .allMatch(SecretNames::matches);
+    }
+
+    @Test
+    void passCountsOnlyAsAWholeName() {
+        assertThat(List.of("bypass", "passive", "ip", "")).noneMatch(SecretNames::matches);
+    }
+}
