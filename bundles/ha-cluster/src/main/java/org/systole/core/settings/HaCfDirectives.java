@@ -21,6 +21,7 @@ final class HaCfDirectives {
             "deadtime",
             "initdead",
             "physical",
+            "watchdog",
             "autojoin",
             "crm",
             "pacemaker");
@@ -36,8 +37,8 @@ final class HaCfDirectives {
     private static final String PING = "connectivity is monitored by a ping resource in the CIB";
 
     private static final SortedMap<String, String> IGNORED = new TreeMap<>(Map.ofEntries(
-            Map.entry("mcast6", "IPv6 is not supported; use mcast"),
-            Map.entry("ucast6", "IPv6 is not supported; use ucast"),
+            Map.entry("mcast6", "use mcast, which also accepts IPv6 addresses"),
+            Map.entry("ucast6", "use ucast, which also accepts IPv6 addresses"),
             Map.entry("serial", "serial lines are not supported; use mcast or ucast"),
             Map.entry("baud", "serial lines are not supported"),
             Map.entry("warntime", "late heartbeats are counted, but cause no warning"),
