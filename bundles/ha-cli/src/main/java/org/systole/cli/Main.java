@@ -20,12 +20,12 @@ import org.systole.cli.device.DeployedTools;
 import org.systole.cli.shadow.CrmShadow;
 import org.systole.cli.shadow.Shadows;
 import org.systole.core.command.ClusterAccess;
+import org.systole.core.command.ExitCode;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.program.PlanForecast;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.socket.Conversation;
-import org.systole.core.command.ExitCode;
 
 /** Entry point of every command: the first argument is the name it was called by. */
 public final class Main {

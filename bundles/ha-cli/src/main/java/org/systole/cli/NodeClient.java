@@ -6,9 +6,9 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.systole.core.command.ExitCode;
 import org.systole.core.command.socket.Conversation;
 import org.systole.core.command.socket.Frame;
-import org.systole.core.command.ExitCode;
 
 /** Has a node run a command, and lends it this process's terminal and files. */
 final class NodeClient {

@@ -51,6 +51,13 @@ public final class SbdWatch {
         return guarded ? disks : new TreeSet<>();
     }
 
+    /** The same, each as {@code boot:disk}, so that a report from an earlier boot does not count. */
+    public SortedSet<String> disksInBoot(String boot) {
+        SortedSet<String> tagged = new TreeSet<>();
+        disks().forEach(disk -> tagged.add(boot + ":" + disk));
+        return tagged;
+    }
+
     private static String title(Path process) {
         try {
             return new String(Files.readAllBytes(process.resolve("cmdline")), StandardCharsets.UTF_8)

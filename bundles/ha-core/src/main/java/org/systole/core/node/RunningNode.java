@@ -14,7 +14,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +82,6 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterUsers;
-import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
 
@@ -91,12 +89,6 @@ import org.systole.core.thread.EssentialThread;
 public final class RunningNode implements ClusterAccess, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RunningNode.class);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
-
-    /** Exit code of {@code sysexits.h}: this process cannot go on, but a new one may. */
-    private static final int SYSTEM_ERROR = 71;
-
-    /** Exit code of {@code sysexits.h}: the disk failed. */
-    private static final int IO_ERROR = 74;
 
     private final NodeSettings settings;
     private final ClusterLink link;
@@ -134,12 +126,9 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-watchdog"));
     private final LogTrouble logTrouble;
     private final AtomicLong tickets = new AtomicLong();
-    private final CompletableFuture<Left> left = new CompletableFuture<>();
+    private final NodeExit exit = new NodeExit(() -> RunningNode.this.logTrouble.failure());
     private final SnapshotCache snapshots = new SnapshotCache();
     private volatile NodeSnapshot now;
-
-    /** How the node's part ended. */
-    record Left(int code, String why) {}
 
     /**
      * @param witness whether this node only votes, whatever plug-ins it has
@@ -167,7 +156,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.link = link;
         this.plugIns = plugIns;
         this.localProblems = localProblems;
-        this.logTrouble = new LogTrouble(settings, this::tell, looks, this::fail);
+        this.logTrouble = new LogTrouble(settings, this::tell, looks, exit::fail);
         this.localCib = new LocalCib(settings.base());
         this.versions = new VersionFiles(settings.base());
         this.planFiles = new PlanFiles(settings.base(), settings.self());
@@ -182,7 +171,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 link.incarnation());
         this.now = NodeSnapshot.of(settings.self(), controller);
         this.machineWatchdog = settings.watchdog().map(dog -> new Watchdog(dog, this::offer));
-        this.signs = new SignsOfLife(plugIns.ledger(), this::lookAt);
+        this.signs = new SignsOfLife(plugIns.ledger(), resource -> RunningNode.this.edge.look(resource));
         this.edge = new NodeEdge(new NodeEdge.Parts(
                 dispatch,
                 new LocalOperations(settings.self(), plugIns.runner(), plugIns.fencing(), signs, () -> now.state()),
@@ -195,10 +184,10 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 this::tell,
                 this::newLife,
                 () -> CompletableFuture.runAsync(seedSearch::begin),
-                this::leave));
+                exit::leave));
         this.localCheck = new LocalCheck(
                         settings.self(), plugIns.runner(), plugIns::isProgram, plugIns.fencing()::metadata)
-                .revealing(this::secrets);
+                .revealing(() -> now.state().secrets());
         this.changeCheck = new ChangeCheck(settings.self(), localCheck, dispatch);
         this.requests = new LeaderRequests(settings.self(), this::now, dispatch, own, this::ask);
         this.agentAttributes = new AgentAttributes(this::now, requests::submit);
@@ -214,7 +203,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.traits = driverTraits();
         this.clocks = new ClockRounds(settings.self(), dispatch, System::currentTimeMillis, this::tell);
         this.status = statusExchange();
-        Stalls stalls = new Stalls(link, looks, this::tell, this::fail);
+        Stalls stalls = new Stalls(link, looks, this::tell, exit::fail);
         this.watchdog = new StallWatchdog(stepLimit, System::nanoTime, stalls::begins, stalls::ends);
         this.loop = new NodeLoop(
                 controller,
@@ -247,7 +236,9 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     }
 
     private DriverTraits driverTraits() {
-        return new DriverTraits(plugIns.fencing(), () -> now.state().configuration(), this::sbdDisks, this::offer);
+        Supplier<SortedSet<String>> disks =
+                () -> SbdWatch.local().disksInBoot(link.incarnation().boot());
+        return new DriverTraits(plugIns.fencing(), () -> now.state().configuration(), disks, this::offer);
     }
 
     private ReportRounds reportRounds() {
@@ -263,16 +254,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         return now;
     }
 
-    private KeptSecrets secrets() {
-        return now.state().secrets();
-    }
-
     private void tell(Event event) {
         loop.tell(event);
-    }
-
-    private void lookAt(ResourceId resource) {
-        edge.look(resource);
     }
 
     /** Begins to take part. */
@@ -305,13 +288,6 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                                 })
                                 .telling(alerts::applied),
                         logTrouble);
-    }
-
-    private SortedSet<String> sbdDisks() {
-        String boot = link.incarnation().boot();
-        return SbdWatch.local().disks().stream()
-                .map(disk -> boot + ":" + disk)
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private void offer() {
@@ -376,7 +352,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 Incarnation life = link.newLife();
                 tell(new Event.LifeBegan(life));
             } catch (IOException e) {
-                fail("cannot record a new incarnation of this node: " + e.getMessage());
+                exit.fail("cannot record a new incarnation of this node: " + e.getMessage());
             }
         });
     }
@@ -489,23 +465,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     /** Begins to hand over what runs here and to leave. */
     CompletionStage<String> drain() {
         tell(new Event.DrainSelf());
-        return left.thenApply(Left::why);
+        return left().thenApply(NodeExit.Left::why);
     }
 
-    CompletionStage<Left> left() {
-        return left;
-    }
-
-    private void leave(String why) {
-        left.complete(
-                logTrouble.failure().map(trouble -> new Left(IO_ERROR, trouble)).orElseGet(() -> new Left(0, why)));
-    }
-
-    private void fail(String why) {
-        left.complete(logTrouble
-                .failure()
-                .map(trouble -> new Left(IO_ERROR, why + "; " + trouble))
-                .orElseGet(() -> new Left(SYSTEM_ERROR, why)));
+    CompletionStage<NodeExit.Left> left() {
+        return exit.left();
     }
 
     @Override

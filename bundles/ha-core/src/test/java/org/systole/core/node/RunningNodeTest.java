@@ -171,7 +171,7 @@ class RunningNodeTest {
     @Test
     void afterAnIoErrorANodeStopsWhatItRunsThenLeaves() throws Exception {
         link.fail("writing failed (Input/output error)");
-        RunningNode.Left left = node.left().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        NodeExit.Left left = node.left().toCompletableFuture().get(60, TimeUnit.SECONDS);
         assertThat(demo.running)
                 .as("services are stopped before the node leaves")
                 .isFalse();

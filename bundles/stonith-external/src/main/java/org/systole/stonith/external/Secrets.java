@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.systole.support.SecretNames;
 import org.systole.api.process.SecretFile;
+import org.systole.support.SecretNames;
 
 /** Which parameters are secret, by their names, and keeping what programs say free of them. */
 record Secrets(List<String> values) {

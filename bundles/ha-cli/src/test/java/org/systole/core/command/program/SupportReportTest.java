@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess.FencingRecord;
+import org.systole.core.command.ExitCode;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.host.Packed;
-import org.systole.core.command.ExitCode;
 import org.systole.core.report.NodeFolder;
 import org.systole.core.request.Caller;
 
