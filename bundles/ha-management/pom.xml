@@ -19,6 +19,8 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
     <!-- No bundle: bnd.bnd embeds it. -->
     <dependency><groupId>org.jolokia</groupId><artifactId>jolokia-agent-jvm</artifactId><classifier>javaagent</classifier></dependency>
+    <!-- A test checks that remote JMX does not deserialize its classes. -->
+    <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

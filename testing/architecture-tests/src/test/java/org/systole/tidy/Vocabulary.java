@@ -66,7 +66,7 @@ final class Vocabulary {
                     findings.addAll(check(source.path(), source.line(tree), text(tree, this)));
                     return null;
                 }
-                return super.scan(tree, unused);
+                return super.scan(tree, null);
             }
         }.scan(source.unit(), null);
         return findings;

@@ -15,7 +15,7 @@ public final class RequestTextCheck {
 
     private RequestTextCheck() {}
 
-    /** @param level the log level that all nodes know */
+    /** Returns the refusal, if any, at the feature level that all nodes support. */
     public static Optional<Answer> refusal(Verb verb, int level) {
         Verb asked = verb instanceof Verb.OnBehalf wrapped ? wrapped.verb() : verb;
         if (level < LogLevel.SECRETS

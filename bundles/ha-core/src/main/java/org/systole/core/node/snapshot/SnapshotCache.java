@@ -11,7 +11,7 @@ public final class SnapshotCache {
 
     private record Cached(NodeSnapshot source, List<String> problems, Snapshot snapshot) {}
 
-    /** @param problems those that the controller does not know of */
+    /** Returns the snapshot, with the given problems added to those that the controller knows of. */
     public Snapshot get(NodeSnapshot source, List<String> problems) {
         Cached last = cached;
         if (last == null || !last.source().shows(source) || !last.problems().equals(problems)) {
