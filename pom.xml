@@ -223,7 +223,8 @@ Bundle-License: Apache-2.0
             </execution>
           </executions>
         </plugin>
-      <!-- bnd copies the classes of ha-support into each plug-in that embeds them; a stale copy would hide the current one. -->
+      <!-- bnd copies embedded libraries and component descriptions into target/classes, and never removes them.
+           A stale copy would hide the current one, or stay in a bundle that no longer embeds it. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -235,6 +236,10 @@ Bundle-License: Apache-2.0
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset><directory>${project.build.outputDirectory}/org/systole/support</directory></fileset>
+                <fileset>
+                  <directory>${project.build.outputDirectory}</directory>
+                  <excludes><exclude>org/systole/**/*.class</exclude></excludes>
+                </fileset>
               </filesets>
             </configuration>
           </execution>
