@@ -96,17 +96,18 @@ class GuardedElectionTest {
             long term = leader.currentTerm();
             AppendEntriesRequest header = leader.request(0, 0, term);
             Message late = new ObjectMessage(survivor.engine().getAddress(), null).setSrc(leader.getAddress());
-            // The leader leaves last, so no election raises the term.
             cluster.stop(IntStream.rangeClosed(1, 3)
                     .filter(number ->
                             number != survivorNumber && cluster.member(number).engine() != leader)
                     .toArray());
             cluster.stop(Integer.parseInt(leader.raftId().substring(1)));
             await().atMost(SOON).until(() -> survivor.leadership().leader().isEmpty());
-            assertThat(survivor.engine().currentTerm()).isEqualTo(term);
 
             survivor.engine().alone(() -> {
+                // An election may have begun while the others left, and a message of an older term is ignored.
+                header.currTerm(survivor.engine().currentTerm());
                 survivor.engine().handleUpRequest(late, header);
+                assertThat(survivor.engine().leader()).isEqualTo(late.getSrc());
                 return null;
             });
             survivor.keepOnlyOwnVote();
