@@ -22,8 +22,8 @@ final class LogDisks implements AutoCloseable {
         this.bed = bed;
     }
 
-    void mount(String node) throws IOException {
-        FrozenDirectory.prepare(bed, node, LOG);
+    void mount(String node, long pid1) throws IOException {
+        FrozenDirectory.prepare(bed, node, pid1, LOG);
     }
 
     synchronized void freeze(String node) throws IOException {

@@ -55,12 +55,12 @@ final class NodeMachine implements AutoCloseable {
         initialized = boot;
         watchdog.stop();
         try {
-            disks.mount(name);
+            disks.mount(name, boot.getAsLong());
             if (restoreAtBoot) {
                 disks.restore(name);
                 restoreAtBoot = false;
             }
-            bed.startNode(name, ENVIRONMENT);
+            bed.startNodeInBoot(name, boot.getAsLong(), ENVIRONMENT);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (BedException | AssertionError e) {

@@ -50,9 +50,13 @@ public final class FrozenDirectory implements AutoCloseable {
     /** Gives the directory a file system of its own, which must be mounted this way again after each boot. */
     public static void prepare(Bed bed, String node, String directory) throws IOException {
         bed.boot(node);
-        String pid1 = String.valueOf(bed.pid1(node).orElseThrow());
+        prepare(bed, node, bed.pid1(node).orElseThrow(), directory);
+    }
+
+    /** The same in the boot that has this process 1. Fails if that boot has ended. */
+    public static void prepare(Bed bed, String node, long pid1, String directory) throws IOException {
         String image = bed.inside(node, "/var/tmp/freezable").toString();
-        Process mount = new ProcessBuilder("bash", "-c", MOUNT, directory, pid1, image)
+        Process mount = new ProcessBuilder("bash", "-c", MOUNT, directory, String.valueOf(pid1), image)
                 .redirectErrorStream(true)
                 .start();
         List<String> output = mount.inputReader().lines().toList();

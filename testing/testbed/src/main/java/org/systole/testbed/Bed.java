@@ -222,6 +222,17 @@ public final class Bed implements AutoCloseable {
         return process;
     }
 
+    /** Starts the node only in the boot that has this process 1; throws a {@link BedException} if that has ended. */
+    public NodeProcess startNodeInBoot(String node, long pid1, Map<String, String> environment) {
+        Machine machine = machine(node);
+        synchronized (machine) {
+            if (!machine.pid1().equals(OptionalLong.of(pid1))) {
+                throw new BedException(node + " has lost power since it booted");
+            }
+            return startNode(node, environment);
+        }
+    }
+
     /** Every process of the node but its pid 1. */
     public List<ProcessHandle> processesOf(String node) {
         return machine(node).processes();
