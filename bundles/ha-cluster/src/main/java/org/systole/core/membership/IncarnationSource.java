@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
-import org.systole.api.linux.KernelFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.support.AtomicFile;
@@ -21,14 +20,11 @@ import org.systole.support.AtomicFile.Durability;
  * used.
  */
 public final class IncarnationSource {
+    private static final Logger LOG = LoggerFactory.getLogger(IncarnationSource.class);
     private static final int START_TIME_AFTER_NAME = 19;
     private static final String UUID_FILE = "node-uuid";
     private static final String NAME_FILE = "node-name";
     private static final String MACHINE_FILE = "node-machine";
-
-    /** Where firmware and hypervisors identify the machine, below {@code /sys}. */
-    private static final List<String> MACHINE_IDS = List.of(
-            "class/dmi/id/product_uuid", "firmware/devicetree/base/vm,uuid", "firmware/devicetree/base/serial-number");
 
     private final Path var;
     private final Path proc;
@@ -93,16 +89,23 @@ public final class IncarnationSource {
     private String uuid() throws IOException {
         Path file = var.resolve(UUID_FILE);
         Path machineFile = var.resolve(MACHINE_FILE);
-        String machine = machine();
-        String recordedMachine =
-                Files.exists(machineFile) ? Files.readString(machineFile).strip() : "";
+        MachineIdentity machine = MachineIdentity.read(sys, boot());
+        MachineIdentity recordedMachine =
+                MachineIdentity.parse(Files.exists(machineFile) ? Files.readString(machineFile) : "");
         // The same uuid in a new boot proves that the previous boot has ended. A copy of the disk must not claim that.
-        boolean moved = !recordedMachine.isEmpty() && !recordedMachine.equals(machine);
+        boolean moved = !machine.matches(recordedMachine);
+        if (moved) {
+            LOG.warn(
+                    "SY-1221 this machine's firmware ID or network addresses differ from those in {}, so it counts as"
+                            + " another machine. It joins after the previous one has shut down, has been fenced, or"
+                            + " has been confirmed down with 'stonith_admin --confirm'",
+                    machineFile);
+        }
         if (moved || !Files.exists(file)) {
             write(file, UUID.randomUUID().toString());
         }
         if (!recordedMachine.equals(machine)) {
-            write(machineFile, machine);
+            write(machineFile, machine.format());
         }
         String text = Files.readString(file).strip();
         try {
@@ -114,15 +117,6 @@ public final class IncarnationSource {
                             + " is then treated as new",
                     e);
         }
-    }
-
-    /** The machine's ID, which unlike {@code /etc/machine-id} is not on its disk; empty if it has none. */
-    private String machine() {
-        return MACHINE_IDS.stream()
-                .flatMap(path -> KernelFile.text(sys.resolve(path)).stream())
-                .map(id -> id.replace("\0", "").strip().toLowerCase(Locale.ROOT))
-                .findFirst()
-                .orElse("");
     }
 
     private long counter() throws IOException {

@@ -45,6 +45,7 @@ class IncarnationSourceTest {
     @Test
     void aDirectoryWithoutARecordedMachineKeepsItsUuid() throws IOException {
         String before = uuidOn("no-firmware");
+        Files.delete(directory.resolve("var/node-machine"));
         firmware("original", DMI, "4c4c4544-0001\n");
 
         assertThat(uuidOn("original")).isEqualTo(before);
