@@ -56,11 +56,15 @@ class FencingHoldsIT {
             assertThat(run(bed, victim, "ip", "-o", "address")).contains(cluster.address(0) + "/");
             assertThat(bed.processesOf(victim)).isNotEmpty();
             await().atMost(LIMIT).until(() -> isServedBy(cluster, heir));
+            Programs.Ended tooEarly = bed.exec(LIMIT, heir, "stonith_admin", "--unfence", victim);
             assertThat(ports.commands(victim)).containsExactly("on", "off");
+            assertThat(tooEarly.exit()).isNotZero();
+            assertThat(tooEarly.text()).contains("Reboot it", "--rebooted");
 
             bed.powerCut(victim);
             bed.startNode(victim);
-            assertThat(run(bed, heir, "stonith_admin", "--unfence", victim)).contains(victim);
+            assertThat(run(bed, heir, "stonith_admin", "--unfence", victim, "--rebooted"))
+                    .contains(victim);
             await().atMost(LIMIT)
                     .until(() -> StoryCluster.online(cluster.status(heir)).contains(victim));
             await().atMost(LIMIT).untilAsserted(() -> assertThat(ports.commands(victim))

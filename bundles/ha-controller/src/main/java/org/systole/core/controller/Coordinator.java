@@ -35,6 +35,7 @@ final class Coordinator {
     private final Knowledge known;
     private final FencingDecisions fencing;
     private final Unfencing unfencing;
+    private final FabricFencedNodes fabricFenced;
     private final Planning planning;
     /** The newest life of each node that was in view here. */
     private final SortedMap<NodeId, Incarnation> seen = new TreeMap<>();
@@ -66,6 +67,7 @@ final class Coordinator {
         this.known = known;
         this.fencing = new FencingDecisions(known);
         this.unfencing = new Unfencing(known);
+        this.fabricFenced = new FabricFencedNodes(known);
         this.planning = new Planning(known);
         this.absences = new Absences(known);
         this.deadlines = new MemberDeadlines(known);
@@ -92,6 +94,7 @@ final class Coordinator {
                         + " started elsewhere; it will be declared lost when maintenance ends: crm_attribute -n"
                         + " maintenance-mode -v false")
                 .forEach(all::add);
+        all.addAll(fabricFenced.problems());
         all.addAll(deadlines.problems());
         all.addAll(leftovers());
         if (!planning.trouble().isEmpty()) {
@@ -208,7 +211,8 @@ final class Coordinator {
         known.view.members().forEach((node, incarnation) -> {
             NodeRecord record = known.state.node(node);
             boolean other = !record.incarnation().filter(incarnation::equals).isPresent();
-            if (other && joinable(record, incarnation) || Return.isOpen(known.state, node, incarnation)) {
+            boolean admitted = other && joinable(record, incarnation) && !fabricFenced.blocks(record, incarnation);
+            if (admitted || Return.isOpen(known.state, node, incarnation)) {
                 membership(node, new Entry.Joined(term(), node, incarnation, known.at()));
             } else if (record.online() && isAnotherMachine(record, incarnation)) {
                 String why = "is absent, and another machine has started under its name";

@@ -60,7 +60,8 @@ final class NodeChanges {
     void remove(long ticket, Verb.RemoveNode verb) {
         Optional<String> refusal = known.view.members().containsKey(verb.node())
                 ? Optional.of(verb.node() + " is still a member; drain it first: systole drain " + verb.node())
-                : Belonging.mustStay(known.state, verb.node());
+                : Belonging.mustStay(known.state, verb.node())
+                        .or(() -> new FabricFencedNodes(known).nameInUse(verb.node()));
         if (refusal.isPresent()) {
             known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, refusal.get()));
             return;
@@ -82,7 +83,10 @@ final class NodeChanges {
         Optional<String> refusal = leaving(verb.change())
                 .filter(known.view.members()::containsKey)
                 .map(node -> node + " is still a member; drain it first: systole drain " + node)
-                .or(() -> NodesChanges.refusal(known.state, verb.change()));
+                .or(() -> NodesChanges.refusal(known.state, verb.change()))
+                .or(() -> verb.change() instanceof Replace replace
+                        ? new FabricFencedNodes(known).nameInUse(replace.old())
+                        : Optional.empty());
         if (refusal.isPresent()) {
             known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, refusal.get()));
             return;

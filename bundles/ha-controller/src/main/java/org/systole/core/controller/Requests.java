@@ -224,7 +224,7 @@ final class Requests {
     }
 
     private void fence(long ticket, Verb.Fence v) {
-        Optional<String> refusal = Unfencing.refusal(known, v.node(), v.how());
+        Optional<String> refusal = new ManualUnfencingGuard(known).refusal(v);
         if (refusal.isPresent()) {
             known.effect(NodeController.refuse(ticket, NOT_NOW, refusal.get()));
             return;

@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingOrder;
@@ -37,7 +38,7 @@ final class Unfencing {
     void decide() {
         for (NodeRecord node : known.state.nodes().values()) {
             Optional<Demand> demand = known.state.fencing().demand(node.node());
-            if (needs(node) && demand.isEmpty() && !mayStillUseStorage(node)) {
+            if (needs(node) && demand.isEmpty() && !mayStillUseStorage(known.state, node)) {
                 submit(
                         node,
                         new Entry.FenceRequest(
@@ -54,13 +55,13 @@ final class Unfencing {
      * A node that was fenced or confirmed down before it ever joined has no recorded boot, so it may come without
      * having rebooted. A node is therefore unfenced only when it certainly runs nothing that another node has.
      */
-    private boolean mayStillUseStorage(NodeRecord node) {
-        return known.state.nodes().values().stream()
+    static boolean mayStillUseStorage(ClusterState state, NodeRecord node) {
+        return state.nodes().values().stream()
                 .filter(other -> !other.node().equals(node.node()))
                 .flatMap(other -> other.resources().entrySet().stream())
                 .filter(held -> !held.getValue().certainlyInactive())
                 .map(Map.Entry::getKey)
-                .anyMatch(id -> known.state.facts().exclusive(id) && !node.certainlyInactive(id));
+                .anyMatch(id -> state.facts().exclusive(id) && !node.certainlyInactive(id));
     }
 
     private void submit(NodeRecord node, Entry entry) {
@@ -90,15 +91,6 @@ final class Unfencing {
                 && !devices.remembers(node)
                 && !devices.of(node).isEmpty();
         return before || vain && devices.lacking(node).isEmpty();
-    }
-
-    /** Why an operator's order is refused: it would unfence a node that is seen running in the boot that was fenced. */
-    static Optional<String> refusal(Knowledge known, NodeId node, String how) {
-        return Optional.ofNullable(known.view.members().get(node))
-                .filter(life -> how.equals(FencingOrder.ON))
-                .filter(life -> life.boot().equals(known.state.node(node).barredBoot()))
-                .map(life -> node + " was fenced and has not rebooted since, so it may still use what other nodes have"
-                        + " taken over; reboot it before it is unfenced");
     }
 
     /** Whether the intent has to wait until its node was switched on. */

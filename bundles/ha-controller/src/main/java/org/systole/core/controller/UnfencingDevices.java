@@ -70,6 +70,9 @@ final class UnfencingDevices {
             if (node.agents().contains(NodeRecord.ON_TARGET + device.type())) {
                 traits.add(Trait.ON_TARGET);
             }
+            if (node.agents().contains(NodeRecord.OFF_ONLY + device.type())) {
+                traits.add(Trait.OFF_ONLY);
+            }
         }
         return traits;
     }

@@ -33,6 +33,7 @@ import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.model.Incarnation;
 import org.systole.core.registry.Offers;
+import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Intent;
@@ -382,11 +383,12 @@ class FenceDeviceSettingsTest {
 
         cluster.apply(new Entry.Joined(1, NODE2, new Incarnation("uuid-node2", "boot", 2), 102));
         assertThat(unfencings()).isEmpty();
-        assertThat(Unfencing.refusal(cluster.known, NODE2, "on"))
+        assertThat(new ManualUnfencingGuard(cluster.known).refusal(new Verb.Fence(NODE2, "on", "", "")))
                 .get()
                 .asString()
                 .contains("has not rebooted");
-        assertThat(Unfencing.refusal(cluster.known, NODE1, "on")).isEmpty();
+        assertThat(new ManualUnfencingGuard(cluster.known).refusal(new Verb.Fence(NODE1, "on", "", "")))
+                .isEmpty();
 
         cluster.apply(new Entry.Joined(1, NODE2, new Incarnation("uuid-node2", "next boot", 3), 103));
         assertThat(unfencings()).extracting(Fencing::how).containsExactly("on");

@@ -43,7 +43,7 @@ class DriverTraitsTest {
                     @Override
                     public Metadata metadata() {
                         asked.incrementAndGet();
-                        return new Metadata("test", List.of(), Set.of(Trait.UNFENCES, Trait.ON_TARGET));
+                        return new Metadata("test", List.of(), Set.of(Trait.UNFENCES, Trait.ON_TARGET, Trait.OFF_ONLY));
                     }
 
                     @Override
@@ -80,7 +80,10 @@ class DriverTraitsTest {
 
         await().atMost(LIMIT).until(() -> news.get() == 1);
         assertThat(traits.words())
-                .containsExactly(NodeRecord.ON_TARGET + "fence_scsi", NodeRecord.UNFENCES + "fence_scsi");
+                .containsExactly(
+                        NodeRecord.OFF_ONLY + "fence_scsi",
+                        NodeRecord.ON_TARGET + "fence_scsi",
+                        NodeRecord.UNFENCES + "fence_scsi");
         assertThat(asked).hasValue(1);
     }
 }

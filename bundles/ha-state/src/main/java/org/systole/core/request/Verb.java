@@ -157,11 +157,12 @@ public sealed interface Verb {
      * Fences a node, {@code reboot} or {@code off}, or has its devices switch it {@code on}.
      *
      * @param delay seconds to wait first, beside what the devices say; -1 for not waiting at all
+     * @param rebooted with {@code on}: the operator confirms that the node has rebooted since it was fenced
      */
-    record Fence(NodeId node, String how, String reason, String origin, long delay) implements Verb {
+    record Fence(NodeId node, String how, String reason, String origin, long delay, boolean rebooted) implements Verb {
         /** Without a delay of its own. */
         public Fence(NodeId node, String how, String reason, String origin) {
-            this(node, how, reason, origin, 0);
+            this(node, how, reason, origin, 0, false);
         }
 
         @Override

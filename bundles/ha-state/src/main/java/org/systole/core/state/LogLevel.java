@@ -75,7 +75,7 @@ public final class LogLevel {
     /** A coordinator keeps a raised {@code admin_epoch} or {@code epoch}. */
     public static final int VERSION_CHANGES = 4;
 
-    /** An executor leaves fabric devices off when it carries out a reboot. */
+    /** An executor leaves fabric devices off when it carries out a reboot, and a fenced node can be confirmed down. */
     public static final int FABRIC_FENCING = 4;
 
     /** An agent of a template unit answers for all its instances. */

@@ -40,6 +40,9 @@ public record NodeRecord(
     /** Why a node is down that left after everything on it had stopped. */
     static final String DRAINED = "drained";
 
+    /** Prefix of the reason why a node is down that a device or its watchdog has fenced. */
+    static final String FENCED = "fenced: ";
+
     /** Transient attribute of a node that was switched on by its fencing devices: when, in seconds. */
     public static final String UNFENCED = "#node-unfenced";
 
@@ -54,6 +57,9 @@ public record NodeRecord(
 
     /** The same, of those that only the node itself can have switch it on. */
     public static final String ON_TARGET = "systole:on-target:";
+
+    /** Prefix of the driver types that cannot reboot a node, which may keep running while they are off. */
+    public static final String OFF_ONLY = "systole:off-only:";
 
     /** Stands before the milliseconds after which a node that is alone is certainly off by its watchdog. */
     public static final String WATCHDOG = "systole:watchdog:";
@@ -199,6 +205,11 @@ public record NodeRecord(
     /** Whether it left in this life after everything on it had stopped. */
     public boolean drained(Incarnation life) {
         return this.life == Life.DOWN && incarnation.filter(life::equals).isPresent() && why.equals(DRAINED);
+    }
+
+    /** Whether it is down because a fencing was confirmed. After a fabric fencing it may still be running. */
+    public boolean fenced() {
+        return life == Life.DOWN && why.startsWith(FENCED);
     }
 
     public boolean draining() {

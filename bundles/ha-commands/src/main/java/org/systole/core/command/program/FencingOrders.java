@@ -42,7 +42,8 @@ final class FencingOrders {
                 .value("reason")
                 .or(() -> session.words().value("tag"))
                 .orElse("requested by " + session.terminal().user());
-        session.submit(new Verb.Fence(node, how, reason, session.origin(), delay));
+        session.submit(new Verb.Fence(
+                node, how, reason, session.origin(), delay, session.words().has("rebooted")));
         if (session.words().has("dry-run") || session.words().has("no-wait")) {
             return ExitCode.OK;
         }

@@ -42,7 +42,7 @@ final class StonithAdmin implements Command {
                 "stonith_admin",
                 "fences nodes manually, and shows the fencing history",
                 List.of(
-                        "--fence NODE | --reboot NODE | --unfence NODE",
+                        "--fence NODE | --reboot NODE | --unfence NODE [--rebooted]",
                         "--confirm NODE | --release-brake --reason TEXT",
                         "--history NODE|'*' [--cleanup] | --last NODE",
                         "--list NODE | --list-registered | --list-installed",
@@ -52,6 +52,7 @@ final class StonithAdmin implements Command {
                         Option.value('F', "fence", "NODE", "power off the node"),
                         Option.value('B', "reboot", "NODE", "power-cycle the node"),
                         Option.value('U', "unfence", "NODE", "unfence the node: its devices switch it on"),
+                        Option.flag(' ', "rebooted", "with --unfence: confirm that the fenced node has rebooted"),
                         Option.value('C', "confirm", "NODE", "confirm that the node is down and runs nothing"),
                         Option.flag(' ', "release-brake", "resume fencing that the circuit breaker blocks"),
                         Option.value('H', "history", "NODE", "show the fencing history of a node, or of all with '*'"),
@@ -112,6 +113,7 @@ final class StonithAdmin implements Command {
             throw new UsageError("specify exactly one command: --" + String.join(", --", TASKS));
         }
         belongs(words, "as-node-id", asked.get(0), List.of("last"));
+        belongs(words, "rebooted", asked.get(0), List.of("unfence"));
         belongs(words, "delay", asked.get(0), List.of("fence", "reboot", "unfence"));
         return run(session, asked.get(0));
     }

@@ -75,8 +75,9 @@ public final class VerbCodec {
 
         @Override
         public Element fence(Verb.Fence v) {
-            return Element.of("fence", "node", v.node().value(), "how", v.how(), "reason", v.reason())
+            Element fence = Element.of("fence", "node", v.node().value(), "how", v.how(), "reason", v.reason())
                     .with("delay", String.valueOf(v.delay()));
+            return v.rebooted() ? fence.with("rebooted", "true") : fence;
         }
 
         @Override
@@ -196,7 +197,8 @@ public final class VerbCodec {
                     e.attribute("how", ""),
                     e.attribute("reason", ""),
                     origin,
-                    Long.parseLong(e.attribute("delay", "0")));
+                    Long.parseLong(e.attribute("delay", "0")),
+                    Boolean.parseBoolean(e.attribute("rebooted", "false")));
             case "confirm" -> new Verb.ConfirmDown(node(e), origin);
             case "release-brake" -> new Verb.ReleaseBrake(e.attribute("reason", ""), origin);
             case "forget-fencings" -> new Verb.ForgetFencings(

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.systole.api.model.NodeId;
 import org.systole.core.request.Verb;
 import org.systole.core.request.VerbSamples;
 
@@ -23,6 +24,13 @@ class VerbWireFormatTest {
     @MethodSource("sentRequests")
     void everyRequestTypeSurvivesARoundTrip(Verb verb) {
         assertThat(VerbCodec.verb(VerbCodec.encode(verb))).isEqualTo(verb);
+    }
+
+    @Test
+    void aConfirmedRebootSurvivesARoundTrip() {
+        Verb unfence = new Verb.Fence(new NodeId("node2"), "on", "why", "ana test", 0, true);
+
+        assertThat(VerbCodec.verb(VerbCodec.encode(unfence))).isEqualTo(unfence);
     }
 
     @Test

@@ -1,0 +1,81 @@
+package org.systole.core.controller;
+
+import java.util.List;
+import java.util.Optional;
+import org.systole.api.model.NodeId;
+import org.systole.core.fencing.config.FencingDeviceCache;
+import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.fencing.config.FencingTopology;
+import org.systole.core.model.Incarnation;
+import org.systole.core.state.Fencing;
+import org.systole.core.state.NodeRecord;
+
+/**
+ * Finds the nodes that count as down although their machine may still be running behind a fabric device. Devices know
+ * a node by its name, so unfencing another machine of that name would give the fenced one its access back.
+ */
+final class FabricFencedNodes {
+    private final Knowledge known;
+    private final UnfencingDevices unfencing;
+    private final FencingDeviceCache devices = new FencingDeviceCache();
+
+    FabricFencedNodes(Knowledge known) {
+        this.known = known;
+        this.unfencing = new UnfencingDevices(known);
+    }
+
+    boolean hasFabricDevice(NodeId node) {
+        return FencingTopology.of(devices.of(known.state), known.state.fencing().reports()).of(node).levels().stream()
+                .flatMap(level -> level.devices().stream())
+                .anyMatch(this::isFabric);
+    }
+
+    /** Whether nothing shows that the fenced boot has ended. */
+    boolean mayStillRun(NodeRecord node) {
+        return node.fenced() && hasFabricDevice(node.node()) && !lostPower(node.node());
+    }
+
+    /** Whether this is another machine than the fenced one, which may still be running. */
+    boolean blocks(NodeRecord node, Incarnation candidate) {
+        return node.incarnation()
+                        .filter(fenced -> !fenced.uuid().equals(candidate.uuid()))
+                        .isPresent()
+                && mayStillRun(node);
+    }
+
+    /** Why the node's name cannot be released for another machine, or empty if it can. */
+    Optional<String> nameInUse(NodeId node) {
+        return Optional.ofNullable(known.state.nodes().get(node))
+                .filter(this::mayStillRun)
+                .map(record -> "the machine that was fenced as " + node + " may still be running, because a fabric"
+                        + " device does not cut its power. Power it off, then run: stonith_admin --confirm " + node);
+    }
+
+    List<String> problems() {
+        return known.view.members().entrySet().stream()
+                .filter(member -> known.state.nodes().containsKey(member.getKey()))
+                .filter(member -> blocks(known.state.node(member.getKey()), member.getValue()))
+                .map(member -> "another machine cannot join as " + member.getKey() + ": "
+                        + nameInUse(member.getKey()).orElseThrow())
+                .toList();
+    }
+
+    /** Whether the history shows that the node's latest confirmed fencing ended its boot. */
+    private boolean lostPower(NodeId node) {
+        return known.state.fencingHistory().stream()
+                .filter(attempt -> attempt.target().equals(node) && attempt.cuts())
+                .filter(attempt -> attempt.outcome() == Fencing.Outcome.CONFIRMED)
+                .reduce((earlier, later) -> later)
+                .stream()
+                .flatMap(attempt -> attempt.devices().stream())
+                .anyMatch(id -> id.equals(NodeRecord.WATCHDOG_DEVICE)
+                        || devices.of(known.state)
+                                .device(id)
+                                .filter(device -> !isFabric(device))
+                                .isPresent());
+    }
+
+    private boolean isFabric(Device device) {
+        return device.isFabric(unfencing.traits(device));
+    }
+}

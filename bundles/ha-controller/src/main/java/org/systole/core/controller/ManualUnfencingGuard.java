@@ -1,0 +1,51 @@
+package org.systole.core.controller;
+
+import java.util.Optional;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.Incarnation;
+import org.systole.core.request.Verb;
+import org.systole.core.state.FencingOrder;
+import org.systole.core.state.NodeRecord;
+
+/** Refuses an operator's request to restore the access of a node that may still run what other nodes have taken over. */
+final class ManualUnfencingGuard {
+    private final Knowledge known;
+    private final FabricFencedNodes fenced;
+
+    ManualUnfencingGuard(Knowledge known) {
+        this.known = known;
+        this.fenced = new FabricFencedNodes(known);
+    }
+
+    /** The reason why the request is refused, or empty if it may be executed. */
+    Optional<String> refusal(Verb.Fence request) {
+        NodeRecord node = known.state.nodes().get(request.node());
+        if (node == null || !request.how().equals(FencingOrder.ON)) {
+            return Optional.empty();
+        }
+        NodeId name = node.node();
+        Optional<Incarnation> present = Optional.ofNullable(known.view.members().get(name));
+        if (present.map(Incarnation::boot).filter(node.barredBoot()::equals).isPresent()) {
+            return Optional.of(name + " was fenced and has not rebooted since, so it may still use what other nodes"
+                    + " have taken over; reboot it before it is unfenced");
+        }
+        if (request.rebooted() || !fenced.hasFabricDevice(name)) {
+            return Optional.empty();
+        }
+        if (node.online()) {
+            boolean unsafe = !node.attributes().containsKey(NodeRecord.UNFENCED)
+                    && Unfencing.mayStillUseStorage(known.state, node);
+            return unsafe
+                    ? Optional.of(name + " may still run a resource that another node has taken over; retry when its"
+                            + " probes have finished and no resource is active on two nodes")
+                    : Optional.empty();
+        }
+        boolean seenInNewBoot = node.incarnation().isPresent()
+                && present.filter(now -> !fenced.blocks(node, now)).isPresent();
+        return seenInNewBoot || !fenced.mayStillRun(node)
+                ? Optional.empty()
+                : Optional.of(name + " may still use what other nodes have taken over: a fabric device leaves it"
+                        + " running, and the cluster has not seen it reboot. Reboot it or power it off, then run:"
+                        + " stonith_admin --unfence " + name + " --rebooted");
+    }
+}

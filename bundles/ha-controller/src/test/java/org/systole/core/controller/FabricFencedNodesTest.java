@@ -1,0 +1,79 @@
+package org.systole.core.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.systole.core.controller.CoordinatedCluster.options;
+import static org.systole.core.controller.Members.NODE1;
+import static org.systole.core.controller.Members.NODES;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.systole.cib.change.NodesChange;
+import org.systole.core.model.Incarnation;
+import org.systole.core.request.Verb;
+import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+
+class FabricFencedNodesTest {
+    private static final Incarnation CLONE = new Incarnation("another uuid", "boot2", 2);
+
+    private static CoordinatedCluster fenced(String trait) {
+        CoordinatedCluster cluster = new CoordinatedCluster(options() + "<resources>" + CoordinatedCluster.DEVICE
+                + CoordinatedCluster.service("web") + "</resources>");
+        NODES.forEach(node -> cluster.offers(node, LogLevel.NEWEST, trait));
+        cluster.confirmFencings().cutOff(NODE1).confirmFencings();
+        assertThat(cluster.state().node(NODE1).fenced()).isTrue();
+        cluster.operations.clear();
+        return cluster;
+    }
+
+    private static CoordinatedCluster fencedByFabric() {
+        return fenced(NodeRecord.UNFENCES + "z");
+    }
+
+    @Test
+    void anotherMachineIsNotUnfencedUntilTheFencedOneIsConfirmedDown() {
+        CoordinatedCluster cluster = fencedByFabric();
+
+        cluster.members.see(NODE1, CLONE);
+
+        assertThat(cluster.settle().state().node(NODE1).online()).isFalse();
+        assertThat(cluster.operations).isEmpty();
+        assertThat(cluster.problems()).singleElement().asString().endsWith("stonith_admin --confirm node1");
+
+        cluster.members.apply(new Entry.ConfirmDown(NODE1, "root", 100));
+
+        assertThat(cluster.settle().state().node(NODE1).isLiving(CLONE)).isTrue();
+    }
+
+    @Test
+    void theFencedMachineJoinsAfterAReboot() {
+        CoordinatedCluster cluster = fencedByFabric();
+
+        cluster.members.see(NODE1, new Incarnation(Members.life(NODE1).uuid(), "boot2", 2));
+
+        assertThat(cluster.settle().state().node(NODE1).online()).isTrue();
+    }
+
+    @Test
+    void anotherMachineJoinsAfterPowerFencing() {
+        CoordinatedCluster cluster = fenced("ocf:x:Z");
+
+        cluster.members.see(NODE1, CLONE);
+
+        assertThat(cluster.settle().state().node(NODE1).isLiving(CLONE)).isTrue();
+    }
+
+    @Test
+    void theNodeIsNeitherRemovedNorReplaced() {
+        Members members = fencedByFabric().members;
+        NodesChange replace = new NodesChange.Replace(NODE1, NODE1, List.of("192.0.2.9"), false);
+
+        for (Verb verb :
+                List.of(new Verb.RemoveNode(NODE1, "root", "test"), new Verb.ChangeNodes(replace, "root", "test"))) {
+            new Requests(members.known).asked(1, verb);
+
+            assertThat(members.effects()).singleElement().asString().contains("stonith_admin --confirm node1");
+        }
+    }
+}
