@@ -31,7 +31,7 @@ record MachineIdentity(String id, SortedSet<String> addresses) {
     /** Values of {@code type}: Ethernet and InfiniBand. */
     private static final List<String> LINK_TYPES = List.of("1", "32");
 
-    /** An InfiniBand address starts with a queue pair number that can change at each boot, and ends with the port's GUID. */
+    /** An InfiniBand address ends with the port's GUID. The part before it can change at each boot. */
     private static final int GUID_LENGTH = "00:11:22:33:44:55:66:77".length();
 
     /** @param boot identifies a machine without any identifier, so that its next boot counts as another machine */

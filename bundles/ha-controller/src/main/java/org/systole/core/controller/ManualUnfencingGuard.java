@@ -7,7 +7,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.NodeRecord;
 
-/** Refuses an operator's request to restore the access of a node that may still run what other nodes have taken over. */
+/** Refuses an operator's request to unfence a node that may still run what other nodes have taken over. */
 final class ManualUnfencingGuard {
     private final Knowledge known;
     private final FabricFencedNodes fenced;
