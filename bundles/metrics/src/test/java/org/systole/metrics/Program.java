@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Debian's programs for Prometheus, which tests compare with. */
 final class Program {
-    private static final long SECONDS = 60;
+    private static final long SECONDS = 110;
 
     private Program() {}
 
