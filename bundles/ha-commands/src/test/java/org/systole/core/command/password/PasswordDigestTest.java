@@ -15,7 +15,7 @@ class PasswordDigestTest {
         assertThat(read.matches("größe: <&> 12")).isTrue();
         assertThat(read.matches("größe: <&> 13")).isFalse();
         assertThat(digest.text())
-                .doesNotContain("gr")
+                .doesNotContain("größe", "<&>")
                 .isNotEqualTo(PasswordDigest.of("größe: <&> 12").text());
         assertThat(digest).hasToString("a password");
     }
