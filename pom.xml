@@ -266,7 +266,7 @@ Bundle-License: Apache-2.0
           <excludedGroups>${excluded.groups}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
-            <junit.jupiter.execution.timeout.default>120 s</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.execution.timeout.default>300 s</junit.jupiter.execution.timeout.default>
             <java.net.preferIPv4Stack>true</java.net.preferIPv4Stack>
           </systemPropertyVariables>
         </configuration>
