@@ -38,7 +38,7 @@ final class ConfigurationFiles {
 
     /** Receives the settings. Its methods throw {@link IllegalStateException} if they fail. */
     interface Target {
-        /** @param pid {@code FACTORY~NAME} for a factory configuration */
+        /** Creates or replaces a configuration. The PID of a factory configuration is {@code FACTORY~NAME}. */
         void update(String pid, SortedMap<String, String> settings);
 
         void delete(String pid);

@@ -141,7 +141,7 @@ public final class Deployer implements AutoCloseable {
     private boolean passOrLog() {
         try {
             return pass();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) { // the latter if no thread can be started
             if (!closed) {
                 log.error("SY-1909 Deploying plug-ins failed unexpectedly; the node tries again.", e);
             }

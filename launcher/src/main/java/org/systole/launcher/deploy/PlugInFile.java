@@ -1,6 +1,7 @@
 package org.systole.launcher.deploy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.jar.Attributes;
@@ -28,6 +29,9 @@ record PlugInFile(Path path, Stamp stamp, Origin origin, String symbolicName, Ve
 
     /** Reads the manifest. */
     static PlugInFile read(Path path, Stamp stamp, Origin origin) throws NotABundle {
+        if (!Files.isRegularFile(path)) {
+            throw new NotABundle("is not a regular file"); // opening a named pipe would block
+        }
         try (JarFile jar = new JarFile(path.toFile(), false)) {
             Attributes headers = Optional.ofNullable(jar.getManifest())
                     .map(Manifest::getMainAttributes)

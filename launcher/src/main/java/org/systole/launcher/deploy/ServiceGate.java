@@ -125,7 +125,8 @@ final class ServiceGate implements EventListenerHook, FindHook {
         }
         Guarded state = stateOf(service);
         if (state == null) {
-            if (event.getType() == ServiceEvent.REGISTERED && core.contains(service.getBundle())) {
+            Bundle owner = service.getBundle();
+            if (event.getType() == ServiceEvent.REGISTERED && owner != null && core.contains(owner)) {
                 listeners.entrySet().removeIf(entry -> deliverLater(service, entry.getKey(), entry.getValue()));
             }
         } else if (event.getType() == ServiceEvent.UNREGISTERING) {
@@ -137,8 +138,7 @@ final class ServiceGate implements EventListenerHook, FindHook {
     }
 
     private boolean isCore(BundleContext other) {
-        Bundle bundle = bundleOf(other);
-        return core.contains(bundle);
+        return core.contains(bundleOf(other));
     }
 
     /** The system bundle stands for a bundle that has just stopped: it is neither core nor guarded. */

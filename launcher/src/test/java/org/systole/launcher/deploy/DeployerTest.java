@@ -167,6 +167,8 @@ class DeployerTest {
                 "is not a jar file",
                 base.resolve("absent"),
                 "cannot be read",
+                base.resolve("deploy"),
+                "is not a regular file",
                 jar("escape", "../../deploy/a", "1"),
                 "invalid Bundle-SymbolicName",
                 jar("fragment", "f", "1", "Fragment-Host: system.bundle"),
