@@ -73,6 +73,32 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The third-party bundles that StandardBundlesIT deploys. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>third-party-bundles</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.runtime</artifactId><version>1.1.6</version></artifactItem>
+                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.command</artifactId><version>1.1.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.shell</artifactId><version>1.1.4</version></artifactItem>
+                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.eventadmin</artifactId><version>1.6.4</version></artifactItem>
+                <artifactItem><groupId>org.apache.aries.jmx</groupId><artifactId>org.apache.aries.jmx.core</artifactId><version>1.1.8</version></artifactItem>
+                <artifactItem><groupId>org.apache.aries.jmx</groupId><artifactId>org.apache.aries.jmx.api</artifactId><version>1.1.5</version></artifactItem>
+                <artifactItem><groupId>org.apache.aries.jmx</groupId><artifactId>org.apache.aries.jmx.whiteboard</artifactId><version>1.2.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.aries</groupId><artifactId>org.apache.aries.util</artifactId><version>1.1.3</version></artifactItem>
+                <artifactItem><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/third-party</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- *IT: tests of the built distribution; those with the tag cluster only when ./test asks for them. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
