@@ -1,7 +1,7 @@
 package org.systole.launcher.deploy;
 
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,9 +127,8 @@ final class ConfigurationFiles {
             throw new IllegalArgumentException("it is not a regular file");
         }
         Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-        }
+        // Editors on Windows begin the file with a byte order mark.
+        properties.load(new StringReader(Files.readString(file).replaceFirst("^\\uFEFF", "")));
         SortedMap<String, String> settings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String key : properties.stringPropertyNames()) {
             if (settings.put(key, properties.getProperty(key)) != null) {

@@ -56,6 +56,13 @@ class ConfigurationFilesTest implements ConfigurationFiles.Target {
     }
 
     @Test
+    void readsAFileThatWasSavedOnWindows() throws IOException {
+        write("a.cfg", "\uFEFFx=1\r\ny=2\r\n");
+
+        assertThat(applied).containsEntry("a", Map.of("x", "1", "y", "2"));
+    }
+
+    @Test
     void aNewCommentChangesNothing() throws IOException {
         write("a.cfg", "x=1");
         write("a.cfg", "# why\nx=1");
