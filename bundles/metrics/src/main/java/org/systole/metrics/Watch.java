@@ -100,6 +100,7 @@ final class Watch {
         List<MetricSnapshot> families = new ArrayList<>(FamiliarNames.of(reading));
         families.addAll(history.families());
         families.addAll(OwnNames.of(reading));
+        families.addAll(PluginInventoryMetrics.of(reading.snapshot().plugins()));
         return families;
     }
 
