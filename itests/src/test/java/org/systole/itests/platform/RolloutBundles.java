@@ -59,7 +59,7 @@ public final class RolloutBundles {
 
     private RolloutBundles() {}
 
-    /** @param padding how many random bytes to add */
+    /** Builds one version, padded with so many random bytes. */
     public static Path build(Path directory, String version, int padding) throws IOException {
         Path plain = new PlugInBuilder(directory)
                 .build(NAME, version, "demo/RolloutAgent.java", SOURCE.replace("VERSION", version), "");

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.systole.core.plugin.PluginJar;
 import org.systole.support.AtomicFile;
@@ -21,6 +22,11 @@ final class JarStore {
     static final Duration GRACE = Duration.ofMinutes(10);
 
     private final Path directory;
+
+    /** The file that was last written or verified. Hashing it again would lengthen every turn of a rollout. */
+    private Optional<Verified> verified = Optional.empty();
+
+    private record Verified(String sha256, FileTime modified) {}
 
     JarStore(Path directory) {
         this.directory = directory;
@@ -43,6 +49,7 @@ final class JarStore {
         Files.createDirectories(directory);
         AtomicFile.writeOwnerOnly(
                 path(sha256), directory.resolve("incoming.tmp"), content, AtomicFile.Durability.FILE_AND_DIRECTORY);
+        verified = Optional.of(new Verified(sha256, Files.getLastModifiedTime(path(sha256))));
     }
 
     /** Writes a file that the caller deletes. */
@@ -51,13 +58,22 @@ final class JarStore {
         return Files.write(Files.createTempFile(directory, "inspected", ".tmp"), content);
     }
 
-    /** Whether an intact copy is stored. If so, it is kept for at least {@link #GRACE}. */
+    /** Whether an intact copy is stored. If so, it is kept for most of {@link #GRACE}. */
     synchronized boolean verify(String sha256) throws IOException {
         Path file = path(sha256);
-        if (!Files.exists(file) || !checksum(Files.readAllBytes(file)).equals(sha256)) {
+        if (!Files.exists(file)) {
+            return false;
+        }
+        FileTime modified = Files.getLastModifiedTime(file);
+        if (verified.equals(Optional.of(new Verified(sha256, modified)))
+                && modified.toInstant().isAfter(Instant.now().minusSeconds(60))) {
+            return true;
+        }
+        if (!checksum(Files.readAllBytes(file)).equals(sha256)) {
             return false;
         }
         Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+        verified = Optional.of(new Verified(sha256, Files.getLastModifiedTime(file)));
         return true;
     }
 

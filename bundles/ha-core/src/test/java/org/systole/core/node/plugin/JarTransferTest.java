@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,19 @@ class JarTransferTest {
 
         assertThat(stored.holders()).containsExactlyInAnyOrder(A, C);
         assertThat(stored.failures()).singleElement().asString().startsWith("b did not store the jar");
+    }
+
+    @Test
+    void aFileThatChangedAfterItWasStoredIsCheckedAgain() throws Exception {
+        JarStore store = store(A);
+        store.put(sha256, jar);
+        assertThat(store.verify(sha256)).isTrue();
+
+        Files.write(store.path(sha256), new byte[] {1});
+        Files.setLastModifiedTime(
+                store.path(sha256), FileTime.from(Instant.now().plusSeconds(1)));
+
+        assertThat(store.verify(sha256)).isFalse();
     }
 
     @Test

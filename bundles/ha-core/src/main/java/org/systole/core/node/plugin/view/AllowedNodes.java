@@ -94,7 +94,7 @@ final class AllowedNodes {
     }
 
     private SortedMap<String, String> attributes(NodeRecord node) {
-        SortedMap<String, String> all = new TreeMap<>(node.attributes());
+        TreeMap<String, String> all = new TreeMap<>(node.attributes());
         configuration.nodes().stream().filter(n -> n.id().equals(node.node())).forEach(configured -> {
             configured.attributes().forEach(all::putIfAbsent);
             all.put("#id", configured.uuid());

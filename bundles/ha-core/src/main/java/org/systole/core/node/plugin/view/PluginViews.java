@@ -25,7 +25,7 @@ public final class PluginViews {
     private List<Object> inputs = List.of();
     private PluginView view = PluginView.NONE;
 
-    /** @param present the members of this node's view; the records of other nodes may be out of date */
+    /** Only the present nodes count as online, because the records of the others may be out of date. */
     public PluginView of(ClusterState state, Set<NodeId> present) {
         if (!configuration.equals(Optional.of(state.view()))) {
             configuration = Optional.of(state.view());
