@@ -168,6 +168,7 @@ final class Planted {
                 s.tickets(),
                 s.secrets(),
                 s.users(),
+                s.plugins(),
                 fencing,
                 s.calls(),
                 time,
