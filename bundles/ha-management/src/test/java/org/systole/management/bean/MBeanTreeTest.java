@@ -102,6 +102,9 @@ class MBeanTreeTest {
     void attributesComeFromTheView() throws Exception {
         assertThat(get("type=Cluster", "Name")).isEqualTo("pvfs");
         assertThat(get("type=Cluster", "HealthStatus")).isEqualTo("OK");
+        assertThat(get("type=Cluster", "HealthCode")).isEqualTo(0);
+        assertThat(get("type=Cluster", "ProblemCount")).isEqualTo(0);
+        assertThat(get("type=Cluster", "FailureCount")).isEqualTo(0);
         assertThat(get("type=Cluster", "OnlineNodes")).isEqualTo(2);
         assertThat(get("type=Quorum", "Quorate")).isEqualTo(true);
         assertThat(get("type=Quorum", "NeededVotes")).isEqualTo(2);
@@ -301,5 +304,7 @@ class MBeanTreeTest {
         await().untilAsserted(
                         () -> assertThat(get("type=Cluster", "HealthStatus")).isEqualTo("CRITICAL"));
         assertThat(get("type=Cluster", "Problems")).isEqualTo(new String[] {"no quorum"});
+        assertThat(get("type=Cluster", "HealthCode")).isEqualTo(2);
+        assertThat(get("type=Cluster", "ProblemCount")).isEqualTo(1);
     }
 }
