@@ -108,6 +108,7 @@ class RemoteJmxTest {
         return url("localhost:" + tunnel.port(), "jmxrmi@localhost:" + tunnel.port());
     }
 
+    @SuppressWarnings("BanJNDI") // the server is this test's own
     private JMXConnector connect(String url) throws IOException {
         return JMXConnectorFactory.connect(
                 new JMXServiceURL(url), Map.of(JMXConnector.CREDENTIALS, new String[] {"admin", password}));

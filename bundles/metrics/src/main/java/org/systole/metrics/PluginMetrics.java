@@ -35,7 +35,7 @@ public final class PluginMetrics {
     }
 
     void removeSource(MetricSource source) {
-        for (PluginSampler sampler : samplers) {
+        for (PluginSampler sampler : List.copyOf(samplers)) {
             if (sampler.samples(source) && samplers.remove(sampler)) {
                 sampler.close();
             }

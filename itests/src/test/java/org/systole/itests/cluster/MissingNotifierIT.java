@@ -68,7 +68,7 @@ class MissingNotifierIT {
             cluster.bed().powerCut(third);
             arrives(owner, third + " is ");
             assertThat(cluster.status(owner)).contains("Current DC: " + coordinator);
-            assertThat(events(owner)).map(line -> line.split(" ")[0]).doesNotHaveDuplicates();
+            assertThat(events(owner)).map(line -> line.split(" ", 2)[0]).doesNotHaveDuplicates();
         }
     }
 

@@ -1,5 +1,6 @@
 package org.systole.core.secret;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -77,7 +78,7 @@ public final class DeclaredSecrets implements AutoCloseable {
 
     private void declared(List<String> found) {
         found.stream()
-                .filter(name -> !isValidName(name))
+                .filter(name -> !SecretNamesFile.isValidName(name))
                 .forEach(name -> log.warn(
                         "SY-2036 The secret parameter '{}' of a plug-in is not masked; use only letters, digits,"
                                 + " dots, hyphens and underscores in its name.",
@@ -97,19 +98,26 @@ public final class DeclaredSecrets implements AutoCloseable {
 
     private void add(Collection<String> found) {
         List<String> needed = found.stream()
-                .filter(name -> isValidName(name) && !SecretNames.holdsSecret(name))
+                .filter(name -> SecretNamesFile.isValidName(name) && !SecretNames.holdsSecret(name))
                 .toList();
         SecretNames.declare(needed);
         if (names.addAll(needed)) {
             thread.execute(() -> {
                 onChange.run();
-                file.ifPresent(stored -> stored.write(names));
+                file.ifPresent(this::store);
             });
         }
     }
 
-    static boolean isValidName(String name) {
-        return name.matches("[\\w.-]{1,80}");
+    private void store(SecretNamesFile stored) {
+        try {
+            stored.write(names);
+        } catch (IOException e) {
+            log.warn(
+                    "SY-2034 Cannot write var/secret-names ({}). While the node is stopped, a report may contain"
+                            + " parameters that plug-ins declare secret.",
+                    e.toString());
+        }
     }
 
     /** What this node publishes. */

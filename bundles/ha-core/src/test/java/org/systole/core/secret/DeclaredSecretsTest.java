@@ -40,14 +40,14 @@ class DeclaredSecretsTest {
         }
 
         @Override
-        public Result run(Request request) {
+        public Result run(ResourceAgent.Request request) {
             return Result.ok();
         }
     }
 
     private record Bell(List<Parameter> parameters) implements Notifier {
         @Override
-        public Delivery deliver(Request request) {
+        public Delivery deliver(Notifier.Request request) {
             return new Delivery.Delivered();
         }
     }
