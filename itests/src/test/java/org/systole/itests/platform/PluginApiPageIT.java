@@ -90,6 +90,10 @@ class PluginApiPageIT {
             assertThat(metrics()).containsPattern("(?m)^chat_messages_total [1-9]");
             assertThat(sentMessages()).containsPattern("\"value\":[1-9]");
         });
+        shell.type(blocks.get(2).commands());
+        node.awaitPrinted("Chat messages are now sent as Storage cluster.");
+        shell.type("systole notify test chat");
+        assertThat(posts).anyMatch(post -> post.contains("\"sender\":\"Storage cluster\""));
         shell.type("systole standby n1");
         await().atMost(NodeUnderTest.SOON)
                 .untilAsserted(() -> assertThat(node.base().resolve("var/log/systole.log"))
