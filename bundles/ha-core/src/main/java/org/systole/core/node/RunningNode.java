@@ -41,6 +41,7 @@ import org.systole.core.fencing.SbdWatch;
 import org.systole.core.fencing.Watchdog;
 import org.systole.core.membership.StallWatchdog;
 import org.systole.core.model.Incarnation;
+import org.systole.core.node.alert.AlertForwarding;
 import org.systole.core.node.alert.AlertRounds;
 import org.systole.core.node.alert.NetworkNews;
 import org.systole.core.node.bootstrap.SeedSearch;
@@ -261,7 +262,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     /** Begins to take part. */
     public void start() {
         link.messenger().answerWith(this::answer);
-        plugIns.listen(this::offer);
+        plugIns.start(settings.base(), this::offer);
         loop.start();
         looks.scheduleWithFixedDelay(watchdog::check, 500, 500, TimeUnit.MILLISECONDS);
         NetworkNews news = new NetworkNews(link::lostNetworks, this::now, plugIns.alerts()::announce);
@@ -280,6 +281,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 .start(
                         new LogMachine((position, state) -> {
                                     link.applied(state);
+                                    plugIns.secrets().applied(state);
                                     settingsKeeper.applied(state);
                                     localCib.applied(state);
                                     versions.applied(state);
@@ -319,6 +321,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
             case Dispatch.PLANS -> MergedPlans.answer(planFiles, body);
             case Dispatch.AUDIT -> audit.answer(from, body);
             case Dispatch.ALERTS -> CompletableFuture.completedFuture(alerts.answer(body));
+            case AlertForwarding.KIND -> alerts.forwarding().answer(body);
             case Dispatch.REPORTS -> reports.answer(body);
             case Dispatch.STATUS -> status.answer(from, body);
             case Dispatch.KEYS -> link.answerKeys(body);
@@ -454,7 +457,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public TestMessages testMessages() {
-        return (recipient, really) -> plugIns.alerts().test(now.state().configuration(), recipient, really);
+        return alerts.forwarding();
     }
 
     @Override
