@@ -37,7 +37,6 @@ class JConsoleTest {
 
     @BeforeEach
     void connect() throws Exception {
-        RmiTrustStore.install();
         int port;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = socket.getLocalPort();

@@ -50,9 +50,8 @@ public final class Metrics {
     private volatile Logins logins;
 
     @Activate
-    public Metrics(@Reference ClusterAccess cluster, @Reference NodeProcess process, @Reference PluginMetrics plugins) {
+    public Metrics(@Reference ClusterAccess cluster, @Reference NodeProcess process) {
         this(cluster, MetricsSettings.of(process.base().resolve("management.conf")));
-        watch.include(plugins::families);
     }
 
     Metrics(ClusterAccess cluster, MetricsSettings settings) {

@@ -14,7 +14,6 @@ import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.systole.boot.NodePlugins.Origin;
 
 class DirectoryTest {
     private static final long SECOND = 1_000_000_000L;
@@ -29,7 +28,7 @@ class DirectoryTest {
     @BeforeEach
     void open() throws IOException {
         path = Files.createDirectory(parent.resolve("deploy"));
-        directory = new Directory(path, Origin.LOCAL, now::get);
+        directory = new Directory(path, 0, now::get);
     }
 
     private void bundle(String file, String name) throws IOException {
@@ -53,42 +52,28 @@ class DirectoryTest {
             assertThat(file.symbolicName()).isEqualTo("org.example.agent");
             assertThat(file.version()).hasToString("1.2.3");
         });
-        assertThat(directory.rejected()).isEmpty();
+        assertThat(directory.complaints()).isEmpty();
     }
 
     @Test
     void complainsOfAFileOnlyWhenItHasBeenLeftAloneForASecond() throws IOException {
         Files.writeString(path.resolve("x.jar"), "gar");
         directory.look();
-        assertThat(directory.rejected()).isEmpty();
-        assertThat(directory.isUnreadable(path.resolve("x.jar"))).isTrue();
+        assertThat(directory.complaints()).isEmpty();
+        assertThat(directory.undecided(path.resolve("x.jar"))).isTrue();
 
         now.addAndGet(SECOND / 2);
         Files.writeString(path.resolve("x.jar"), "garbage");
         directory.look();
         now.addAndGet(SECOND - 1);
-        assertThat(directory.rejected()).isEmpty();
+        assertThat(directory.complaints()).isEmpty();
 
         now.addAndGet(1);
-        assertThat(directory.rejected())
-                .extracting(Directory.Rejected::problem)
+        assertThat(directory.complaints())
                 .singleElement()
                 .asString()
                 .startsWith("deploy/x.jar is not used: it is not a jar file: ");
-    }
-
-    @Test
-    void separatesSettingsAndIgnoresTheInboxOfTheCluster() throws IOException {
-        Files.createDirectory(path.resolve("cluster"));
-        bundle("cluster/x.jar", "a");
-        Files.writeString(path.resolve("org.example.cfg"), "a=b");
-
-        directory.look();
-        now.addAndGet(2 * SECOND);
-
-        assertThat(directory.settings()).containsOnlyKeys(path.resolve("org.example.cfg"));
-        assertThat(directory.plugIns()).isEmpty();
-        assertThat(directory.rejected()).isEmpty();
+        assertThat(directory.undecided(path.resolve("x.jar"))).isFalse();
     }
 
     @Test
@@ -135,6 +120,6 @@ class DirectoryTest {
         now.addAndGet(2 * SECOND);
 
         assertThat(directory.plugIns()).isEmpty();
-        assertThat(directory.rejected()).isEmpty();
+        assertThat(directory.complaints()).isEmpty();
     }
 }

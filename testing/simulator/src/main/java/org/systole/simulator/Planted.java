@@ -168,7 +168,6 @@ final class Planted {
                 s.tickets(),
                 s.secrets(),
                 s.users(),
-                s.plugins(),
                 fencing,
                 s.calls(),
                 time,

@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
@@ -48,7 +50,7 @@ final class KnownSecrets {
     }
 
     private static boolean isSecret(String name, String value) {
-        return Secrets.inClear(name, value);
+        return Secrets.without(new TreeMap<>(Map.of(name, value))).isEmpty();
     }
 
     private static String content(Path file) {

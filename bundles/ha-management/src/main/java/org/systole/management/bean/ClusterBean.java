@@ -10,8 +10,6 @@ import org.systole.core.console.Order;
 
 /** {@code type=Cluster}. */
 final class ClusterBean implements ClusterMXBean {
-    private static final List<String> HEALTH = List.of("OK", "WARN", "CRITICAL");
-
     private final Supplier<ClusterView> view;
     private final Operator operator;
 
@@ -67,26 +65,11 @@ final class ClusterBean implements ClusterMXBean {
 
     @Override
     public String getHealthStatus() {
-        return HEALTH.get(getHealthCode());
-    }
-
-    @Override
-    public int getHealthCode() {
         ClusterView now = view.get();
         boolean critical = !now.quorate()
                 || now.nodes().stream().anyMatch(NodeView::unclean)
                 || now.resources().stream().anyMatch(r -> r.failed() || r.blocked());
-        return critical ? 2 : now.problems().isEmpty() ? 0 : 1;
-    }
-
-    @Override
-    public int getProblemCount() {
-        return view.get().problems().size();
-    }
-
-    @Override
-    public int getFailureCount() {
-        return view.get().failures().size();
+        return critical ? "CRITICAL" : now.problems().isEmpty() ? "OK" : "WARN";
     }
 
     @Override

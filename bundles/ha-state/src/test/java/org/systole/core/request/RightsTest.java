@@ -44,8 +44,7 @@ class RightsTest {
             Verb.AddNode.class,
             Verb.RemoveNode.class,
             Verb.ChangeNodes.class,
-            Verb.KeepUser.class,
-            Verb.ChangePlugin.class);
+            Verb.KeepUser.class);
 
     /** One of each kind there is, made of its components: whoever adds a kind has it judged here. */
     static Stream<Verb> verbs() {
@@ -138,7 +137,7 @@ class RightsTest {
         assertThat(may(OUTSIDER, CIB, verb)).isFalse();
 
         assertThat(may(ANA, with("<acl_permission id='w' kind='write' xpath='/cib'/>"), verb))
-                .isEqualTo(!(verb instanceof Verb.ChangePlugin));
+                .isTrue();
         assertThat(may(ANA, with("<acl_permission id='w' kind='read' xpath='/cib'/>"), verb))
                 .isFalse();
         assertThat(may(ANA, with(""), verb)).isFalse();

@@ -79,11 +79,6 @@ public final class RequestRouter<R> implements Verb.Visitor<R> {
     }
 
     @Override
-    public R changePlugin(Verb.ChangePlugin request) {
-        return coordinator.apply(request);
-    }
-
-    @Override
     public R drain(Verb.Drain request) {
         return coordinator.apply(request);
     }
