@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
+import org.systole.core.request.Verb;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.FencingEffect;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 /**
@@ -15,6 +18,7 @@ final class FabricSwitch {
     static final String DEVICE = "fabric";
 
     private static final long DWELL_MILLIS = 5000;
+    private static final long CONFIRM_RETRY_MILLIS = 3000;
 
     private final Simulation simulation;
     private final World world;
@@ -62,6 +66,20 @@ final class FabricSwitch {
         }
         int boot = machine.boot;
         simulation.agenda.within(2000, 15_000, () -> rebootByOperator(machine, boot));
+        confirmByOperator(machine);
+    }
+
+    /** The cluster cannot identify a machine that has not joined, or whose feature level it does not know. */
+    private void confirmByOperator(World.Machine machine) {
+        NodeRecord node = simulation.log.committed().node(machine.node);
+        boolean unidentified = node.incarnation().isEmpty() || node.level() < LogLevel.MACHINE_IDENTITY;
+        boolean stopped = machine.running.isEmpty() && !machine.bootId().equals(fencedBoots.get(machine.node));
+        if (node.fenced() && node.fencingEffect() != FencingEffect.POWER_CUT && unidentified && stopped) {
+            simulation.operators.ask(new Verb.ConfirmDown(machine.node, "simulator"));
+        }
+        if (!machine.storage) {
+            simulation.agenda.after(CONFIRM_RETRY_MILLIS, () -> confirmByOperator(machine));
+        }
     }
 
     private void rebootByOperator(World.Machine machine, int boot) {

@@ -111,7 +111,8 @@ final class Planted {
                 resources,
                 n.attributes(),
                 n.agents(),
-                n.level());
+                n.level(),
+                n.fencingEffect());
     }
 
     private static NodeRecord dead(NodeRecord n) {
@@ -124,7 +125,8 @@ final class Planted {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 n.agents(),
-                n.level());
+                n.level(),
+                n.fencingEffect());
     }
 
     private static NodeRecord forgetful(NodeRecord n) {

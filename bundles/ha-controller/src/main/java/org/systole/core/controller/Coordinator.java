@@ -36,6 +36,7 @@ final class Coordinator {
     private final FencingDecisions fencing;
     private final Unfencing unfencing;
     private final FabricFencedNodes fabricFenced;
+    private final RebootEvidence reboots;
     private final Planning planning;
     /** The newest life of each node that was in view here. */
     private final SortedMap<NodeId, Incarnation> seen = new TreeMap<>();
@@ -68,6 +69,7 @@ final class Coordinator {
         this.fencing = new FencingDecisions(known);
         this.unfencing = new Unfencing(known);
         this.fabricFenced = new FabricFencedNodes(known);
+        this.reboots = new RebootEvidence(known);
         this.planning = new Planning(known);
         this.absences = new Absences(known);
         this.deadlines = new MemberDeadlines(known);
@@ -95,6 +97,7 @@ final class Coordinator {
                         + " maintenance-mode -v false")
                 .forEach(all::add);
         all.addAll(fabricFenced.problems());
+        all.addAll(reboots.problems());
         all.addAll(deadlines.problems());
         all.addAll(leftovers());
         if (!planning.trouble().isEmpty()) {
@@ -161,6 +164,7 @@ final class Coordinator {
         inMajority = now;
         wasInMajority |= now;
         seen.putAll(known.view.members());
+        reboots.observe();
         missing.keySet().removeAll(known.view.members().keySet());
         if (!known.leadership.self() || !known.inMajority()) {
             return;
@@ -211,11 +215,18 @@ final class Coordinator {
         known.view.members().forEach((node, incarnation) -> {
             NodeRecord record = known.state.node(node);
             boolean other = !record.incarnation().filter(incarnation::equals).isPresent();
-            boolean admitted = other && joinable(record, incarnation) && !fabricFenced.blocks(record, incarnation);
+            boolean possibleClone = reboots.isInconclusive(record, incarnation);
+            boolean admitted = other
+                    && joinable(record, incarnation)
+                    && !possibleClone
+                    && !fabricFenced.blocks(record, incarnation);
             if (admitted || Return.isOpen(known.state, node, incarnation)) {
                 membership(node, new Entry.Joined(term(), node, incarnation, known.at()));
             } else if (record.online() && isAnotherMachine(record, incarnation)) {
                 String why = "is absent, and another machine has started under its name";
+                membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
+            } else if (record.online() && possibleClone) {
+                String why = "has started in a new boot, and its version cannot prove that it is the same machine";
                 membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
             } else if (record.isLiving(incarnation)
                     && record.idle()
@@ -376,6 +387,7 @@ final class Coordinator {
         Incarnation present = known.view.members().get(node);
         return present != null
                 && joinable(record, present)
+                && !reboots.isInconclusive(record, present)
                 && record.incarnation()
                         .filter(i -> !i.boot().equals(present.boot()))
                         .isPresent();

@@ -32,15 +32,17 @@ final class FabricFencedNodes {
 
     /** Whether nothing shows that the fenced boot has ended. */
     boolean mayStillRun(NodeRecord node) {
-        return node.fenced() && hasFabricDevice(node.node()) && !lostPower(node.node());
+        return node.fenced()
+                && switch (node.fencingEffect()) {
+                    case POWER_CUT -> false;
+                    case ACCESS_CUT -> true;
+                    case UNKNOWN -> !lostPower(node.node());
+                };
     }
 
-    /** Whether this is another machine than the fenced one, which may still be running. */
+    /** Whether the fenced machine may still be running, and nothing proves that the candidate is that machine. */
     boolean blocks(NodeRecord node, Incarnation candidate) {
-        return node.incarnation()
-                        .filter(fenced -> !fenced.uuid().equals(candidate.uuid()))
-                        .isPresent()
-                && mayStillRun(node);
+        return !RebootEvidence.isSameMachine(node, candidate) && mayStillRun(node);
     }
 
     /** Why the node's name cannot be released for another machine, or empty if it can. */
@@ -55,9 +57,21 @@ final class FabricFencedNodes {
         return known.view.members().entrySet().stream()
                 .filter(member -> known.state.nodes().containsKey(member.getKey()))
                 .filter(member -> blocks(known.state.node(member.getKey()), member.getValue()))
-                .map(member -> "another machine cannot join as " + member.getKey() + ": "
-                        + nameInUse(member.getKey()).orElseThrow())
+                .map(member -> problem(known.state.node(member.getKey()), member.getValue()))
                 .toList();
+    }
+
+    private String problem(NodeRecord node, Incarnation candidate) {
+        NodeId name = node.node();
+        if (node.incarnation()
+                .filter(fenced -> !fenced.uuid().equals(candidate.uuid()))
+                .isPresent()) {
+            return "another machine cannot join as " + name + ": "
+                    + nameInUse(name).orElseThrow();
+        }
+        return name + " cannot join: its fencing may have left it running, and the cluster cannot verify that this is"
+                + " the same machine. Make sure that the fenced machine has rebooted or is off, then run:"
+                + " stonith_admin --confirm " + name;
     }
 
     /** Whether the history shows that the node's latest confirmed fencing ended its boot. */
@@ -66,13 +80,8 @@ final class FabricFencedNodes {
                 .filter(attempt -> attempt.target().equals(node) && attempt.cuts())
                 .filter(attempt -> attempt.outcome() == Fencing.Outcome.CONFIRMED)
                 .reduce((earlier, later) -> later)
-                .stream()
-                .flatMap(attempt -> attempt.devices().stream())
-                .anyMatch(id -> id.equals(NodeRecord.WATCHDOG_DEVICE)
-                        || devices.of(known.state)
-                                .device(id)
-                                .filter(device -> !isFabric(device))
-                                .isPresent());
+                .filter(unfencing::endedBoot)
+                .isPresent();
     }
 
     private boolean isFabric(Device device) {

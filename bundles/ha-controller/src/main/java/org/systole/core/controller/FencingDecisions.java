@@ -22,6 +22,7 @@ import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.fencing.config.FencingTopology.Levels;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
+import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
@@ -232,7 +233,16 @@ final class FencingDecisions {
                 next.timeout().toMillis(),
                 fence.reason().isEmpty() ? record.why() : fence.reason(),
                 demand.map(Demand::who).orElse(""),
-                known.at());
+                known.at(),
+                how.equals(FencingOrder.ON) ? FencingEffect.UNKNOWN : effect(next));
         known.submit(new Entry.FenceIntent(known.leadership.term(), order), s -> underWay.remove(target));
+    }
+
+    private FencingEffect effect(Try next) {
+        List<Device> devices = next.level().devices();
+        if (devices.stream().allMatch(d -> d.isFabric(unfencing.traits(d)))) {
+            return FencingEffect.ACCESS_CUT;
+        }
+        return devices.stream().anyMatch(unfencing::cutsPower) ? FencingEffect.POWER_CUT : FencingEffect.UNKNOWN;
     }
 }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
-import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.fencing.config.FencingTopology.Levels;
@@ -20,7 +19,6 @@ import org.systole.core.state.NodeRecord;
 final class LateUnfencingGuard {
     private final Knowledge known;
     private final UnfencingDevices unfencing;
-    private final FencingDeviceCache devices = new FencingDeviceCache();
 
     LateUnfencingGuard(Knowledge known, UnfencingDevices unfencing) {
         this.known = known;
@@ -61,12 +59,8 @@ final class LateUnfencingGuard {
                 .filter(later -> later.id().compareTo(attempt.id()) > 0 && later.cuts())
                 .filter(later -> later.target().equals(attempt.executor()))
                 .filter(later -> later.outcome() == Fencing.Outcome.CONFIRMED)
-                .flatMap(later -> later.devices().stream())
-                .anyMatch(id -> id.equals(NodeRecord.WATCHDOG_DEVICE)
-                        || devices.of(known.state)
-                                .device(id)
-                                .filter(device -> cutsPower(device, attempt))
-                                .isPresent());
+                .filter(later -> !attempt.devices().containsAll(later.devices()))
+                .anyMatch(unfencing::endedBoot);
     }
 
     private boolean cutsPower(Device device, Fencing attempt) {

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
+import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.NodeRecord;
 
@@ -29,7 +30,8 @@ final class ManualUnfencingGuard {
             return Optional.of(name + " was fenced and has not rebooted since, so it may still use what other nodes"
                     + " have taken over; reboot it before it is unfenced");
         }
-        if (request.rebooted() || !fenced.hasFabricDevice(name)) {
+        boolean fabric = node.fencingEffect() == FencingEffect.ACCESS_CUT || fenced.hasFabricDevice(name);
+        if (request.rebooted() || !fabric) {
             return Optional.empty();
         }
         if (node.online()) {
@@ -40,8 +42,8 @@ final class ManualUnfencingGuard {
                             + " probes have finished and no resource is active on two nodes")
                     : Optional.empty();
         }
-        boolean seenInNewBoot = node.incarnation().isPresent()
-                && present.filter(now -> !fenced.blocks(node, now)).isPresent();
+        boolean seenInNewBoot =
+                present.filter(now -> RebootEvidence.isSameMachine(node, now)).isPresent();
         return seenInNewBoot || !fenced.mayStillRun(node)
                 ? Optional.empty()
                 : Optional.of(name + " may still use what other nodes have taken over: a fabric device leaves it"

@@ -11,6 +11,8 @@ import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.state.DeviceReports;
+import org.systole.core.state.Fencing;
+import org.systole.core.state.FencingEffect;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.SwitchedOn;
@@ -75,6 +77,28 @@ final class UnfencingDevices {
             }
         }
         return traits;
+    }
+
+    /** Whether the device certainly ends a boot. That needs a node that has its driver and reports all traits. */
+    boolean cutsPower(Device device) {
+        return device.id().equals(NodeRecord.WATCHDOG_DEVICE)
+                || !device.isFabric(traits(device))
+                        && known.state.nodes().values().stream()
+                                .anyMatch(node -> node.level() >= LogLevel.FABRIC_FENCING
+                                        && node.agents().contains("stonith:" + device.type()));
+    }
+
+    /** Whether the attempt ended a boot. If an earlier version ordered it, the present devices have to show that. */
+    boolean endedBoot(Fencing attempt) {
+        if (attempt.order().effect() != FencingEffect.UNKNOWN) {
+            return attempt.order().effect() == FencingEffect.POWER_CUT;
+        }
+        return attempt.devices().stream()
+                .anyMatch(id -> id.equals(NodeRecord.WATCHDOG_DEVICE)
+                        || cache.of(known.state)
+                                .device(id)
+                                .filter(this::cutsPower)
+                                .isPresent());
     }
 
     /** Those of them that have not switched the node on in this boot, or were changed since. */

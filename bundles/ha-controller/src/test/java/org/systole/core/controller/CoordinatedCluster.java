@@ -312,6 +312,7 @@ final class CoordinatedCluster {
                 "",
                 intent.digest(),
                 1);
-        members.apply(new Entry.Results(node, Members.life(node), List.of(result), members.known.wallSeconds));
+        members.apply(new Entry.Results(
+                node, state().node(node).incarnation().orElseThrow(), List.of(result), members.known.wallSeconds));
     }
 }

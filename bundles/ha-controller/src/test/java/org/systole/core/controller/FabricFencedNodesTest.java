@@ -15,11 +15,12 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 class FabricFencedNodesTest {
+    private static final String CONFIGURATION =
+            options() + "<resources>" + CoordinatedCluster.DEVICE + CoordinatedCluster.service("web") + "</resources>";
     private static final Incarnation CLONE = new Incarnation("another uuid", "boot2", 2);
 
     private static CoordinatedCluster fenced(String trait) {
-        CoordinatedCluster cluster = new CoordinatedCluster(options() + "<resources>" + CoordinatedCluster.DEVICE
-                + CoordinatedCluster.service("web") + "</resources>");
+        CoordinatedCluster cluster = new CoordinatedCluster(CONFIGURATION);
         NODES.forEach(node -> cluster.offers(node, LogLevel.NEWEST, trait));
         cluster.confirmFencings().cutOff(NODE1).confirmFencings();
         assertThat(cluster.state().node(NODE1).fenced()).isTrue();
@@ -57,11 +58,72 @@ class FabricFencedNodesTest {
 
     @Test
     void anotherMachineJoinsAfterPowerFencing() {
-        CoordinatedCluster cluster = fenced("ocf:x:Z");
+        CoordinatedCluster cluster = fenced("ocf:x:Z").clearFencingHistory();
 
         cluster.members.see(NODE1, CLONE);
 
         assertThat(cluster.settle().state().node(NODE1).isLiving(CLONE)).isTrue();
+    }
+
+    @Test
+    void replacingTheFabricDeviceDoesNotReleaseTheName() {
+        CoordinatedCluster cluster = fencedByFabric();
+        cluster.replace("<resources>" + CoordinatedCluster.DEVICE.replace("type='z'", "type='p'")
+                + CoordinatedCluster.service("web") + "</resources>");
+        assertThat(cluster.state().configuration().toString()).contains("type=\"p\"");
+
+        cluster.members.see(NODE1, CLONE);
+
+        assertThat(cluster.settle().state().node(NODE1).online()).isFalse();
+    }
+
+    @Test
+    void losingTheDriverDoesNotReleaseTheName() {
+        CoordinatedCluster cluster = fencedByFabric();
+        List.of(Members.NODE2, Members.SELF).forEach(node -> cluster.offers(node, LogLevel.NEWEST));
+
+        cluster.members.see(NODE1, CLONE);
+
+        assertThat(cluster.settle().state().node(NODE1).online()).isFalse();
+    }
+
+    @Test
+    void aNodeThatWasFencedBeforeItFirstJoinedNeedsAConfirmation() {
+        CoordinatedCluster cluster = new CoordinatedCluster(CONFIGURATION, List.of(Members.NODE2, Members.SELF));
+        List.of(Members.NODE2, Members.SELF)
+                .forEach(node -> cluster.offers(node, LogLevel.NEWEST, NodeRecord.UNFENCES + "z"));
+        assertThat(cluster.confirmFencings()
+                        .after(600)
+                        .confirmFencings()
+                        .state()
+                        .node(NODE1)
+                        .fenced())
+                .isTrue();
+
+        cluster.members.see(NODE1, CLONE);
+
+        assertThat(cluster.settle().state().node(NODE1).online()).isFalse();
+        assertThat(cluster.problems()).singleElement().asString().endsWith("stonith_admin --confirm node1");
+
+        cluster.members.apply(new Entry.ConfirmDown(NODE1, "root", 700));
+
+        assertThat(cluster.settle().state().node(NODE1).isLiving(CLONE)).isTrue();
+    }
+
+    @Test
+    void aNodeOfAnEarlierVersionNeedsAConfirmationAfterItsReboot() {
+        CoordinatedCluster cluster = new CoordinatedCluster(CONFIGURATION);
+        NODES.forEach(
+                node -> cluster.offers(node, node.equals(NODE1) ? 3 : LogLevel.NEWEST, NodeRecord.UNFENCES + "z"));
+        cluster.confirmFencings().cutOff(NODE1).confirmFencings();
+
+        cluster.members.see(NODE1, new Incarnation(Members.life(NODE1).uuid(), "boot2", 2));
+
+        assertThat(cluster.settle().state().node(NODE1).online()).isFalse();
+
+        cluster.members.apply(new Entry.ConfirmDown(NODE1, "root", 100));
+
+        assertThat(cluster.settle().state().node(NODE1).online()).isTrue();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.systole.core.controller.Members.NODE1;
 import static org.systole.core.controller.Members.NODE2;
 import static org.systole.core.controller.Members.NODES;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,11 +67,19 @@ class ManualUnfencingGuardTest {
     }
 
     @Test
-    void aFencingThatAlsoCutThePowerNeedsNoConfirmationWhileItIsInTheHistory() {
+    void aFencingThatAlsoCutThePowerNeedsNoConfirmation() {
         CoordinatedCluster cluster = fenced(FABRIC, WITH_POWER);
         assertThat(unfence(cluster, NODE1, false)).isEmpty();
 
-        assertThat(unfence(cluster.clearFencingHistory(), NODE1, false)).isPresent();
+        assertThat(unfence(cluster.clearFencingHistory(), NODE1, false)).isEmpty();
+    }
+
+    @Test
+    void aFabricFencingCountsAlthoughNoNodeReportsTheDriversTraitsAnyMore() {
+        CoordinatedCluster cluster = fenced(FABRIC, "");
+        List.of(NODE2, Members.SELF).forEach(node -> cluster.offers(node, LogLevel.NEWEST));
+
+        assertThat(unfence(cluster, NODE1, false)).get().asString().endsWith("--rebooted");
     }
 
     @Test

@@ -227,6 +227,11 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
 
     @Override
     public Applied confirmDown(Entry.ConfirmDown entry) {
+        NodeRecord node = state.node(entry.node());
+        if (node.fenced()) {
+            // Earlier versions refuse this entry, so it must not change anything that they keep.
+            return new Applied(state.withNode(node.withFencingEffect(FencingEffect.POWER_CUT)), Verdict.DONE);
+        }
         return fencing(entry.at(), r -> r.confirmed(entry));
     }
 

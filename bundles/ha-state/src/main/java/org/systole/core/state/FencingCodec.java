@@ -25,7 +25,7 @@ final class FencingCodec {
     private FencingCodec() {}
 
     static Element write(FencingOrder o) {
-        return of("fence", "target", o.target(), "life", text(o.incarnation()), "how", o.how())
+        Element order = of("fence", "target", o.target(), "life", text(o.incarnation()), "how", o.how())
                 .with("device", String.join(" ", o.devices()))
                 .with("executor", o.executor().value())
                 .with("executor-life", o.executorLife().toString())
@@ -33,6 +33,15 @@ final class FencingCodec {
                 .with("reason", o.reason())
                 .with("who", o.who())
                 .with("at", String.valueOf(o.at()));
+        return with(order, o.effect());
+    }
+
+    static Element with(Element element, FencingEffect effect) {
+        return effect == FencingEffect.UNKNOWN ? element : element.with("effect", effect.name());
+    }
+
+    static FencingEffect effect(Element element) {
+        return element.attribute("effect").map(FencingEffect::valueOf).orElse(FencingEffect.UNKNOWN);
     }
 
     static FencingOrder order(Element e) {
@@ -46,7 +55,8 @@ final class FencingCodec {
                 Long.parseLong(e.attribute("timeout", LIMIT)),
                 need(e, "reason"),
                 e.attribute("who", ""),
-                number(e, "at"));
+                number(e, "at"),
+                effect(e));
     }
 
     static Stream<Element> write(FencingRecords f) {

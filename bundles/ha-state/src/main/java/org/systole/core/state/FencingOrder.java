@@ -19,6 +19,7 @@ import org.systole.core.model.Incarnation;
  * @param reason why the node is fenced
  * @param who who asked for it: an operator with program and user, or the cluster
  * @param at cluster time in seconds when it was decided
+ * @param effect what it does to the machine
  */
 public record FencingOrder(
         NodeId target,
@@ -30,7 +31,8 @@ public record FencingOrder(
         long timeoutMillis,
         String reason,
         String who,
-        long at) {
+        long at,
+        FencingEffect effect) {
     /** Switches a node on, so that it may take part again. */
     public static final String ON = "on";
 
@@ -46,16 +48,43 @@ public record FencingOrder(
         Objects.requireNonNull(executorLife);
         Objects.requireNonNull(reason);
         Objects.requireNonNull(who);
+        Objects.requireNonNull(effect);
         if (devices.isEmpty() || timeoutMillis <= 0) {
             throw new IllegalArgumentException("invalid request to fence " + target + " with devices " + devices
                     + " and a timeout of " + timeoutMillis + " ms");
         }
     }
 
+    /** An order whose effect is not recorded. */
+    public FencingOrder(
+            NodeId target,
+            Optional<Incarnation> incarnation,
+            String how,
+            List<String> devices,
+            NodeId executor,
+            Incarnation executorLife,
+            long timeoutMillis,
+            String reason,
+            String who,
+            long at) {
+        this(
+                target,
+                incarnation,
+                how,
+                devices,
+                executor,
+                executorLife,
+                timeoutMillis,
+                reason,
+                who,
+                at,
+                FencingEffect.UNKNOWN);
+    }
+
     /** The same, decided at this time. */
     FencingOrder decidedAt(long seconds) {
         return new FencingOrder(
-                target, incarnation, how, devices, executor, executorLife, timeoutMillis, reason, who, seconds);
+                target, incarnation, how, devices, executor, executorLife, timeoutMillis, reason, who, seconds, effect);
     }
 
     /** The devices in one word, for people: {@code pdu-1+pdu-2}. */

@@ -102,7 +102,8 @@ final class FencingRules {
         NodeRecord target = next.node(entry.target());
         if (target.life() == Life.UNCLEAN && isSameLife(target, attempt)) {
             String boot = target.incarnation().map(Incarnation::boot).orElse("");
-            next = next.withNode(target.down(boot, NodeRecord.FENCED + attempt.reason()));
+            next = next.withNode(target.down(boot, NodeRecord.FENCED + attempt.reason())
+                    .withFencingEffect(attempt.order().effect()));
         }
         return next;
     }
@@ -148,9 +149,8 @@ final class FencingRules {
 
     ClusterState confirmed(Entry.ConfirmDown entry) throws Refused {
         NodeRecord node = state.node(entry.node());
-        boolean fenced = node.fenced() && state.level() >= LogLevel.FABRIC_FENCING;
         refuseIf(
-                node.life() != Life.UNCLEAN && node.life() != Life.UNSEEN && !fenced,
+                node.life() != Life.UNCLEAN && node.life() != Life.UNSEEN,
                 entry.node() + " is " + node.life() + "; only a node in an unknown state can be confirmed down");
         String boot = node.incarnation().map(Incarnation::boot).orElse("");
         ClusterState next = state.withNode(node.down(boot, "confirmed to be down by " + entry.who()));

@@ -75,8 +75,11 @@ public final class LogLevel {
     /** A coordinator keeps a raised {@code admin_epoch} or {@code epoch}. */
     public static final int VERSION_CHANGES = 4;
 
-    /** An executor leaves fabric devices off when it carries out a reboot, and a fenced node can be confirmed down. */
+    /** An executor leaves fabric devices off when it carries out a reboot. */
     public static final int FABRIC_FENCING = 4;
+
+    /** A node records the identifiers of its machine, so that a clone of its disk does not pass for a reboot. */
+    public static final int MACHINE_IDENTITY = 4;
 
     /** An agent of a template unit answers for all its instances. */
     public static final int TEMPLATES = 4;

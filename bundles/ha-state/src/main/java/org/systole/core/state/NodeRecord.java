@@ -23,6 +23,7 @@ import org.systole.core.model.Incarnation;
  * @param attributes transient node attributes, fail counts among them
  * @param agents the agents and fencing drivers it offers, as {@code class:provider:type}
  * @param level up to which {@link LogLevel} it knows the log, as it said last; stays while it is away
+ * @param fencingEffect what happened to the machine, while the node is {@link #fenced}
  */
 public record NodeRecord(
         NodeId node,
@@ -33,7 +34,8 @@ public record NodeRecord(
         SortedMap<ResourceId, ResourceRecord> resources,
         SortedMap<String, String> attributes,
         SortedSet<String> agents,
-        int level) {
+        int level,
+        FencingEffect fencingEffect) {
     /** Transient attribute set on a node that is to be drained: since when, in seconds. */
     public static final String SHUTDOWN = "shutdown";
 
@@ -99,6 +101,7 @@ public record NodeRecord(
         Objects.requireNonNull(life);
         Objects.requireNonNull(barredBoot);
         Objects.requireNonNull(why);
+        Objects.requireNonNull(fencingEffect);
         resources = ResourceRecords.of(resources);
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         // Hundreds, handed on from one record to the next: a set that is sealed already is taken as it is.
@@ -117,7 +120,17 @@ public record NodeRecord(
             SortedMap<ResourceId, ResourceRecord> resources,
             SortedMap<String, String> attributes,
             SortedSet<String> agents) {
-        this(node, incarnation, life, barredBoot, why, resources, attributes, agents, LogLevel.FIRST);
+        this(
+                node,
+                incarnation,
+                life,
+                barredBoot,
+                why,
+                resources,
+                attributes,
+                agents,
+                LogLevel.FIRST,
+                FencingEffect.UNKNOWN);
     }
 
     public static NodeRecord unseen(NodeId node) {
@@ -253,7 +266,7 @@ public record NodeRecord(
     }
 
     NodeRecord withResources(SortedMap<ResourceId, ResourceRecord> all) {
-        return new NodeRecord(node, incarnation, life, barredBoot, why, all, attributes, agents, level);
+        return new NodeRecord(node, incarnation, life, barredBoot, why, all, attributes, agents, level, fencingEffect);
     }
 
     NodeRecord withAttribute(String name, Optional<String> value) {
@@ -263,26 +276,50 @@ public record NodeRecord(
     }
 
     NodeRecord withAttributes(SortedMap<String, String> all) {
-        return new NodeRecord(node, incarnation, life, barredBoot, why, resources, all, agents, level);
+        return new NodeRecord(node, incarnation, life, barredBoot, why, resources, all, agents, level, fencingEffect);
     }
 
     NodeRecord withAgents(SortedSet<String> offered) {
         return new NodeRecord(
-                node, incarnation, life, barredBoot, why, resources, attributes, offered, LogLevel.said(offered));
+                node,
+                incarnation,
+                life,
+                barredBoot,
+                why,
+                resources,
+                attributes,
+                offered,
+                LogLevel.said(offered),
+                fencingEffect);
     }
 
     NodeRecord withLevel(int known) {
-        return new NodeRecord(node, incarnation, life, barredBoot, why, resources, attributes, agents, known);
+        return new NodeRecord(
+                node, incarnation, life, barredBoot, why, resources, attributes, agents, known, fencingEffect);
+    }
+
+    NodeRecord withFencingEffect(FencingEffect effect) {
+        return new NodeRecord(node, incarnation, life, barredBoot, why, resources, attributes, agents, level, effect);
     }
 
     NodeRecord withLife(Life now, String because) {
-        return new NodeRecord(node, incarnation, now, barredBoot, because, resources, attributes, agents, level);
+        return new NodeRecord(
+                node, incarnation, now, barredBoot, because, resources, attributes, agents, level, fencingEffect);
     }
 
     /** Certainly running nothing: history and attributes are void. */
     NodeRecord down(String bar, String because) {
         return new NodeRecord(
-                node, incarnation, Life.DOWN, bar, because, new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), level);
+                node,
+                incarnation,
+                Life.DOWN,
+                bar,
+                because,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                level,
+                FencingEffect.UNKNOWN);
     }
 
     /** Whether it can be lost without a doubt about what it runs: it only votes, and nothing is left of before. */
@@ -301,6 +338,7 @@ public record NodeRecord(
                 new TreeMap<>(),
                 booted ? new TreeMap<>() : attributes,
                 agents,
-                level);
+                level,
+                FencingEffect.UNKNOWN);
     }
 }

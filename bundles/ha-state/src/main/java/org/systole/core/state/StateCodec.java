@@ -123,6 +123,7 @@ public final class StateCodec {
                 .with("why", n.why())
                 .with("agents", String.join(" ", n.agents()));
         element = n.level() == LogLevel.FIRST ? element : element.with("level", String.valueOf(n.level()));
+        element = FencingCodec.with(element, n.fencingEffect());
         Stream<Element> attributes =
                 n.attributes().entrySet().stream().map(a -> of("attribute", "name", a.getKey(), "value", a.getValue()));
         Stream<Element> resources = n.resources().entrySet().stream().map(r -> write(r.getKey(), r.getValue()));
@@ -146,7 +147,8 @@ public final class StateCodec {
                 resources,
                 attributes,
                 agents,
-                level);
+                level,
+                FencingCodec.effect(e));
     }
 
     private static Element write(ResourceId id, ResourceRecord r) {

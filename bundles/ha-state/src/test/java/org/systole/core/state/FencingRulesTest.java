@@ -2,8 +2,11 @@ package org.systole.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Fencing.Outcome;
 
@@ -69,6 +72,48 @@ class FencingRulesTest {
             assertThat(f.outcome()).isEqualTo(Outcome.OVERTAKEN);
             assertThat(f.said()).contains("ben");
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource(FencingEffect.class)
+    void theEffectOfAFencingSurvivesTheLogAndASnapshot(FencingEffect effect) {
+        fenceWith(effect);
+
+        ClusterState restored = StateCodec.decode(StateCodec.encode(cluster.state()));
+        assertThat(restored.node(N2).fencingEffect()).isEqualTo(effect);
+        assertThat(restored.fencingHistory())
+                .extracting(attempt -> attempt.order().effect())
+                .containsExactly(effect);
+    }
+
+    @Test
+    void confirmingAFencedNodeChangesOnlyTheEffect() {
+        fenceWith(FencingEffect.ACCESS_CUT);
+        ClusterState before = cluster.state();
+
+        cluster.apply(new Entry.ConfirmDown(N2, "ben", 105));
+
+        assertThat(cluster.last().accepted()).isTrue();
+        assertThat(cluster.state())
+                .isEqualTo(before.withNode(before.node(N2).withFencingEffect(FencingEffect.POWER_CUT)));
+    }
+
+    private void fenceWith(FencingEffect effect) {
+        NodeRecord executor = cluster.lost("n2").node("n1");
+        FencingOrder order = new FencingOrder(
+                N2,
+                cluster.node("n2").incarnation(),
+                "off",
+                List.of("device"),
+                executor.node(),
+                executor.incarnation().orElseThrow(),
+                1000,
+                "a reason",
+                "",
+                100,
+                effect);
+        cluster.apply(EntryCodec.decode(EntryCodec.encode(new Entry.FenceIntent(StateBuilder.TERM, order))));
+        assertThat(cluster.fenced("n2", Outcome.CONFIRMED).node("n2").fenced()).isTrue();
     }
 
     @Test

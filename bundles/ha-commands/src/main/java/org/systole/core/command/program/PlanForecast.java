@@ -206,8 +206,10 @@ public final class PlanForecast implements Session.Forecast {
         @Override
         public Preview fence(Verb.Fence request) {
             if (request.how().equals("on")) {
-                return new Planned(
-                        () -> new Change(cib, "The devices of node " + request.node() + " would unfence it."));
+                return new Planned(() -> new Change(
+                        cib,
+                        "The devices of node " + request.node()
+                                + " would unfence it, unless the coordinator finds that it may still run resources."));
             }
             return new Planned(() -> new Change(
                     StatusEdits.down(cib, request.node().value()),

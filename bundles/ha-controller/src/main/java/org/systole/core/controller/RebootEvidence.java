@@ -1,0 +1,69 @@
+package org.systole.core.controller;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.Incarnation;
+import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+
+/**
+ * Decides whether a node's new boot proves that its previous boot has ended. Earlier versions do not record their
+ * machine, so a clone of such a node's disk has the same UUID as the original.
+ */
+final class RebootEvidence {
+    private final Knowledge known;
+
+    /** The latest recorded boot of each node that this node has also had in its view. */
+    private final SortedMap<NodeId, String> observedBoots = new TreeMap<>();
+
+    RebootEvidence(Knowledge known) {
+        this.known = known;
+    }
+
+    /** Whether the candidate certainly runs on the machine of the recorded incarnation. */
+    static boolean isSameMachine(NodeRecord node, Incarnation candidate) {
+        return node.incarnation()
+                .filter(recorded -> recorded.uuid().equals(candidate.uuid()))
+                .filter(recorded -> recorded.sameBoot(candidate) || node.level() >= LogLevel.MACHINE_IDENTITY)
+                .isPresent();
+    }
+
+    /** Every node calls this after each event, because it may become the coordinator. */
+    void observe() {
+        known.view.members().forEach((name, present) -> {
+            NodeRecord node = known.state.nodes().get(name);
+            if (node != null && node.incarnation().filter(present::sameBoot).isPresent()) {
+                observedBoots.put(name, present.boot());
+            }
+        });
+    }
+
+    /**
+     * Whether the candidate may be a clone of a node that still runs resources, so that the node must be fenced first.
+     * When a whole cluster starts, no node has observed another, and none would be left to execute the fencing.
+     */
+    boolean isInconclusive(NodeRecord node, Incarnation candidate) {
+        return node.incarnation()
+                        .filter(recorded -> recorded.uuid().equals(candidate.uuid()))
+                        .filter(recorded ->
+                                node.life() == Life.UNCLEAN || recorded.boot().equals(observedBoots.get(node.node())))
+                        .isPresent()
+                && !isSameMachine(node, candidate)
+                && node.life() != Life.DOWN
+                && known.state.fencingEnabled()
+                && !node.idle();
+    }
+
+    List<String> problems() {
+        return known.view.members().entrySet().stream()
+                .filter(member -> known.state.nodes().containsKey(member.getKey()))
+                .filter(member -> isInconclusive(known.state.node(member.getKey()), member.getValue()))
+                .map(member -> member.getKey() + " joins only after it has been fenced: it ran an earlier version,"
+                        + " whose reboot cannot be told from a clone of its disk. If it has rebooted, you can run:"
+                        + " stonith_admin --confirm " + member.getKey())
+                .toList();
+    }
+}

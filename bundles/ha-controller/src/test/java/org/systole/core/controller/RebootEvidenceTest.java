@@ -1,0 +1,76 @@
+package org.systole.core.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.systole.core.controller.CoordinatedCluster.options;
+import static org.systole.core.controller.Members.NODE1;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.core.model.Incarnation;
+import org.systole.core.state.LogLevel;
+
+class RebootEvidenceTest {
+    private static final int RELEASED_LEVEL = 3;
+    private static final Incarnation NEW_BOOT =
+            new Incarnation(Members.life(NODE1).uuid(), "boot2", 2);
+
+    private static CoordinatedCluster webOnNode1(int level) {
+        CoordinatedCluster cluster = new CoordinatedCluster(options() + "<resources>" + CoordinatedCluster.DEVICE
+                + CoordinatedCluster.service("web") + "</resources>"
+                + "<constraints><rsc_location id='l' rsc='web' node='node1' score='10'/></constraints>");
+        assertThat(cluster.offers(NODE1, level).settle().running()).containsExactly("web on node1");
+        cluster.operations.clear();
+        return cluster;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewBootOfAnEarlierVersionJoinsOnlyAfterFencing(boolean lostFirst) {
+        CoordinatedCluster cluster = webOnNode1(RELEASED_LEVEL);
+        if (lostFirst) {
+            cluster.cutOff(NODE1);
+        }
+
+        cluster.members.see(NODE1, NEW_BOOT);
+
+        assertThat(cluster.runFor(5).state().node(NODE1).online()).isFalse();
+        assertThat(cluster.operations).contains("reboot node1").noneMatch(one -> one.startsWith("start web"));
+        assertThat(cluster.problems()).anyMatch(problem -> problem.endsWith("stonith_admin --confirm node1"));
+        assertThat(cluster.confirmFencings().state().node(NODE1).isLiving(NEW_BOOT))
+                .isTrue();
+    }
+
+    @Test
+    void aNewBootOfAnIdentifiedMachineJoinsWithoutFencing() {
+        CoordinatedCluster cluster = webOnNode1(LogLevel.NEWEST);
+
+        cluster.members.see(NODE1, NEW_BOOT);
+
+        assertThat(cluster.settle().state().node(NODE1).isLiving(NEW_BOOT)).isTrue();
+        assertThat(cluster.fencings()).isEmpty();
+    }
+
+    @Test
+    void anUpgradeInTheSameBootNeedsNoFencing() {
+        CoordinatedCluster cluster = webOnNode1(RELEASED_LEVEL);
+        Incarnation restarted =
+                new Incarnation(Members.life(NODE1).uuid(), Members.life(NODE1).boot(), 2);
+
+        cluster.members.see(NODE1, restarted);
+
+        assertThat(cluster.settle().state().node(NODE1).isLiving(restarted)).isTrue();
+        assertThat(cluster.fencings()).isEmpty();
+    }
+
+    @Test
+    void aClusterThatStartsAsAWholeNeedsNoFencing() {
+        CoordinatedCluster cluster = webOnNode1(RELEASED_LEVEL);
+        cluster.members.see(NODE1, NEW_BOOT);
+
+        new Coordinator(cluster.members.known).decide();
+        cluster.members.effects();
+
+        assertThat(cluster.state().node(NODE1).isLiving(NEW_BOOT)).isTrue();
+    }
+}
