@@ -52,6 +52,8 @@
     <dependency><groupId>org.systole</groupId><artifactId>pdu-simulator</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
+    <!-- The example of docs/plugin-api.md is built from the local repository. -->
+    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -69,6 +71,32 @@
             <configuration>
               <executable>${project.basedir}/../distribution/target/systole-${project.version}/bin/systole</executable>
               <arguments><argument>archive</argument></arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The third-party bundles that StandardBundlesIT deploys. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>third-party-bundles</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.runtime</artifactId><version>1.1.6</version></artifactItem>
+                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.command</artifactId><version>1.1.2</version></artifactItem>
+                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.shell</artifactId><version>1.1.4</version></artifactItem>
+                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.eventadmin</artifactId><version>1.6.4</version></artifactItem>
+                <artifactItem><groupId>org.apache.aries.jmx</groupId><artifactId>org.apache.aries.jmx.core</artifactId><version>1.1.8</version></artifactItem>
+                <artifactItem><groupId>org.apache.aries.jmx</groupId><artifactId>org.apache.aries.jmx.api</artifactId><version>1.1.5</version></artifactItem>
+                <artifactItem><groupId>org.apache.aries.jmx</groupId><artifactId>org.apache.aries.jmx.whiteboard</artifactId><version>1.2.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.aries</groupId><artifactId>org.apache.aries.util</artifactId><version>1.1.3</version></artifactItem>
+                <artifactItem><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/third-party</outputDirectory>
+              <stripVersion>true</stripVersion>
             </configuration>
           </execution>
         </executions>

@@ -20,7 +20,7 @@
         <include>org.systole:ha-cli</include>
       </includes>
     </dependencySet>
-    <!-- What finds our components. -->
+    <!-- Declarative Services and Config Admin. -->
     <dependencySet>
       <outputDirectory>bundle/10-framework</outputDirectory>
       <outputFileNameMapping>${artifact.artifactId}.${artifact.extension}</outputFileNameMapping>
@@ -28,6 +28,7 @@
       <useStrictFiltering>true</useStrictFiltering>
       <includes>
         <include>org.apache.felix:org.apache.felix.scr</include>
+        <include>org.apache.felix:org.apache.felix.configadmin</include>
         <include>org.osgi:org.osgi.service.component</include>
         <include>org.osgi:org.osgi.util.promise</include>
         <include>org.osgi:org.osgi.util.function</include>
@@ -106,6 +107,10 @@
     <fileSet>
       <directory>${project.build.directory}/made/share</directory>
       <outputDirectory>share</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/made/maven</directory>
+      <outputDirectory>maven</outputDirectory>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/../docs</directory>

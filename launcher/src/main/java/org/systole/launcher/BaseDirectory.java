@@ -33,7 +33,7 @@ final class BaseDirectory implements AutoCloseable {
                             + " MCAST-ADDRESS KEY NODE...");
         }
         try {
-            for (String part : new String[] {"deploy", "run", "var/log", "var/cache"}) {
+            for (String part : new String[] {"deploy/cluster", "run", "var/log", "var/cache"}) {
                 Files.createDirectories(base.resolve(part));
             }
             return lock(base);

@@ -15,8 +15,10 @@ import org.osgi.framework.ServiceReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.Drainable;
+import org.systole.boot.NodePlugins;
 import org.systole.boot.NodeProcess;
 import org.systole.launcher.deploy.Deployer;
+import org.systole.launcher.deploy.PlugInDirectories;
 
 /**
  * One node from start to end. It ends in one of two ways: the process is told to (SIGTERM, Ctrl-C), and the node is
@@ -59,10 +61,14 @@ final class ForegroundProcess implements NodeProcess {
         ForegroundProcess node = new ForegroundProcess(options, base, platform);
         Runtime.getRuntime().addShutdownHook(new Thread(node::end, "systole-end"));
         platform.startBundles(Levels.of(options.home().resolve("bundle")));
+        platform.onBundleStopped(node::exitBecauseOfPlugIn);
         Deployer deployer = new Deployer(
-                platform.context(), List.of(base.resolve("deploy"), ShippedPlugIns.copy(options.home(), base)));
+                platform.context(),
+                PlugInDirectories.ofNode(options.base(), ShippedPlugIns.copy(options.home(), base)),
+                options.plugInLimit());
         node.deployer = Optional.of(deployer);
         deployer.start();
+        platform.context().registerService(NodePlugins.class, deployer.service(), null);
         platform.context().registerService(NodeProcess.class, node, null);
         log.info("The platform is up after {} ms.", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         return node;
@@ -78,7 +84,7 @@ final class ForegroundProcess implements NodeProcess {
         int code = 0;
         try {
             Ending own = ending.get();
-            code = own == null ? drain() : own.code();
+            code = own == null ? drainOnRequest() : own.code();
             deployer.ifPresent(Deployer::close);
             platform.close();
             base.close();
@@ -91,6 +97,24 @@ final class ForegroundProcess implements NodeProcess {
         } finally {
             Runtime.getRuntime().halt(code);
         }
+    }
+
+    private void exitBecauseOfPlugIn(String why) {
+        deployer.ifPresent(Deployer::blameActivations);
+        exit(FatalErrorHandler.EXIT_CODE, why);
+    }
+
+    /** Java cannot refuse a plug-in's {@code System.exit}. The exit code makes systemd start the node again. */
+    private int drainOnRequest() throws InterruptedException {
+        Optional<StackTraceElement> caller =
+                PlugInExit.caller(Thread.getAllStackTraces().values());
+        if (caller.isEmpty()) {
+            return drain();
+        }
+        deployer.ifPresent(Deployer::blameActivations);
+        log.error("SY-1022 A plug-in called System.exit in {}; the node leaves the cluster.", caller.get());
+        drain();
+        return FatalErrorHandler.EXIT_CODE;
     }
 
     private int drain() throws InterruptedException {

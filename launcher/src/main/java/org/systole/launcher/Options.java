@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.systole.launcher.deploy.Deployer;
 
 /**
  * What {@code systole node} was told.
@@ -16,8 +17,10 @@ import java.util.Optional;
  * @param nodeName the node's name if it is not the machine's
  * @param witness whether the node only votes
  * @param drainLimit how long stopping in peace may take; after it the process ends with everything it still runs
+ * @param plugInLimit how long a plug-in may take to start or to stop
  */
-record Options(Path home, Path base, Optional<String> nodeName, boolean witness, Duration drainLimit) {
+record Options(
+        Path home, Path base, Optional<String> nodeName, boolean witness, Duration drainLimit, Duration plugInLimit) {
     static final String HELP =
             """
             systole node [--base DIR] [--node NAME] [--witness]
@@ -32,6 +35,7 @@ record Options(Path home, Path base, Optional<String> nodeName, boolean witness,
 
             Environment: SYSTOLE_LOG        log levels, such as INFO,org.systole.core.transport=DEBUG
                          SYSTOLE_STOP_LIMIT timeout of a clean shutdown, in seconds (default 1200)
+                         SYSTOLE_PLUGIN_LIMIT timeout for starting or stopping a plug-in, in seconds (default 20)
                          SYSTOLE_JAVA_OPTS  additional JVM options
             Exit codes:  0 clean shutdown; 64 invalid arguments; 70 damaged installation; 73 cannot write in DIR;
                          74 stopped after an I/O error; 75 another node uses DIR; 78 unusable configuration
@@ -55,7 +59,13 @@ record Options(Path home, Path base, Optional<String> nodeName, boolean witness,
                         Refusal.USAGE, "'" + word + "' is not an option of systole node; see systole node --help");
             }
         }
-        return new Options(home, Path.of(base).toAbsolutePath().normalize(), node, witness, drainLimit(environment));
+        return new Options(
+                home,
+                Path.of(base).toAbsolutePath().normalize(),
+                node,
+                witness,
+                drainLimit(environment),
+                plugInLimit(environment));
     }
 
     private static String value(String word, Deque<String> rest) throws Refusal {
@@ -64,6 +74,18 @@ record Options(Path home, Path base, Optional<String> nodeName, boolean witness,
             throw new Refusal(Refusal.USAGE, word + " needs a value; see systole node --help");
         }
         return value;
+    }
+
+    private static Duration plugInLimit(Map<String, String> environment) throws Refusal {
+        String text = environment.getOrDefault("SYSTOLE_PLUGIN_LIMIT", "");
+        if (text.isEmpty()) {
+            return Deployer.DEFAULT_LIMIT;
+        }
+        if (!text.matches("[1-9][0-9]{0,3}")) {
+            throw new Refusal(
+                    Refusal.USAGE, "SYSTOLE_PLUGIN_LIMIT=" + text + " is not a number of seconds from 1 to 9999");
+        }
+        return Duration.ofSeconds(Integer.parseInt(text));
     }
 
     private static Duration drainLimit(Map<String, String> environment) throws Refusal {

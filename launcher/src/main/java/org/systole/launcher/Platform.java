@@ -10,16 +10,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import org.apache.felix.framework.Felix;
+import java.util.function.Consumer;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkEvent;
-import org.osgi.framework.launch.Framework;
+import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.framework.startlevel.BundleStartLevel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.launcher.deploy.ConfigAdmin;
+import org.systole.launcher.deploy.GuardedFramework;
 
 /**
  * The OSGi framework with the distribution's bundles. A bundle that does not start keeps the node from starting: half
@@ -29,7 +32,7 @@ public final class Platform implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Platform.class);
 
     /** Packages of the class path that bundles see; SLF4J also under the version that older libraries ask for. */
-    private static final String SYSTEM_PACKAGES = "org.systole.boot;version=1.0.0"
+    private static final String SYSTEM_PACKAGES = "org.systole.boot;version=1.1.0"
             + ",org.slf4j;version=2.0.20,org.slf4j.event;version=2.0.20,org.slf4j.helpers;version=2.0.20"
             + ",org.slf4j.spi;version=2.0.20,org.slf4j;version=1.7.36,org.slf4j.event;version=1.7.36"
             + ",org.slf4j.helpers;version=1.7.36,org.slf4j.spi;version=1.7.36";
@@ -42,11 +45,12 @@ public final class Platform implements AutoCloseable {
 
     private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
 
-    private final Framework framework;
+    private final GuardedFramework framework;
     private final FrameworkLog says;
     private final ClassPathBundles classPath;
+    private volatile boolean closing;
 
-    private Platform(Framework framework, FrameworkLog says, ClassPathBundles classPath) {
+    private Platform(GuardedFramework framework, FrameworkLog says, ClassPathBundles classPath) {
         this.classPath = classPath;
         this.framework = framework;
         this.says = says;
@@ -81,7 +85,8 @@ public final class Platform implements AutoCloseable {
         settings.put("felix.log.level", "2");
         FrameworkLog says = new FrameworkLog();
         settings.put("felix.log.logger", says);
-        Framework framework = new Felix(settings, classPath);
+        settings.putAll(ConfigAdmin.PROPERTIES);
+        GuardedFramework framework = new GuardedFramework(settings, classPath);
         try {
             framework.start();
         } catch (BundleException e) {
@@ -123,7 +128,8 @@ public final class Platform implements AutoCloseable {
 
     private static void start(Bundle bundle) throws Refusal {
         try {
-            if (bundle.getHeaders().get(Constants.FRAGMENT_HOST) == null) {
+            if (bundle.getHeaders().get(Constants.FRAGMENT_HOST) == null
+                    && !ConfigAdmin.SYMBOLIC_NAME.equals(bundle.getSymbolicName())) {
                 bundle.start();
             }
         } catch (BundleException e) {
@@ -134,12 +140,26 @@ public final class Platform implements AutoCloseable {
         }
     }
 
+    /** Reports, in one sentence, when something other than {@link #close} stops a bundle that is installed now. */
+    void onBundleStopped(Consumer<String> report) {
+        List<Bundle> own = List.of(context().getBundles());
+        context().addBundleListener((SynchronousBundleListener) event -> {
+            if (event.getType() == BundleEvent.STOPPING && !closing && own.contains(event.getBundle())) {
+                report.accept(GuardedFramework.callingPlugIn()
+                                .map(caller -> "plug-in " + caller.getSymbolicName())
+                                .orElse("a plug-in")
+                        + " stopped the node's bundle " + event.getBundle().getSymbolicName());
+            }
+        });
+    }
+
     /** Stops all bundles, the last level first, and the framework; gives up after ten seconds. */
     @Override
     public void close() {
+        closing = true;
         says.closing();
         try {
-            framework.stop();
+            framework.shutDown();
             FrameworkEvent end = framework.waitForStop(STOP_LIMIT.toMillis());
             if (end.getType() == FrameworkEvent.WAIT_TIMEDOUT) {
                 log.warn(

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 import org.systole.launcher.deploy.Deployer;
+import org.systole.launcher.deploy.PlugInDirectories;
 
 /**
  * The plug-ins of an installation without a node, for programs that call one of them by hand. They are deployed as in a
@@ -28,16 +29,16 @@ public final class PlugInHost implements AutoCloseable {
 
     private final Path cache;
     private final Platform platform;
-    private final List<String> problems;
+    private final Deployer deployer;
 
-    private PlugInHost(Path cache, Platform platform, List<String> problems) {
+    private PlugInHost(Path cache, Platform platform, Deployer deployer) {
         this.cache = cache;
         this.platform = platform;
-        this.problems = problems;
+        this.deployer = deployer;
     }
 
     /**
-     * Deploys every plug-in of the distribution, and of a node's {@code deploy} directory.
+     * Deploys every plug-in of the distribution, and the local and cluster plug-ins of a node.
      *
      * @param home where the distribution is
      * @param base the directory of a node; its plug-ins take precedence
@@ -51,13 +52,14 @@ public final class PlugInHost implements AutoCloseable {
         SortedMap<Integer, List<Path>> level = new TreeMap<>(Levels.of(home.resolve("bundle")));
         level.keySet().retainAll(List.of(FRAMEWORK_LEVEL));
         platform.startBundles(level);
-        List<Path> directories = Stream.concat(
-                        base.map(directory -> directory.resolve("deploy")).stream(), Stream.of(home.resolve("plugins")))
-                .filter(Files::isDirectory)
-                .toList();
-        try (Deployer deployer = new Deployer(platform.context(), directories)) {
-            deployer.start();
-            return new PlugInHost(cache, platform, deployer.problems());
+        PlugInDirectories directories = new PlugInDirectories(
+                base.map(directory -> directory.resolve("deploy")).filter(Files::isDirectory),
+                base.map(directory -> directory.resolve("var/plugins")).filter(Files::isReadable),
+                home.resolve("plugins"),
+                Optional.empty());
+        try (Deployer deployer = new Deployer(platform.context(), directories, Deployer.DEFAULT_LIMIT)) {
+            deployer.deployAll();
+            return new PlugInHost(cache, platform, deployer);
         }
     }
 
@@ -93,7 +95,7 @@ public final class PlugInHost implements AutoCloseable {
 
     /** Plug-ins that could not be deployed and why, one sentence each. */
     public List<String> problems() {
-        return problems;
+        return deployer.problems();
     }
 
     /**
@@ -108,6 +110,9 @@ public final class PlugInHost implements AutoCloseable {
         try {
             List<Offered<S>> all = new ArrayList<>();
             for (ServiceReference<S> reference : platform.context().getServiceReferences(spi, null)) {
+                if (!deployer.isUsable(reference)) {
+                    continue;
+                }
                 Map<String, Object> properties = new TreeMap<>();
                 for (String key : reference.getPropertyKeys()) {
                     properties.put(key, reference.getProperty(key));

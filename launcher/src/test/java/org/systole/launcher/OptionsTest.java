@@ -1,6 +1,7 @@
 package org.systole.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.nio.file.Path;
@@ -56,5 +57,13 @@ class OptionsTest {
         assertThat(catchThrowableOfType(Refusal.class, () -> parse(Map.of("SYSTOLE_STOP_LIMIT", "soon")))
                         .code())
                 .isEqualTo(64);
+    }
+
+    @Test
+    void readsTheTimeLimitOfPlugIns() throws Refusal {
+        assertThat(parse(Map.of()).plugInLimit()).hasSeconds(20);
+        assertThat(parse(Map.of("SYSTOLE_PLUGIN_LIMIT", "90")).plugInLimit()).hasSeconds(90);
+        assertThatThrownBy(() -> parse(Map.of("SYSTOLE_PLUGIN_LIMIT", "0")))
+                .hasMessage("SYSTOLE_PLUGIN_LIMIT=0 is not a number of seconds from 1 to 9999");
     }
 }

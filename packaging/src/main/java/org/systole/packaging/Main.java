@@ -12,7 +12,8 @@ import org.systole.core.command.words.Syntax;
 
 /**
  * Called while the distribution is built: {@code Main VERSION DATE SOURCES TARGET}. Makes {@code TARGET/share}, which
- * lies beside the commands, and {@code TARGET/system}, what packages put elsewhere.
+ * lies beside the commands, {@code TARGET/maven}, the sources and Javadoc of the plug-in API,
+ * and {@code TARGET/system}, what packages put elsewhere.
  */
 public final class Main {
     private Main() {}
@@ -24,9 +25,23 @@ public final class Main {
         Path target = Path.of(arguments[3]);
         share(target.resolve("share"), version, date);
         system(target.resolve("system"), sources, version, date);
-        String page = Files.readString(sources.resolve("docs/plugins.md"));
-        for (Map.Entry<String, String> file : PlugInTemplate.of(page).entrySet()) {
-            write(target.resolve("share/plugin-template").resolve(file.getKey()), file.getValue());
+        template(sources.resolve("docs/plugins.md"), target.resolve("share/plugin-template"));
+        template(sources.resolve("docs/plugin-api.md"), target.resolve("share/notifier-template"));
+        Path api = sources.resolve("bundles/ha-api/src/main/java");
+        String artifact = "maven/org/systole/%1$s/" + version + "/%1$s-" + version + "-%2$s.jar";
+        write(target.resolve(artifact.formatted("ha-api", "sources")), ApiArchives.jar(api));
+        write(
+                target.resolve(artifact.formatted("ha-api", "javadoc")),
+                ApiArchives.javadoc(api, target.resolveSibling("javadoc")));
+        write(
+                target.resolve(artifact.formatted("testkit", "sources")),
+                ApiArchives.jar(sources.resolve("testing/testkit/src/main/java")));
+    }
+
+    private static void template(Path page, Path directory) throws IOException {
+        for (Map.Entry<String, String> file :
+                PlugInTemplate.of(Files.readString(page)).entrySet()) {
+            write(directory.resolve(file.getKey()), file.getValue());
         }
     }
 

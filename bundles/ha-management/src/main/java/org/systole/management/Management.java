@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.management.MBeanServer;
+import javax.net.ssl.SSLContext;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -28,6 +30,7 @@ import org.systole.management.event.ClusterWatch;
 import org.systole.management.login.AdminPassword;
 import org.systole.management.login.Listener;
 import org.systole.management.login.Logins;
+import org.systole.management.rmi.StubAddress;
 import org.systole.support.DaemonThreads;
 
 /**
@@ -124,7 +127,7 @@ public final class Management {
             AdminPassword password = AdminPassword.in(base.resolve("var/admin.password"));
             Logins logins = new Logins(password, node.accounts(), System::nanoTime);
             openJolokia(settings.jolokiaPort(), settings.jolokia(), node.console(), logins);
-            openJmx(settings.jmxPort(), server, logins);
+            openJmx(settings, server, node.console(), logins);
             open.push(offer.of(ClusterWatch.class, watch));
             open.push(offer.of(Logins.class, logins));
         } catch (IOException e) {
@@ -155,19 +158,25 @@ public final class Management {
         }
     }
 
-    private void openJmx(int port, MBeanServer server, Logins logins) {
-        if (port == 0) {
+    private void openJmx(ManagementSettings settings, MBeanServer server, Console console, Logins logins) {
+        if (settings.jmxPort() == 0) {
             return;
         }
+        Listener listener = settings.jmx();
         try {
-            RemoteJmx endpoint = RemoteJmx.open(port, server, logins);
+            Optional<SSLContext> tls = listener.tlsForAllAddresses(
+                    () -> console.view().node(),
+                    settings.jmxAdvertised().map(StubAddress::host).stream().toList());
+            InetSocketAddress address = new InetSocketAddress(listener.address(), settings.jmxPort());
+            RemoteJmx endpoint = RemoteJmx.open(address, tls, settings.jmxAdvertised(), server, logins);
             open.push(endpoint);
-            log.info("Remote JMX is listening at {}.", endpoint.url());
+            log.info("Remote JMX is listening at {}{}.", endpoint.url(), tls.isPresent() ? " with TLS" : "");
         } catch (IOException e) {
             log.error(
-                    "SY-1805 Remote JMX is unavailable: cannot listen on port {} of 127.0.0.1 ({}). Set jmx.port in"
-                            + " management.conf to a free port.",
-                    port,
+                    "SY-1805 Remote JMX is unavailable: cannot listen on port {} of {} ({}). Check jmx.port,"
+                            + " jmx.address and jmx.certificate in management.conf.",
+                    settings.jmxPort(),
+                    listener.address().getHostAddress(),
                     e.getMessage());
         }
     }

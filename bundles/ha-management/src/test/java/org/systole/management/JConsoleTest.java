@@ -37,6 +37,7 @@ class JConsoleTest {
 
     @BeforeEach
     void connect() throws Exception {
+        RmiTrustStore.install();
         int port;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = socket.getLocalPort();

@@ -26,6 +26,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.management.Attribute;
 import javax.management.InstanceNotFoundException;
 import javax.management.MBeanServerConnection;
@@ -443,7 +444,8 @@ class ManagementTest {
         assertThat(ManagementSettings.of(base.resolve("none.conf")).problems()).isEmpty();
         Files.writeString(file, "\uFEFFjolokia.port=9001\r\n", StandardCharsets.UTF_16LE);
         assertThat(ManagementSettings.of(file))
-                .isEqualTo(new ManagementSettings(9001, 8779, settings.jolokia(), List.of()));
+                .isEqualTo(new ManagementSettings(
+                        9001, 8779, settings.jolokia(), settings.jmx(), Optional.empty(), List.of()));
         Files.writeString(file, "jolokia.port=9000\njmx.port=9000\n");
         assertThat(ManagementSettings.of(file).jmxPort()).isZero();
     }

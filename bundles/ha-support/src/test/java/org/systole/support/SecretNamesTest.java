@@ -7,6 +7,16 @@ import org.junit.jupiter.api.Test;
 
 class SecretNamesTest {
     @Test
+    void aDeclaredNameDoesNotChangeWhatEveryNodeComputes() {
+        SecretNames.declare(List.of("site_key"));
+
+        assertThat(SecretNames.isDeclared("site_key")).isTrue();
+        assertThat(SecretNames.isDeclared("site_key2")).isFalse();
+        assertThat(List.of("site_key", "passwd_script")).noneMatch(SecretNames::holdsSecret);
+        assertThat(SecretNames.holdsSecret("passwd")).isTrue();
+    }
+
+    @Test
     void matchesSecretsInAnyCaseAndPosition() {
         assertThat(List.of("pass", "PASSWORD", "snmp_priv_passwd", "community", "api-token", "authkey"))
                 .allMatch(SecretNames::matches);

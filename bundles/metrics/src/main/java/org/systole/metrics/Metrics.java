@@ -50,8 +50,9 @@ public final class Metrics {
     private volatile Logins logins;
 
     @Activate
-    public Metrics(@Reference ClusterAccess cluster, @Reference NodeProcess process) {
+    public Metrics(@Reference ClusterAccess cluster, @Reference NodeProcess process, @Reference PluginMetrics plugins) {
         this(cluster, MetricsSettings.of(process.base().resolve("management.conf")));
+        watch.include(plugins::families);
     }
 
     Metrics(ClusterAccess cluster, MetricsSettings settings) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.command.ClusterAccess;
@@ -34,6 +35,7 @@ final class Watch {
     private final Counts counts;
     private final Pauses pauses;
     private volatile Optional<Newest> newest = Optional.empty();
+    private volatile Supplier<List<MetricSnapshot>> ofPlugins = List::of;
     private volatile long looked = System.nanoTime();
     private long restsUntil = System.nanoTime();
     private boolean failing;
@@ -100,7 +102,13 @@ final class Watch {
         List<MetricSnapshot> families = new ArrayList<>(FamiliarNames.of(reading));
         families.addAll(history.families());
         families.addAll(OwnNames.of(reading));
+        families.addAll(PluginInventoryMetrics.of(reading.snapshot().plugins()));
         return families;
+    }
+
+    /** Adds these metrics to every scrape; the supplier must not wait. */
+    void include(Supplier<List<MetricSnapshot>> families) {
+        ofPlugins = families;
     }
 
     /** The newest reading; empty before the first. */
@@ -131,6 +139,7 @@ final class Watch {
         moving.addAll(counts.families());
         moving.addAll(pauses.families());
         moving.add(failovers.family());
+        moving.addAll(ofPlugins.get());
         moving.add(new Family("systole_state_age_seconds", "Time since this node's state was last read")
                 .with(sinceLook().toMillis() / 1000.0)
                 .gauge());

@@ -15,6 +15,7 @@ import org.systole.management.event.EventLog;
 import org.systole.support.Json;
 import org.systole.web.show.Configurations;
 import org.systole.web.show.Failover;
+import org.systole.web.show.PluginsJson;
 
 /**
  * What the screens behind the first one ask for: the configuration, what if, fencing and the last failover. Whatever
@@ -65,6 +66,7 @@ final class Screens {
             case "/api/changes" -> Optional.of(Configurations.of(insight.changes()));
             case "/api/fencing" -> Optional.of(Configurations.of(
                     insight.fencing(), insight.overview().view().fencing()));
+            case "/api/plugins" -> Optional.of(PluginsJson.of(insight.plugins()));
             case "/api/failover" -> Optional.of(
                     Failover.last(events.since(0), insight.overview().view())
                             .map(Failover::json)

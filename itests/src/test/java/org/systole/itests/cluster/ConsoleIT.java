@@ -148,6 +148,8 @@ class ConsoleIT {
         screens.itIsPlannedAppliedAndTakenBack();
         screens.fencingSaysWhatTheCheckSays();
         everybodyCanUseIt("console-fencing", false);
+        screens.thePlugInsOfAllNodesAreListed();
+        everybodyCanUseIt("console-plugins", false);
         screens.show("overview");
         screens.aTestMessageIsDelivered();
         screens.aReportOfAllNodesIsDownloaded();

@@ -146,6 +146,13 @@ final class OtherScreens {
         close();
     }
 
+    void thePlugInsOfAllNodesAreListed() throws InterruptedException {
+        show("plugins");
+        awaitShown.accept("document.getElementById('screen').textContent.includes('(shipped) on all nodes')");
+        assertThat(browser.ask("return document.getElementById('screen').textContent"))
+                .contains("org.systole.agent-ipaddr", "notifier webhook", "resource files_address");
+    }
+
     /** On the node that took the page over, which has a password of its own. */
     void theFailoverIsToldServiceByService(String lost) throws IOException, InterruptedException {
         show("last-failover");

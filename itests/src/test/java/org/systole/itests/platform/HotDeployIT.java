@@ -39,11 +39,6 @@ class HotDeployIT {
                         .containsExactly(version));
     }
 
-    private void awaitProblem(String... words) {
-        await().atMost(PlatformUnderTest.SOON).untilAsserted(() -> assertThat(platform.problems())
-                .anySatisfy(p -> assertThat(p).contains(words)));
-    }
-
     @Test
     void anAgentIsUsableSoonAfterItWasDroppedAndGoneSoonAfterItWasRemoved() throws IOException {
         Path jar = hello("1.0.0");
@@ -143,9 +138,9 @@ class HotDeployIT {
             plain.finish();
         }
 
-        awaitProblem("deploy/garbage.jar is not used", "is not a jar file");
-        awaitProblem("deploy/notes.txt is not used", "is not named *.jar");
-        awaitProblem("deploy/plain.jar is not used", "not an OSGi bundle", "bnd-maven-plugin");
+        platform.awaitProblem("deploy/garbage.jar is not used", "is not a jar file");
+        platform.awaitProblem("deploy/notes.txt is not used", "is not named *.jar");
+        platform.awaitProblem("deploy/plain.jar is not used", "not an OSGi bundle", "bnd-maven-plugin");
 
         platform.remove("garbage.jar");
         platform.remove("notes.txt");
@@ -162,7 +157,7 @@ class HotDeployIT {
 
         platform.drop(broken, "hello.jar");
 
-        awaitProblem(
+        platform.awaitProblem(
                 "deploy/hello.jar (demo.hello 2.0.0) failed to start, so the previous version stays active",
                 "no.such.pkg");
         awaitVersion("1.0.0");

@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ final class NodeUnderTest {
 
     private final Path base;
     private final Path output;
+    private final Map<String, String> environment = new HashMap<>();
     private Optional<Process> process = Optional.empty();
 
     /** Prepares it as an operator would; does not start it. */
@@ -98,6 +100,11 @@ final class NodeUnderTest {
                         base.toString()));
     }
 
+    /** Sets a variable for the following starts. */
+    void environment(String name, String value) {
+        environment.put(name, value);
+    }
+
     void start() throws IOException {
         start(Shipped.home());
     }
@@ -107,6 +114,7 @@ final class NodeUnderTest {
         ProcessBuilder node = command("node", "--base", base.toString(), "--node", "n1");
         node.command().set(0, home.resolve("bin/systole").toString());
         node.environment().put("SYSTOLE_LOG", "INFO,org.systole.cluster=DEBUG"); // each operation is printed
+        node.environment().putAll(environment);
         process = Optional.of(
                 node.redirectErrorStream(true).redirectOutput(output.toFile()).start());
     }

@@ -19,9 +19,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
+import org.systole.boot.NodePlugins;
 import org.systole.launcher.Levels;
 import org.systole.launcher.Platform;
 import org.systole.launcher.deploy.Deployer;
+import org.systole.launcher.deploy.PlugInDirectories;
 
 /**
  * A framework in this JVM with the bundles of the distribution and a deploy directory of its own. There is no node:
@@ -34,9 +36,19 @@ final class PlatformUnderTest implements BeforeEachCallback, AfterEachCallback {
 
     private static final String CORE = "org.systole.ha-core";
 
+    private final Duration limit;
     private Path directory;
     private Platform platform;
     private Deployer deployer;
+
+    PlatformUnderTest() {
+        this(SOON);
+    }
+
+    /** @param limit how long a bundle may take to start or to stop */
+    PlatformUnderTest(Duration limit) {
+        this.limit = limit;
+    }
 
     @Override
     public void beforeEach(ExtensionContext test) throws Exception {
@@ -44,7 +56,8 @@ final class PlatformUnderTest implements BeforeEachCallback, AfterEachCallback {
         Files.createDirectory(deploy());
         platform = Platform.start(directory.resolve("cache"));
         platform.startBundles(Levels.of(Shipped.home().resolve("bundle")));
-        deployer = new Deployer(context(), List.of(deploy(), Shipped.home().resolve("plugins")));
+        deployer = new Deployer(
+                context(), PlugInDirectories.ofNode(directory, Shipped.home().resolve("plugins")), limit);
         deployer.start();
     }
 
@@ -76,6 +89,40 @@ final class PlatformUnderTest implements BeforeEachCallback, AfterEachCallback {
 
     List<String> problems() {
         return deployer.problems();
+    }
+
+    NodePlugins plugins() {
+        return deployer.service();
+    }
+
+    void awaitProblem(String... words) {
+        await().atMost(SOON).untilAsserted(() -> assertThat(problems())
+                .anySatisfy(problem -> assertThat(problem).contains(words)));
+    }
+
+    void awaitNoProblem() {
+        await().atMost(SOON).untilAsserted(() -> assertThat(problems()).isEmpty());
+    }
+
+    /** The {@code toString()} of the notifier that the core would call now. */
+    Optional<String> notifier(String type) {
+        Optional<?> lease = (Optional<?>) call(offers("Notifiers"), "lease", type, SOON);
+        return lease.map(held -> {
+            try {
+                return call(held, "service").toString();
+            } finally {
+                call(held, "close");
+            }
+        });
+    }
+
+    void awaitNotifier(String type, String text) {
+        await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(5))
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(notifier(type))
+                        .as("problems: %s", problems())
+                        .contains(text));
     }
 
     /** Puts a file into the deploy directory as one should: under another name, then renamed. */

@@ -9,6 +9,8 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -18,10 +20,17 @@ import org.osgi.service.component.annotations.Component;
 /** Builds a plug-in as its author would: the Java compiler, then bnd, against the plug-in API alone. */
 public final class PlugInBuilder {
     private final Path directory;
+    private final List<Path> libraries;
 
     /** @param directory for what is built */
     public PlugInBuilder(Path directory) {
+        this(directory, List.of());
+    }
+
+    /** @param libraries further jars to compile against */
+    PlugInBuilder(Path directory, List<Path> libraries) {
         this.directory = directory;
+        this.libraries = libraries;
     }
 
     /** The demo agent {@code ocf:demo:Hello} in a version. */
@@ -46,6 +55,11 @@ public final class PlugInBuilder {
 
     /** A bundle of one class. */
     Path build(String name, String version, String file, String source, String imports) {
+        return build(name, version, file, source, Map.of("Import-Package", imports + "*"));
+    }
+
+    /** The same, with further instructions for bnd. */
+    Path build(String name, String version, String file, String source, Map<String, String> instructions) {
         Path work = directory.resolve(name + "-" + version);
         try {
             Path java = work.resolve("src").resolve(file);
@@ -53,13 +67,13 @@ public final class PlugInBuilder {
             Files.writeString(java, source);
             Path classes = Files.createDirectories(work.resolve("classes"));
             compile(java, classes);
-            return bundle(name, version, imports, classes, work.resolve(name + "-" + version + ".jar"));
+            return bundle(name, version, instructions, classes, work.resolve(name + "-" + version + ".jar"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static void compile(Path java, Path classes) {
+    private void compile(Path java, Path classes) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         String path = classPath().map(Path::toString).collect(Collectors.joining(":"));
         int code = compiler.run(
@@ -79,17 +93,20 @@ public final class PlugInBuilder {
         }
     }
 
-    private static Stream<Path> classPath() {
+    private Stream<Path> classPath() {
         URL annotations = Component.class.getProtectionDomain().getCodeSource().getLocation();
-        return Stream.of(Shipped.home().resolve("bundle/20-core/ha-api.jar"), Path.of(annotations.getPath()));
+        return Stream.concat(
+                Stream.of(Shipped.home().resolve("bundle/20-core/ha-api.jar"), Path.of(annotations.getPath())),
+                libraries.stream());
     }
 
-    private static Path bundle(String name, String version, String imports, Path classes, Path jar) throws IOException {
+    private Path bundle(String name, String version, Map<String, String> instructions, Path classes, Path jar)
+            throws IOException {
         try (Builder builder = new Builder()) {
             builder.setProperty("Bundle-SymbolicName", name);
             builder.setProperty("Bundle-Version", version);
             builder.setProperty("Private-Package", "demo");
-            builder.setProperty("Import-Package", imports + "*");
+            instructions.forEach(builder::setProperty);
             builder.setClasspath(Stream.concat(Stream.of(classes), classPath())
                     .map(Path::toFile)
                     .toList()

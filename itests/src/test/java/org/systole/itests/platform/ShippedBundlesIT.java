@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.ServiceReference;
 import org.systole.api.fencing.FencingDriverFinder;
+import org.systole.launcher.deploy.ConfigAdmin;
 
 class ShippedBundlesIT {
     @RegisterExtension
@@ -21,6 +22,7 @@ class ShippedBundlesIT {
     void allResolveAndStart() {
         assertThat(platform.problems()).isEmpty();
         assertThat(platform.context().getBundles())
+                .filteredOn(bundle -> !bundle.getSymbolicName().equals(ConfigAdmin.SYMBOLIC_NAME))
                 .allSatisfy(bundle ->
                         assertThat(bundle.getState()).as("state of %s", bundle).isEqualTo(Bundle.ACTIVE));
         assertThat(platform.context().getBundles())

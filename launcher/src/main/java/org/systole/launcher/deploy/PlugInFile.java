@@ -1,20 +1,24 @@
 package org.systole.launcher.deploy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import org.osgi.framework.Constants;
 import org.osgi.framework.Version;
+import org.systole.boot.NodePlugins.Origin;
 
 /**
- * A file that can be deployed.
+ * A file that contains a bundle.
  *
- * @param precedence 0 for the directory that wins
- * @param symbolicName what the bundle calls itself; one bundle of a name is deployed at a time
+ * @param symbolicName one bundle of a name is active at a time
+ * @param sha256 empty for a shipped file, whose checksum is computed only on demand
  */
-record PlugInFile(Path path, Stamp stamp, int precedence, String symbolicName, Version version) {
-    /** Why a file cannot be deployed; the message begins with a verb: "is no jar file: ...". */
+record PlugInFile(Path path, Stamp stamp, Origin origin, String symbolicName, Version version, String sha256) {
+    /** Why a file cannot be deployed; the message begins with a verb: "is not a jar file: ...". */
     static final class NotABundle extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -24,21 +28,30 @@ record PlugInFile(Path path, Stamp stamp, int precedence, String symbolicName, V
     }
 
     /** Reads the manifest. */
-    static PlugInFile read(Path path, Stamp stamp, int precedence) throws NotABundle {
-        if (!path.getFileName().toString().endsWith(".jar")) {
-            throw new NotABundle("is not named *.jar");
+    static PlugInFile read(Path path, Stamp stamp, Origin origin) throws NotABundle {
+        if (!Files.isRegularFile(path)) {
+            throw new NotABundle("is not a regular file"); // opening a named pipe would block
         }
         try (JarFile jar = new JarFile(path.toFile(), false)) {
-            Manifest manifest = jar.getManifest();
-            String name =
-                    manifest == null ? null : manifest.getMainAttributes().getValue(Constants.BUNDLE_SYMBOLICNAME);
+            Attributes headers = Optional.ofNullable(jar.getManifest())
+                    .map(Manifest::getMainAttributes)
+                    .orElseGet(Attributes::new);
+            String name = headers.getValue(Constants.BUNDLE_SYMBOLICNAME);
             if (name == null) {
                 throw new NotABundle(
                         "is a jar file but not an OSGi bundle: its manifest has no Bundle-SymbolicName; build it with"
                                 + " bnd-maven-plugin");
             }
-            String version = manifest.getMainAttributes().getValue(Constants.BUNDLE_VERSION);
-            return new PlugInFile(path, stamp, precedence, name.split(";")[0].strip(), Version.parseVersion(version));
+            if (headers.getValue(Constants.FRAGMENT_HOST) != null) {
+                throw new NotABundle("is a fragment bundle, which a node does not attach; embed its files in the host");
+            }
+            return new PlugInFile(
+                    path,
+                    stamp,
+                    origin,
+                    name.split(";", -1)[0].strip(),
+                    Version.parseVersion(headers.getValue(Constants.BUNDLE_VERSION)),
+                    origin == Origin.SHIPPED ? "" : Checksums.of(path));
         } catch (IOException e) {
             throw new NotABundle("is not a jar file: " + e.getMessage());
         } catch (IllegalArgumentException e) {
@@ -46,12 +59,21 @@ record PlugInFile(Path path, Stamp stamp, int precedence, String symbolicName, V
         }
     }
 
-    /** The last two parts of the path, which is how an operator knows the file. */
+    /** The end of the path, which is how an operator knows the file. */
     String shortName() {
-        return shortName(path);
+        return shortName(path, origin);
     }
 
-    static String shortName(Path path) {
-        return path.getParent().getFileName() + "/" + path.getFileName();
+    static String shortName(Path path, Origin origin) {
+        return (origin == Origin.CLUSTER ? "var/" : "") + path.getParent().getFileName() + "/" + path.getFileName();
+    }
+
+    String nameAndVersion() {
+        return symbolicName + " " + version;
+    }
+
+    /** The subject of a problem: {@code deploy/a.jar (org.example.a 1.0.0)}. */
+    String label() {
+        return shortName() + " (" + nameAndVersion() + ")";
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Keeps the running plug-ins equal to the files in the plug-in directories. It may use the framework and SLF4J; what
- * to do is decided by values ({@link org.systole.launcher.deploy.Wanted}), doing it is in the deployer.
- * Start reading at {@link org.systole.launcher.deploy.Deployer}.
+ * Keeps the running plug-ins equal to the files in the plug-in directories, and keeps a faulty bundle from harming the
+ * node. It may use the framework and SLF4J.
+ * Start reading at {@link org.systole.launcher.deploy.Deployer}, then {@link org.systole.launcher.deploy.Activation}.
  */
 package org.systole.launcher.deploy;

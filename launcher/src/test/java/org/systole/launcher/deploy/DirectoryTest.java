@@ -14,6 +14,7 @@ import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.boot.NodePlugins.Origin;
 
 class DirectoryTest {
     private static final long SECOND = 1_000_000_000L;
@@ -28,7 +29,7 @@ class DirectoryTest {
     @BeforeEach
     void open() throws IOException {
         path = Files.createDirectory(parent.resolve("deploy"));
-        directory = new Directory(path, 0, now::get);
+        directory = new Directory(path, Origin.LOCAL, now::get);
     }
 
     private void bundle(String file, String name) throws IOException {
@@ -52,28 +53,42 @@ class DirectoryTest {
             assertThat(file.symbolicName()).isEqualTo("org.example.agent");
             assertThat(file.version()).hasToString("1.2.3");
         });
-        assertThat(directory.complaints()).isEmpty();
+        assertThat(directory.rejected()).isEmpty();
     }
 
     @Test
     void complainsOfAFileOnlyWhenItHasBeenLeftAloneForASecond() throws IOException {
         Files.writeString(path.resolve("x.jar"), "gar");
         directory.look();
-        assertThat(directory.complaints()).isEmpty();
-        assertThat(directory.undecided(path.resolve("x.jar"))).isTrue();
+        assertThat(directory.rejected()).isEmpty();
+        assertThat(directory.isUnreadable(path.resolve("x.jar"))).isTrue();
 
         now.addAndGet(SECOND / 2);
         Files.writeString(path.resolve("x.jar"), "garbage");
         directory.look();
         now.addAndGet(SECOND - 1);
-        assertThat(directory.complaints()).isEmpty();
+        assertThat(directory.rejected()).isEmpty();
 
         now.addAndGet(1);
-        assertThat(directory.complaints())
+        assertThat(directory.rejected())
+                .extracting(Directory.Rejected::problem)
                 .singleElement()
                 .asString()
                 .startsWith("deploy/x.jar is not used: it is not a jar file: ");
-        assertThat(directory.undecided(path.resolve("x.jar"))).isFalse();
+    }
+
+    @Test
+    void separatesSettingsAndIgnoresTheInboxOfTheCluster() throws IOException {
+        Files.createDirectory(path.resolve("cluster"));
+        bundle("cluster/x.jar", "a");
+        Files.writeString(path.resolve("org.example.cfg"), "a=b");
+
+        directory.look();
+        now.addAndGet(2 * SECOND);
+
+        assertThat(directory.settings()).containsOnlyKeys(path.resolve("org.example.cfg"));
+        assertThat(directory.plugIns()).isEmpty();
+        assertThat(directory.rejected()).isEmpty();
     }
 
     @Test
@@ -120,6 +135,6 @@ class DirectoryTest {
         now.addAndGet(2 * SECOND);
 
         assertThat(directory.plugIns()).isEmpty();
-        assertThat(directory.complaints()).isEmpty();
+        assertThat(directory.rejected()).isEmpty();
     }
 }

@@ -1,53 +1,53 @@
 package org.systole.launcher.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.systole.launcher.deploy.TestJars.file;
 
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.osgi.framework.Version;
+import org.systole.boot.NodePlugins.Origin;
 
 class WantedTest {
-    private static PlugInFile file(String path, int precedence, String name, String version) {
-        Stamp stamp = new Stamp(1, FileTime.fromMillis(0), path);
-        return new PlugInFile(Path.of("/base").resolve(path), stamp, precedence, name, Version.parseVersion(version));
+    private final PlugInFile local = file("deploy/a.jar", Origin.LOCAL, "1.9");
+    private final PlugInFile update = file("deploy/a.jar", Origin.LOCAL, "1.10");
+    private final PlugInFile cluster = file("var/plugins/a.jar", Origin.CLUSTER, "2");
+    private final PlugInFile shipped = file("plugins/a.jar", Origin.SHIPPED, "3");
+
+    @Test
+    void ordersByOriginThenVersionThenPath() {
+        PlugInFile copy = file("deploy/b.jar", Origin.LOCAL, "1.9");
+
+        assertThat(Wanted.bySymbolicName(List.of(shipped, copy, cluster, local, update))
+                        .get("a"))
+                .containsExactly(update, local, copy, cluster, shipped);
     }
 
     @Test
-    void takesTheHighestVersionOfAName() {
-        PlugInFile older = file("deploy/a-1.9.jar", 0, "a", "1.9");
-        PlugInFile newer = file("deploy/a-1.10.jar", 0, "a", "1.10");
-
-        Wanted wanted = Wanted.of(List.of(older, newer), Set.of());
-
-        assertThat(wanted.bySymbolicName()).containsOnlyKeys("a").containsValue(newer);
-        assertThat(wanted.passedOver())
-                .containsExactly("deploy/a-1.9.jar (a 1.9.0) is not used: deploy/a-1.10.jar (1.10.0) takes precedence");
+    void fallsBackToTheNextFileWhenNothingIsActive() {
+        assertThat(Wanted.first(List.of(local, cluster, shipped), local::equals))
+                .contains(cluster);
     }
 
     @Test
-    void theFirstDirectoryGoesBeforeAHigherVersion() {
-        PlugInFile shipped = file("plugins/a.jar", 1, "a", "2");
-        PlugInFile own = file("deploy/a.jar", 0, "a", "1");
-
-        assertThat(Wanted.of(List.of(shipped, own), Set.of()).bySymbolicName()).containsValue(own);
+    void keepsTheActiveVersionWhenItsFileIsReplacedByOneThatFails() {
+        assertThat(Wanted.next(List.of(update, shipped), update::equals, local, false))
+                .contains(local);
     }
 
     @Test
-    void ofEqualOnesTheFirstByPathIsTaken() {
-        PlugInFile x = file("deploy/x.jar", 0, "a", "1");
-        PlugInFile y = file("deploy/y.jar", 0, "a", "1");
-
-        assertThat(Wanted.of(List.of(y, x), Set.of()).bySymbolicName()).containsValue(x);
+    void keepsTheActiveVersionWhenItsFileBecomesUnreadable() {
+        assertThat(Wanted.next(List.of(shipped), f -> false, local, true)).contains(local);
     }
 
     @Test
-    void theCoreIsNoPlugIn() {
-        Wanted wanted = Wanted.of(List.of(file("deploy/core.jar", 0, "core", "9")), Set.of("core"));
+    void aFailedLocalFileDoesNotBlockAClusterPlugIn() {
+        assertThat(Wanted.next(List.of(local, cluster, shipped), local::equals, shipped, false))
+                .contains(cluster);
+    }
 
-        assertThat(wanted.bySymbolicName()).isEmpty();
-        assertThat(wanted.passedOver()).singleElement().asString().contains("part of the core");
+    @Test
+    void replacesOrRemovesAPlugInWhoseFileWasDeleted() {
+        assertThat(Wanted.next(List.of(shipped), f -> false, local, false)).contains(shipped);
+        assertThat(Wanted.next(List.of(local), local::equals, cluster, false)).isEmpty();
     }
 }

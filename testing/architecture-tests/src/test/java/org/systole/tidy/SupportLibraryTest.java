@@ -52,6 +52,8 @@ class SupportLibraryTest {
                         // Writes two files before it renames either, and rolls back on failure.
                         "NodeDirectory.java",
                         "NodeDirectory.java",
+                        // The name of a file in the inbox is its state.
+                        "PluginInbox.java",
                         // keytool writes the temporary file.
                         "Certificates.java",
                         // These rotate or quarantine existing files.

@@ -170,6 +170,7 @@ final class Planted {
                 s.tickets(),
                 s.secrets(),
                 s.users(),
+                s.plugins(),
                 fencing,
                 s.calls(),
                 time,

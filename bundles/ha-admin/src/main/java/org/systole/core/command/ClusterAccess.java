@@ -14,6 +14,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.EvaluationTime;
+import org.systole.core.console.PluginView;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Answer;
@@ -123,6 +124,11 @@ public interface ClusterAccess {
         return TestMessages.NONE;
     }
 
+    /** The store of plug-in jars; empty where no node runs. */
+    default Optional<PluginJars> pluginJars() {
+        return Optional.empty();
+    }
+
     /** What the node that answers measures; never blocks. */
     default Measures measures() {
         return Measures.NONE;
@@ -141,6 +147,7 @@ public interface ClusterAccess {
      * @param excerpt why no report can be made of the document, where the caller sees too little of it
      * @param votes as the log counts them
      * @param time at which the node evaluates date rules; empty where no node runs
+     * @param plugins of all nodes
      */
     record Snapshot(
             NodeId self,
@@ -154,7 +161,8 @@ public interface ClusterAccess {
             List<String> problems,
             Optional<String> excerpt,
             Votes votes,
-            Optional<EvaluationTime> time) {
+            Optional<EvaluationTime> time,
+            PluginView plugins) {
         /** Where each node of the document has a vote. */
         public Snapshot(
                 NodeId self,
@@ -179,7 +187,8 @@ public interface ClusterAccess {
                     problems,
                     excerpt,
                     votes(cib, present),
-                    Optional.empty());
+                    Optional.empty(),
+                    PluginView.NONE);
         }
 
         private static Votes votes(Element cib, SortedSet<NodeId> present) {
@@ -230,25 +239,80 @@ public interface ClusterAccess {
                     problems,
                     excerpt,
                     votes,
-                    time);
+                    time,
+                    plugins);
         }
 
         /** The same with another document. */
         public Snapshot withCib(Element other) {
             return new Snapshot(
-                    self, other, leadership, quorate, present, plan, agents, fencing, problems, excerpt, votes, time);
+                    self,
+                    other,
+                    leadership,
+                    quorate,
+                    present,
+                    plan,
+                    agents,
+                    fencing,
+                    problems,
+                    excerpt,
+                    votes,
+                    time,
+                    plugins);
         }
 
         /** The same with other votes. */
         public Snapshot withVotes(Votes counted) {
             return new Snapshot(
-                    self, cib, leadership, quorate, present, plan, agents, fencing, problems, excerpt, counted, time);
+                    self,
+                    cib,
+                    leadership,
+                    quorate,
+                    present,
+                    plan,
+                    agents,
+                    fencing,
+                    problems,
+                    excerpt,
+                    counted,
+                    time,
+                    plugins);
         }
 
         /** The same with the time for date rules. */
         public Snapshot withTime(Optional<EvaluationTime> at) {
             return new Snapshot(
-                    self, cib, leadership, quorate, present, plan, agents, fencing, problems, excerpt, votes, at);
+                    self,
+                    cib,
+                    leadership,
+                    quorate,
+                    present,
+                    plan,
+                    agents,
+                    fencing,
+                    problems,
+                    excerpt,
+                    votes,
+                    at,
+                    plugins);
+        }
+
+        /** The same with the plug-ins of all nodes. */
+        public Snapshot withPlugins(PluginView view) {
+            return new Snapshot(
+                    self,
+                    cib,
+                    leadership,
+                    quorate,
+                    present,
+                    plan,
+                    agents,
+                    fencing,
+                    problems,
+                    excerpt,
+                    votes,
+                    time,
+                    view);
         }
 
         /** The time for date rules: that of the node, or else this machine's. */

@@ -50,6 +50,11 @@ public interface Insight {
     /** Which devices can fence each node, and whether that was proved. */
     Fencing fencing();
 
+    /** The plug-ins of all nodes. */
+    default PluginView plugins() {
+        return PluginView.NONE;
+    }
+
     /**
      * The cluster at one moment.
      *

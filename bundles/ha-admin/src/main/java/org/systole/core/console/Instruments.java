@@ -28,6 +28,11 @@ public interface Instruments {
     /** The versions of the configuration that this node remembers, newest first. */
     List<Version> versions(int most);
 
+    /** The plug-ins of all nodes. */
+    default PluginView plugins() {
+        return PluginView.NONE;
+    }
+
     /**
      * An operation under way.
      *

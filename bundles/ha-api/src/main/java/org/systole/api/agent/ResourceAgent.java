@@ -280,6 +280,16 @@ public interface ResourceAgent {
             return new Parameter(name, true, false, "", description);
         }
 
+        /** A required parameter whose value every node masks, whatever its name. */
+        public static Parameter requiredSecret(String name, String description) {
+            return new Parameter(name, true, true, "", description);
+        }
+
+        /** An optional parameter whose value every node masks, whatever its name. */
+        public static Parameter optionalSecret(String name, String description) {
+            return new Parameter(name, false, true, "", description);
+        }
+
         public static Parameter optional(String name, String defaultValue, String description) {
             return new Parameter(name, false, false, defaultValue, description);
         }

@@ -7,13 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.systole.cib.Element;
 import org.systole.support.SecretNames;
 
 /** Which parameters hold secrets, by their names, and how to show them without. */
 public final class Secrets {
-    private static final Pattern REFERENCE = Pattern.compile("(?i).*(_|-)(file|script|path|name|type|prot|protocol)");
     private static final Set<String> PREFIXES = Set.of("file:", "lrm://", "@", "env:", "secret:");
 
     /** What is shown in place of a secret. */
@@ -26,16 +24,15 @@ public final class Secrets {
     /** Whether a pair of name and value holds a secret itself, and not only says where one is. */
     public static boolean inClear(String name, String value) {
         String lower = value.toLowerCase(Locale.ROOT);
-        return SecretNames.matches(name)
-                && !REFERENCE.matcher(name).matches()
+        return (SecretNames.holdsSecret(name) || SecretNames.isDeclared(name))
                 && !value.isBlank()
                 && PREFIXES.stream().noneMatch(lower::startsWith);
     }
 
-    /** The parameters but for those that hold a secret. */
+    /** The parameters but for those that hold a secret. Every node computes the same, so declared names stay in. */
     public static SortedMap<String, String> without(SortedMap<String, String> parameters) {
         SortedMap<String, String> open = new TreeMap<>(parameters);
-        open.entrySet().removeIf(p -> inClear(p.getKey(), p.getValue()));
+        open.entrySet().removeIf(p -> SecretNames.holdsSecret(p.getKey()) && inClear(p.getKey(), p.getValue()));
         return open;
     }
 

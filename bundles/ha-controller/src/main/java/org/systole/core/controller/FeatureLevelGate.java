@@ -88,6 +88,11 @@ final class FeatureLevelGate implements Verb.Visitor<Optional<String>> {
     }
 
     @Override
+    public Optional<String> changePlugin(Verb.ChangePlugin request) {
+        return require(LogLevel.PLUGINS, "cluster-wide plug-ins");
+    }
+
+    @Override
     public Optional<String> drain(Verb.Drain request) {
         return Optional.empty();
     }

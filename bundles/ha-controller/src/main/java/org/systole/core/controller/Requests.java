@@ -25,6 +25,7 @@ final class Requests {
     private final Knowledge known;
     private final AttributeChanges attributes;
     private final NodeChanges nodes;
+    private final PluginRollouts plugins;
     private final RenderedCib rendered = new RenderedCib();
     private final ConfigurationChangeQueue configuration;
 
@@ -32,6 +33,7 @@ final class Requests {
         this.known = known;
         this.attributes = new AttributeChanges(known);
         this.nodes = new NodeChanges(known);
+        this.plugins = new PluginRollouts(known);
         this.configuration = new ConfigurationChangeQueue(known, rendered);
     }
 
@@ -39,6 +41,7 @@ final class Requests {
     void decide() {
         attributes.decide();
         nodes.decide();
+        plugins.decide();
         configuration.decide();
     }
 
@@ -142,6 +145,11 @@ final class Requests {
         @Override
         public Runnable keepUser(Verb.KeepUser v) {
             return () -> user(ticket, v);
+        }
+
+        @Override
+        public Runnable changePlugin(Verb.ChangePlugin v) {
+            return () -> plugins.start(ticket, v);
         }
 
         @Override

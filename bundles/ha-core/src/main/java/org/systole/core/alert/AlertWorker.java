@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +19,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.Notifier;
 import org.systole.api.notify.Notifier.Delivery;
@@ -29,10 +27,10 @@ import org.systole.cib.Element;
 import org.systole.cib.view.Alert;
 import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.RuleZone;
+import org.systole.core.alert.RemoteNotifiers.Attempt;
 import org.systole.core.command.TestMessages.Told;
 import org.systole.core.model.Position;
 import org.systole.core.registry.Offers;
-import org.systole.core.registry.Offers.Lease;
 import org.systole.support.DaemonThreads;
 
 /**
@@ -49,13 +47,13 @@ public final class AlertWorker implements AutoCloseable {
     private static final Duration SHUTDOWN_GRACE = Duration.ofSeconds(3);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
-    /** So many seconds a test message may wait behind others, and be sent. */
-    private static final int LONGEST = 40;
+    /** How long a test message may take, including its wait behind others. */
+    public static final Duration TEST_LIMIT = Duration.ofSeconds(40);
 
     /** A single shorter pause is ordinary rate limiting, and is not logged. */
     private static final int NOTABLE_PAUSE_SECONDS = 10;
 
-    private final Offers<Notifier> notifiers;
+    private final LocalNotifiers notifiers;
     private final Map<String, Courier> couriers = new ConcurrentHashMap<>();
     private final Marks marks = new Marks();
     private final AtomicLong sequence = new AtomicLong();
@@ -64,10 +62,21 @@ public final class AlertWorker implements AutoCloseable {
     private volatile RuleZone zone = RuleZone.of(ZoneId.systemDefault());
     private volatile BooleanSupplier coordinating = () -> false;
     private volatile Runnable progress = () -> {};
+    private volatile RemoteNotifiers remote = RemoteNotifiers.NONE;
     private volatile boolean closed;
 
     public AlertWorker(Offers<Notifier> notifiers) {
-        this.notifiers = notifiers;
+        this.notifiers = new LocalNotifiers(notifiers);
+    }
+
+    /** The notifiers of this node. */
+    public LocalNotifiers notifiers() {
+        return notifiers;
+    }
+
+    /** Sets where a message goes whose notifier this node lacks. */
+    public void forwardTo(RemoteNotifiers others) {
+        this.remote = others;
     }
 
     /**
@@ -253,8 +262,9 @@ public final class AlertWorker implements AutoCloseable {
             ClusterEvent event = message.event();
             Duration pause = FIRST_PAUSE;
             for (int attempt = 1; attempt <= TRIES; attempt++) {
-                Delivery delivery =
-                        attempt(event, destination, message.items().get(0).sequence());
+                Delivery delivery = attempt(
+                                event, destination, message.items().get(0).sequence())
+                        .delivery();
                 if (delivery instanceof Delivery.Delivered) {
                     return true;
                 }
@@ -287,6 +297,22 @@ public final class AlertWorker implements AutoCloseable {
             return true;
         }
 
+        /** One attempt, after the message that is being sent. */
+        CompletableFuture<Attempt> test(ClusterEvent event) {
+            Attempt late =
+                    Attempt.local(new Delivery.TryAgain("timed out waiting for the notifier, which is still busy"));
+            return CompletableFuture.supplyAsync(() -> attemptUnlessPaused(event), thread)
+                    .completeOnTimeout(late, TEST_LIMIT.toSeconds(), TimeUnit.SECONDS);
+        }
+
+        private Attempt attemptUnlessPaused(ClusterEvent event) {
+            Duration left = Duration.ofNanos(requested.nanosLeft(System.nanoTime()));
+            return left.isZero()
+                    ? attempt(event, destination, sequence.incrementAndGet())
+                    : Attempt.local(new Delivery.TryAgain(
+                            "the recipient asked for a pause, which ends in " + (left.toSeconds() + 1) + " s"));
+        }
+
         private void beginPause(ClusterEvent event, Delivery.TryAgain again) {
             boolean repeated = requested.isRequested();
             long seconds = requested.begin(again.after(), System.nanoTime()).toSeconds();
@@ -301,60 +327,21 @@ public final class AlertWorker implements AutoCloseable {
         }
     }
 
-    /** Tells recipients something that did not happen, once, and waits for what comes of it. */
+    /** Sends a test message from this node, once, and waits for the results. */
     public List<Told> test(Element configuration, String whom, boolean really) {
-        Instant now = Instant.now();
-        ClusterEvent event = new ClusterEvent(
-                "test." + now.toEpochMilli(),
-                now,
-                ClusterEvent.Kind.CONFIGURATION_CHANGED, // a kind that every notifier knows
-                "",
-                "",
-                "This is a test message from the cluster",
-                "No action is needed. An operator sent this message to test alert delivery.",
-                Map.of("test", "yes"));
-        List<CompletableFuture<Told>> all = destinations(configuration, now).stream()
-                .filter(d -> whom.isEmpty()
-                        || whom.equals(d.recipient().value())
-                        || whom.equals(d.alert().id()))
-                .map(d -> really
-                        ? CompletableFuture.supplyAsync(
-                                        () -> attempt(
-                                                d.isAgent() ? forAgent(event) : event, d, sequence.incrementAndGet()),
-                                        courier(d).thread)
-                                .completeOnTimeout(
-                                        new Delivery.TryAgain(
-                                                "timed out waiting for the notifier, which is still busy"),
-                                        LONGEST,
-                                        TimeUnit.SECONDS)
-                                .thenApply(delivery -> told(d, delivery))
-                        : CompletableFuture.completedFuture(
-                                new Told(d.alert().id(), d.recipient().value(), true, "would be notified")))
+        return test(configuration, whom, really, "");
+    }
+
+    /** @param sender this node's name, for the results */
+    public List<Told> test(Element configuration, String whom, boolean really, String sender) {
+        TestAlert test = new TestAlert(Instant.now(), whom, sender);
+        List<CompletableFuture<Told>> all = destinations(configuration, test.time()).stream()
+                .filter(test::isFor)
+                .map(d -> really && d.isEnabled()
+                        ? courier(d).test(test.event(d)).thenApply(attempt -> test.result(d, attempt))
+                        : CompletableFuture.completedFuture(d.isEnabled() ? test.dryRun(d) : test.disabled(d)))
                 .toList();
         return all.stream().map(CompletableFuture::join).toList();
-    }
-
-    /** Agents know four kinds of event; a change of an attribute is the one that alarms nobody. */
-    private static ClusterEvent forAgent(ClusterEvent test) {
-        return new ClusterEvent(
-                test.id(),
-                test.time(),
-                ClusterEvent.Kind.ATTRIBUTE_CHANGED,
-                "",
-                "",
-                test.title(),
-                test.text(),
-                Map.of("kind", "attribute", "attribute_name", "systole-test", "attribute_value", test.title()));
-    }
-
-    private static Told told(Destination destination, Delivery delivery) {
-        boolean delivered = delivery instanceof Delivery.Delivered;
-        String outcome = delivered
-                ? "delivered"
-                : delivery instanceof Delivery.Refused refused
-                        ? "refused: " + refused.reason()
-                        : "not delivered (a real alert would be retried): " + ((Delivery.TryAgain) delivery).reason();
-        return new Told(destination.alert().id(), destination.recipient().value(), delivered, outcome);
     }
 
     private static ScheduledThreadPoolExecutor newThread(String name) {
@@ -376,44 +363,29 @@ public final class AlertWorker implements AutoCloseable {
         }
     }
 
-    private Delivery attempt(ClusterEvent event, Destination destination, long number) {
-        if (!destination.isAgent()) {
-            return callNotifier(event, destination.alert().notifierType(), destination.recipient());
-        }
+    private Attempt attempt(ClusterEvent event, Destination destination, long number) {
         try {
-            return AlertAgents.run(destination.alert().path(), destination.recipient(), event, number);
+            return destination.isAgent()
+                    ? Attempt.local(AlertAgents.run(destination.alert().path(), destination.recipient(), event, number))
+                    : callNotifier(event, destination);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Delivery.Refused("the node is stopping");
+            return Attempt.local(new Delivery.Refused("the node is stopping"));
         }
     }
 
-    private Delivery callNotifier(ClusterEvent event, String type, Alert.Recipient recipient) {
-        Optional<Lease<Notifier>> lease = notifiers.lease(type, recipient.timeout());
-        if (lease.isEmpty()) {
-            return new Delivery.Refused("no notifier '" + type + "' is deployed; available notifiers: "
-                    + notifiers.types() + "; copy its bundle to the deploy directory");
+    private Attempt callNotifier(ClusterEvent event, Destination destination) throws InterruptedException {
+        String type = destination.alert().notifierType();
+        Alert.Recipient recipient = destination.recipient();
+        Request request = new Request(event, recipient.value(), recipient.parameters(), recipient.timeout());
+        Optional<Delivery> local = notifiers.deliver(type, request);
+        if (local.isPresent()) {
+            return Attempt.local(local.get());
         }
-        try (Lease<Notifier> held = lease.get()) {
-            Map<String, String> parameters = new TreeMap<>();
-            for (Parameter p : held.service().parameters()) {
-                if (!p.defaultValue().isEmpty()) {
-                    parameters.put(p.name(), p.defaultValue());
-                }
-            }
-            parameters.putAll(recipient.parameters());
-            return held.service().deliver(new Request(event, recipient.value(), parameters, recipient.timeout()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new Delivery.Refused("the node is stopping");
-        } catch (IncompatibleClassChangeError e) {
-            return new Delivery.Refused("the notifier is too old to support events of kind "
-                    + event.kind().key());
-        } catch (RuntimeException e) {
-            log.error("SY-1604 Notifier {} failed; this is a bug in the notifier.", type, e);
-            return new Delivery.Refused(
-                    "the notifier failed with " + e.getClass().getName());
-        }
+        return remote.deliver(destination.name(), type, request)
+                .orElseGet(() -> Attempt.local(new Delivery.Refused("no notifier '" + type
+                        + "' is deployed on any reachable node; available notifiers: " + notifiers.types()
+                        + "; copy its bundle to the deploy directory")));
     }
 
     @Override

@@ -27,6 +27,10 @@ record Destination(Alert alert, Alert.Recipient recipient, boolean isAgent) {
         return alert.id() + " " + recipient.id();
     }
 
+    boolean isEnabled() {
+        return alert.filter().enabled() && recipient.filter().enabled();
+    }
+
     boolean wants(ClusterEvent event) {
         Selection ofAlert = new Selection(alert.filter());
         Selection ofRecipient = new Selection(recipient.filter());

@@ -1,5 +1,6 @@
 package org.systole.core.node;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.systole.core.executor.OperationRunner;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.registry.AgentDocument;
 import org.systole.core.registry.Offers;
+import org.systole.core.secret.DeclaredSecrets;
 
 /** The plug-ins of this node and what calls them. */
 public final class PlugIns implements AutoCloseable {
@@ -27,6 +29,7 @@ public final class PlugIns implements AutoCloseable {
     private final OperationRunner runner;
     private final FencingWorker fencing;
     private final AlertWorker alerts;
+    private final DeclaredSecrets secrets;
     private final List<Runnable> listeners = new ArrayList<>();
 
     public PlugIns(
@@ -40,6 +43,11 @@ public final class PlugIns implements AutoCloseable {
         this.runner = new OperationRunner(agents, ledger);
         this.fencing = new FencingWorker(drivers);
         this.alerts = new AlertWorker(notifiers);
+        this.secrets = new DeclaredSecrets(agents, drivers, notifiers);
+    }
+
+    DeclaredSecrets secrets() {
+        return secrets;
     }
 
     OperationRunner runner() {
@@ -73,6 +81,7 @@ public final class PlugIns implements AutoCloseable {
         agents.shadowing().forEach(type -> all.add("systole:script:" + type));
         drivers.types().forEach(t -> all.add(DRIVER + t));
         all.addAll(alerts.faults());
+        all.addAll(secrets.words());
         return all;
     }
 
@@ -99,7 +108,8 @@ public final class PlugIns implements AutoCloseable {
         return agents.isProgram(agent);
     }
 
-    void listen(Runnable listener) {
+    void start(Path base, Runnable listener) {
+        secrets.start(base, listener);
         listeners.add(listener);
         agents.listen(listener);
         drivers.listen(listener);
@@ -113,5 +123,6 @@ public final class PlugIns implements AutoCloseable {
         runner.close();
         fencing.close();
         alerts.close();
+        secrets.close();
     }
 }

@@ -6,19 +6,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.boot.NodePlugins;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ConfigurationVersions;
@@ -29,6 +28,7 @@ import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
+import org.systole.core.command.PluginJars;
 import org.systole.core.command.TestMessages;
 import org.systole.core.controller.ControllerSettings;
 import org.systole.core.controller.Effect;
@@ -41,6 +41,7 @@ import org.systole.core.fencing.SbdWatch;
 import org.systole.core.fencing.Watchdog;
 import org.systole.core.membership.StallWatchdog;
 import org.systole.core.model.Incarnation;
+import org.systole.core.node.alert.AlertForwarding;
 import org.systole.core.node.alert.AlertRounds;
 import org.systole.core.node.alert.NetworkNews;
 import org.systole.core.node.bootstrap.SeedSearch;
@@ -59,6 +60,7 @@ import org.systole.core.node.membership.Outliving;
 import org.systole.core.node.operation.AgentAttributes;
 import org.systole.core.node.operation.LocalOperations;
 import org.systole.core.node.operation.NodeAgents;
+import org.systole.core.node.plugin.PluginService;
 import org.systole.core.node.report.LiveFacts;
 import org.systole.core.node.report.ReportRounds;
 import org.systole.core.node.rpc.ClusterLink;
@@ -82,7 +84,6 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterUsers;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
@@ -106,7 +107,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final NodeEdge edge;
     private final NodeLoop loop;
     private final LocalCheck localCheck;
-    private final ChangeCheck changeCheck;
+    private final ControllerRequests asked;
     private final OwnChanges own = new OwnChanges(OwnChanges.PATIENCE);
     private final LeaderRequests requests;
     private final AgentAttributes agentAttributes;
@@ -125,10 +126,10 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final ScheduledExecutorService looks =
             Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-watchdog"));
     private final LogTrouble logTrouble;
-    private final AtomicLong tickets = new AtomicLong();
     private final NodeExit exit = new NodeExit(() -> RunningNode.this.logTrouble.failure());
     private final SnapshotCache snapshots = new SnapshotCache();
     private volatile NodeSnapshot now;
+    private volatile Optional<PluginService> bundles = Optional.empty();
 
     /**
      * @param witness whether this node only votes, whatever plug-ins it has
@@ -188,8 +189,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.localCheck = new LocalCheck(
                         settings.self(), plugIns.runner(), plugIns::isProgram, plugIns.fencing()::metadata)
                 .revealing(() -> now.state().secrets());
-        this.changeCheck = new ChangeCheck(settings.self(), localCheck, dispatch);
-        this.requests = new LeaderRequests(settings.self(), this::now, dispatch, own, this::ask);
+        this.asked = controllerRequests();
+        this.requests = new LeaderRequests(settings.self(), this::now, dispatch, own, asked::ask);
         this.agentAttributes = new AgentAttributes(this::now, requests::submit);
         this.hosting = new Hosting(settings, this::now, requests::submit);
         this.tempo = new Tempo(settings, this::use);
@@ -224,6 +225,12 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private void show(NodeController controller) {
         now = NodeSnapshot.of(settings.self(), controller);
         own.shows(controller.position().index(), controller.state().version());
+        bundles.ifPresent(PluginService::onStep);
+    }
+
+    private ControllerRequests controllerRequests() {
+        ChangeCheck check = new ChangeCheck(settings.self(), localCheck, dispatch);
+        return new ControllerRequests(this::now, check, edge::expect, this::tell);
     }
 
     private StatusExchange statusExchange() {
@@ -258,10 +265,16 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         loop.tell(event);
     }
 
+    /** Publishes the launcher's plug-ins, and follows those of the cluster. */
+    void manage(NodePlugins launcher) {
+        bundles = Optional.of(new PluginService(settings.base(), launcher, this::now, dispatch));
+        bundles.get().start();
+    }
+
     /** Begins to take part. */
     public void start() {
         link.messenger().answerWith(this::answer);
-        plugIns.listen(this::offer);
+        plugIns.start(settings.base(), this::offer);
         loop.start();
         looks.scheduleWithFixedDelay(watchdog::check, 500, 500, TimeUnit.MILLISECONDS);
         NetworkNews news = new NetworkNews(link::lostNetworks, this::now, plugIns.alerts()::announce);
@@ -280,6 +293,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 .start(
                         new LogMachine((position, state) -> {
                                     link.applied(state);
+                                    plugIns.secrets().applied(state);
                                     settingsKeeper.applied(state);
                                     localCib.applied(state);
                                     versions.applied(state);
@@ -291,16 +305,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     }
 
     private void offer() {
-        SortedSet<String> offered = new TreeSet<>(witness ? List.of(NodeRecord.WITNESS) : plugIns.offered());
-        offered.addAll(witness ? List.of() : traits.words());
-        offered.add(ClockRounds.zone());
-        offered.add(tempo.word());
-        if (!witness && machineWatchdog.filter(Watchdog::guards).isPresent()) {
-            Duration needed = settings.watchdog().orElseThrow().certainlyOff(tempo.deadtime());
-            offered.add(NodeRecord.WATCHDOG + needed.toMillis());
-            offered.add(NodeRecord.WATCHDOG_BOOT + link.incarnation().boot());
-        }
-        tell(new Event.AgentsChanged(offered));
+        NodeCapabilities capabilities = new NodeCapabilities(settings, plugIns, traits, tempo, machineWatchdog);
+        tell(new Event.AgentsChanged(capabilities.words(witness, link.incarnation())));
     }
 
     // ---- what other nodes ask
@@ -312,38 +318,23 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         byte[] body = java.util.Arrays.copyOfRange(message, 1, message.length);
         return switch (message[0]) {
             case Dispatch.ENTRY -> dispatch.propose(body).thenApply(Dispatch::encode);
-            case Dispatch.VERB -> ask(VerbCodec.verb(body))
+            case Dispatch.VERB -> asked.ask(VerbCodec.verb(body))
                     .thenApply(a -> VerbCodec.encode(a, own.shown().index()));
             case Dispatch.CHECK -> localCheck.check(ParameterCheck.sheet(body)).thenApply(ParameterCheck::encode);
             case Dispatch.SEED -> CompletableFuture.completedFuture(seedSearch.own());
             case Dispatch.PLANS -> MergedPlans.answer(planFiles, body);
             case Dispatch.AUDIT -> audit.answer(from, body);
             case Dispatch.ALERTS -> CompletableFuture.completedFuture(alerts.answer(body));
+            case AlertForwarding.KIND -> alerts.forwarding().answer(body);
             case Dispatch.REPORTS -> reports.answer(body);
             case Dispatch.STATUS -> status.answer(from, body);
+            case Dispatch.JARS -> bundles.orElseThrow().answer(from, body);
             case Dispatch.KEYS -> link.answerKeys(body);
             case Dispatch.OUTLIVE -> CompletableFuture.completedFuture(outliving.answer(body));
             case Dispatch.CLOCK -> CompletableFuture.completedFuture(clocks.answer(body));
             default -> CompletableFuture.failedFuture(
                     new IOException("request of unknown kind " + message[0] + " from " + from));
         };
-    }
-
-    /** Before this node, as coordinator, has a changed configuration committed, the agents are asked about it. */
-    private CompletableFuture<Answer> ask(Verb verb) {
-        NodeSnapshot before = now;
-        boolean coordinates = before.leadership().self() && before.quorate();
-        Verb asked = verb instanceof Verb.OnBehalf other ? other.verb() : verb;
-        return coordinates && asked instanceof Verb.ChangeConfiguration change
-                ? changeCheck.before(before, change, () -> put(verb))
-                : put(verb);
-    }
-
-    private CompletableFuture<Answer> put(Verb verb) {
-        long ticket = tickets.incrementAndGet();
-        CompletableFuture<Answer> answer = edge.expect(ticket);
-        tell(new Event.Asked(ticket, verb));
-        return answer;
     }
 
     private void newLife() {
@@ -454,7 +445,12 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public TestMessages testMessages() {
-        return (recipient, really) -> plugIns.alerts().test(now.state().configuration(), recipient, really);
+        return alerts.forwarding();
+    }
+
+    @Override
+    public Optional<PluginJars> pluginJars() {
+        return bundles.map(PluginJars.class::cast);
     }
 
     @Override
@@ -475,6 +471,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     @Override
     public void close() {
         looks.shutdownNow();
+        bundles.ifPresent(PluginService::close);
         agentAttributes.close();
         hosting.close();
         settingsKeeper.close();

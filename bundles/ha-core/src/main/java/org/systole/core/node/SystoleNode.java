@@ -22,6 +22,7 @@ import org.systole.api.linux.ProcessTable;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.boot.Drainable;
+import org.systole.boot.NodePlugins;
 import org.systole.boot.NodeProcess;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.ClusterAccess;
@@ -33,6 +34,7 @@ import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
+import org.systole.core.command.PluginJars;
 import org.systole.core.command.TestMessages;
 import org.systole.core.executor.LeftoverPrograms;
 import org.systole.core.executor.OperationLedger;
@@ -69,6 +71,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     private static final Duration LEFTOVERS_LIMIT = Duration.ofSeconds(10);
 
     private final NodeProcess process;
+    private final NodePlugins bundles;
     private final Optional<RunningNode> node;
 
     @Activate
@@ -76,7 +79,9 @@ public final class SystoleNode implements ClusterAccess, Drainable {
             @Reference NodeProcess process,
             @Reference ResourceAgents agents,
             @Reference FencingDrivers drivers,
-            @Reference Notifiers notifiers) {
+            @Reference Notifiers notifiers,
+            @Reference NodePlugins bundles) {
+        this.bundles = bundles;
         this.process = process;
         this.node = begin(ledger -> new PlugIns(agents.offers(), drivers.offers(), notifiers.offers(), ledger));
     }
@@ -100,6 +105,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
                     process.witness(),
                     process::deploymentProblems);
             running.left().thenAccept(left -> process.exit(left.code(), settings.self() + " left: " + left.why()));
+            running.manage(bundles);
             running.start();
             return Optional.of(running);
         } catch (BadSettings e) {
@@ -208,6 +214,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     @Override
     public TestMessages testMessages() {
         return running().testMessages();
+    }
+
+    @Override
+    public Optional<PluginJars> pluginJars() {
+        return node.flatMap(RunningNode::pluginJars);
     }
 
     @Override

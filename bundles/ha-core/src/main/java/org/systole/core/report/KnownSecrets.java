@@ -5,9 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
@@ -50,7 +48,7 @@ final class KnownSecrets {
     }
 
     private static boolean isSecret(String name, String value) {
-        return Secrets.without(new TreeMap<>(Map.of(name, value))).isEmpty();
+        return Secrets.inClear(name, value);
     }
 
     private static String content(Path file) {

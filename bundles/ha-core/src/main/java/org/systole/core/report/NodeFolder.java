@@ -21,6 +21,8 @@ import org.systole.cib.verify.Secrets;
 import org.systole.core.command.NodeReports.PackedFile;
 import org.systole.core.command.NodeReports.Wanted;
 import org.systole.core.host.Packed;
+import org.systole.core.secret.SecretNamesFile;
+import org.systole.support.SecretNames;
 
 /**
  * A node's part of a report, made of its directory and of what the running node adds. What is small comes first; logs
@@ -62,6 +64,7 @@ public final class NodeFolder {
 
     /** Of a node that does not run: what its files alone give. */
     public static NodeFolder stopped(Path base) {
+        SecretNames.declare(new SecretNamesFile(base).read());
         return new NodeFolder(base, () -> new Live(List.of(), configuration(base), new TreeMap<>()));
     }
 

@@ -3,8 +3,6 @@ package org.systole.core.report;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -12,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.verify.Secrets;
+import org.systole.support.SecretNames;
 
 /**
  * Takes secrets out of any text: values that are known wherever they stand, others where a name beside them says that
@@ -21,23 +20,27 @@ public final class Redaction {
     /** What is shorter would be found in ordinary words. */
     private static final int SHORTEST = 4;
 
-    private static final String WORDS = "(?:pass|secret|community|token|authkey)";
-    private static final Pattern SUSPICIOUS = Pattern.compile("(?i)" + WORDS + "|bearer|basic");
-
-    /** Begins where a word does: texts may have words of a megabyte. */
-    private static final String NAME = "(?i)(?<![\\w.-])([\\w.-]{0,80}" + WORDS + "[\\w.-]{0,80})";
-
+    private static final String WORDS = "pass|secret|community|token|authkey";
     private static final String VALUE = "(\"[^\"]*\"|'[^']*'|[^\\s\"'<>]+)";
-    private static final Pattern PAIR = Pattern.compile(NAME + "([\"']?\\s*[=:]\\s*)" + VALUE);
-    private static final Pattern OPTION = Pattern.compile(NAME.replace("(?<![\\w.-])", "(?<=--)") + "(\\s+)" + VALUE);
     private static final Pattern LOGIN = Pattern.compile("(?i)\\b(bearer|basic)\\s+[\\w.~+/=-]{8,}");
     private static final Pattern TAG = Pattern.compile("<[^<>]*\\bname=([\"'])([^\"'<>]*)\\1[^<>]*>");
     private static final Pattern TAG_VALUE = Pattern.compile("(\\bvalue=)(\"[^\"]*\"|'[^']*')");
 
     private final Pattern known;
+    private final Pattern suspicious;
+    private final Pattern assignment;
+    private final Pattern longOption;
 
     private Redaction(Pattern known) {
         this.known = known;
+        String words = Stream.concat(
+                        Stream.of(WORDS), SecretNames.declared().stream().map(Pattern::quote))
+                .collect(Collectors.joining("|", "(?:", ")"));
+        String name = "([\\w.-]{0,80}" + words + "[\\w.-]{0,80})";
+        this.suspicious = Pattern.compile("(?i)" + words + "|bearer|basic");
+        // A name begins where a word does: texts may have words of a megabyte.
+        this.assignment = Pattern.compile("(?i)(?<![\\w.-])" + name + "([\"']?\\s*[=:]\\s*)" + VALUE);
+        this.longOption = Pattern.compile("(?i)(?<=--)" + name + "(\\s+)" + VALUE);
     }
 
     /** Of these values, in any of the forms in which they may be written. */
@@ -62,20 +65,20 @@ public final class Redaction {
     /** The text with stars in place of every secret. */
     public String text(String text) {
         String open = known.matcher(text).replaceAll(Matcher.quoteReplacement(Secrets.STARS));
-        if (!SUSPICIOUS.matcher(open).find()) {
+        if (!suspicious.matcher(open).find()) {
             return open;
         }
-        return open.lines().map(Redaction::line).collect(Collectors.joining("\n")) + (open.endsWith("\n") ? "\n" : "");
+        return open.lines().map(this::line).collect(Collectors.joining("\n")) + (open.endsWith("\n") ? "\n" : "");
     }
 
-    private static String line(String line) {
-        if (!SUSPICIOUS.matcher(line).find()) {
+    private String line(String line) {
+        if (!suspicious.matcher(line).find()) {
             return line;
         }
         String tags = TAG.matcher(line).replaceAll(tag -> Matcher.quoteReplacement(tag(tag)));
         String logins = LOGIN.matcher(tags).replaceAll("$1 " + Secrets.STARS);
-        String pairs = PAIR.matcher(logins).replaceAll(pair -> Matcher.quoteReplacement(pair(pair)));
-        return OPTION.matcher(pairs).replaceAll(option -> Matcher.quoteReplacement(pair(option)));
+        String pairs = assignment.matcher(logins).replaceAll(pair -> Matcher.quoteReplacement(pair(pair)));
+        return longOption.matcher(pairs).replaceAll(option -> Matcher.quoteReplacement(pair(option)));
     }
 
     private static String tag(MatchResult tag) {
@@ -95,6 +98,6 @@ public final class Redaction {
     }
 
     private static boolean isSecret(String name, String value) {
-        return Secrets.without(new TreeMap<>(Map.of(name, value))).isEmpty();
+        return Secrets.inClear(name, value);
     }
 }

@@ -2,10 +2,11 @@ package org.systole.management.access;
 
 import java.util.Set;
 import javax.management.ObjectName;
+import org.systole.management.plugin.PluginMBeans;
 
 /**
- * What clients from outside may do with which MBeans: everything with Systole's own, reading with those that tell how
- * the JVM is, nothing with any other.
+ * What clients from outside may do with which MBeans: everything with Systole's own, reading with those of plug-ins
+ * and those that show the JVM's status, nothing with any other.
  */
 final class AccessRules {
     private static final Set<String> JVM = Set.of(
@@ -33,7 +34,7 @@ final class AccessRules {
         String type = name.getKeyProperty("type");
         boolean jvm = name.getDomain().equals("java.lang") && type != null && JVM.contains(type);
         boolean delegate = name.getDomain().equals("JMImplementation") && "MBeanServerDelegate".equals(type);
-        return ours(name) || jvm || delegate;
+        return ours(name) || name.getDomain().equals(PluginMBeans.DOMAIN) || jvm || delegate;
     }
 
     /**

@@ -77,6 +77,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
         Server(HttpServer http, Logins logins) {
             super(new LenientPostServer(http), new Settings(logins), new Log());
             addService(new TargetRefusal());
+            addService(new HiddenSubscriptionRefusal());
         }
     }
 

@@ -1,107 +1,93 @@
 package org.systole.management.access;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.rmi.NoSuchObjectException;
-import java.rmi.registry.LocateRegistry;
-import java.rmi.registry.Registry;
-import java.rmi.server.RMIServerSocketFactory;
+import java.net.InetSocketAddress;
 import java.rmi.server.RemoteServer;
 import java.rmi.server.ServerNotActiveException;
-import java.rmi.server.UnicastRemoteObject;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import javax.management.MBeanServer;
 import javax.management.remote.JMXAuthenticator;
 import javax.management.remote.JMXConnectorServer;
-import javax.management.remote.JMXConnectorServerFactory;
 import javax.management.remote.JMXServiceURL;
 import javax.management.remote.rmi.RMIConnectorServer;
+import javax.net.ssl.SSLContext;
 import javax.security.auth.Subject;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.console.Accounts.Account;
 import org.systole.management.bean.CallingUser;
 import org.systole.management.login.Logins;
+import org.systole.management.rmi.RmiEndpoint;
+import org.systole.management.rmi.StubAddress;
 
 /**
- * Remote JMX over RMI: registry and connector on one port, on loopback only, for whoever may see all of the cluster.
- * Made in code, because the JVM's own properties for this open a second port on all addresses.
+ * Remote JMX over RMI, for users who may read the whole cluster. The JVM's own agent is not used, because it opens a
+ * second port on all addresses and does not work through a tunnel.
  */
 public final class RemoteJmx implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RemoteJmx.class);
-    private static final String HOST = "127.0.0.1";
+    private static final String LOOPBACK = "127.0.0.1";
 
-    /** RMI writes this host into what it gives to clients; without it they would be sent to the outer address. */
+    /** Without it, RMI looks up the name of this machine, which can take long. */
     private static final String HOST_PROPERTY = "java.rmi.server.hostname";
 
-    private final int port;
-    private final Registry registry;
+    private final StubAddress address;
+    private final RmiEndpoint endpoint;
     private final JMXConnectorServer connector;
 
-    private RemoteJmx(int port, Registry registry, JMXConnectorServer connector) {
-        this.port = port;
-        this.registry = registry;
+    private RemoteJmx(StubAddress address, RmiEndpoint endpoint, JMXConnectorServer connector) {
+        this.address = address;
+        this.endpoint = endpoint;
         this.connector = connector;
-    }
-
-    /** Server sockets on loopback. All are equal, so that registry and connector can share a port. */
-    private static final class Loopback implements RMIServerSocketFactory {
-        @Override
-        public ServerSocket createServerSocket(int port) throws IOException {
-            return new ServerSocket(port, 0, InetAddress.getByName(HOST));
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Loopback;
-        }
-
-        @Override
-        public int hashCode() {
-            return HOST.hashCode();
-        }
     }
 
     /**
      * Serves from now on.
      *
+     * @param advertised where clients are sent, if not to the address at which their connection arrived
      * @throws IOException where the port is taken
      */
-    public static RemoteJmx open(int port, MBeanServer server, Logins logins) throws IOException {
+    public static RemoteJmx open(
+            InetSocketAddress address,
+            Optional<SSLContext> tls,
+            Optional<StubAddress> advertised,
+            MBeanServer server,
+            Logins logins)
+            throws IOException {
         if (System.getProperty(HOST_PROPERTY) == null) {
-            System.setProperty(HOST_PROPERTY, HOST);
+            System.setProperty(HOST_PROPERTY, LOOPBACK);
         }
-        Loopback sockets = new Loopback();
-        Registry registry = LocateRegistry.createRegistry(port, null, sockets);
+        Optional<StubAddress> ofProperty = Optional.of(System.getProperty(HOST_PROPERTY))
+                .filter(host -> !host.equals(LOOPBACK))
+                .map(host -> new StubAddress(host, address.getPort()));
+        Map<String, Object> environment = new HashMap<>();
+        environment.put(JMXConnectorServer.AUTHENTICATOR, new Login(logins));
+        // Credentials are two strings; nothing else may be unmarshalled before the login.
+        environment.put(RMIConnectorServer.CREDENTIALS_FILTER_PATTERN, "java.lang.String;!*");
+        // Nor, after it, anything of the core's libraries, which are on the class path.
+        environment.put(RMIConnectorServer.SERIAL_FILTER_PATTERN, "!org.jgroups.**");
+        RmiEndpoint endpoint = new RmiEndpoint(address, tls, advertised.or(() -> ofProperty), environment);
+        JMXConnectorServer connector = new RMIConnectorServer(
+                new JMXServiceURL("rmi", LOOPBACK, address.getPort()), environment, endpoint.server(), server);
+        connector.setMBeanServerForwarder(GuardedServer.forwarder(
+                user -> logins.account(user).filter(Account::readsAll).isPresent()));
+        RemoteJmx jmx = new RemoteJmx(
+                new StubAddress(address.getAddress().getHostAddress(), address.getPort()), endpoint, connector);
         try {
-            Map<String, Object> environment = new HashMap<>();
-            environment.put(RMIConnectorServer.RMI_SERVER_SOCKET_FACTORY_ATTRIBUTE, sockets);
-            environment.put(JMXConnectorServer.AUTHENTICATOR, new Login(logins));
-            // Credentials are two strings; nothing else may be unmarshalled before the login.
-            environment.put(RMIConnectorServer.CREDENTIALS_FILTER_PATTERN, "java.lang.String;!*");
-            // Nor, after it, anything of the core's libraries, which are on the class path.
-            environment.put(RMIConnectorServer.SERIAL_FILTER_PATTERN, "!org.jgroups.**");
-            JMXConnectorServer connector =
-                    JMXConnectorServerFactory.newJMXConnectorServer(new JMXServiceURL(url(port)), environment, server);
-            connector.setMBeanServerForwarder(GuardedServer.forwarder(
-                    user -> logins.account(user).filter(Account::readsAll).isPresent()));
             connector.start();
-            return new RemoteJmx(port, registry, connector);
+            endpoint.open();
+            return jmx;
         } catch (IOException e) {
-            UnicastRemoteObject.unexportObject(registry, true);
+            jmx.close();
             throw e;
         }
     }
 
-    private static String url(int port) {
-        return "service:jmx:rmi://" + HOST + ":" + port + "/jndi/rmi://" + HOST + ":" + port + "/jmxrmi";
-    }
-
     /** Where clients find it. */
     public String url() {
-        return url(port);
+        return "service:jmx:rmi://" + address + "/jndi/rmi://" + address + "/jmxrmi";
     }
 
     /** Asks for user and password. */
@@ -141,10 +127,6 @@ public final class RemoteJmx implements AutoCloseable {
         } catch (IOException e) {
             log.debug("Remote JMX did not shut down cleanly: {}", e.getMessage());
         }
-        try {
-            UnicastRemoteObject.unexportObject(registry, true);
-        } catch (NoSuchObjectException e) {
-            log.debug("The remote JMX registry was already closed: {}", e.getMessage());
-        }
+        endpoint.close();
     }
 }

@@ -19,7 +19,7 @@ public final class SystoleRestrictor implements Restrictor {
 
     @Override
     public boolean isTypeAllowed(RequestType type) {
-        return type != RequestType.WRITE && type != RequestType.NOTIFICATION;
+        return type != RequestType.WRITE;
     }
 
     @Override
@@ -34,7 +34,7 @@ public final class SystoleRestrictor implements Restrictor {
 
     @Override
     public boolean isOperationAllowed(ObjectName name, String operation) {
-        return AccessRules.invocable(name, operation);
+        return AccessRules.invocable(name, operation) || isNotificationStore(name);
     }
 
     /** The site says where the socket listens, and the password is asked for. */
@@ -60,6 +60,11 @@ public final class SystoleRestrictor implements Restrictor {
 
     @Override
     public boolean isObjectNameHidden(ObjectName name) {
-        return !AccessRules.readable(name);
+        return !AccessRules.readable(name) && !isNotificationStore(name);
+    }
+
+    /** Its only operation, {@code pull}, needs the random id that a client got when it registered. */
+    private static boolean isNotificationStore(ObjectName name) {
+        return name.getDomain().equals("jolokia") && "NotificationStore".equals(name.getKeyProperty("type"));
     }
 }

@@ -22,6 +22,11 @@ public final class CallingUser {
         SERVED.set(subject(user, from));
     }
 
+    /** Whether this thread serves a Jolokia request. */
+    static boolean isOverHttp() {
+        return SERVED.get() != null;
+    }
+
     /** Where a user came from. */
     private record Address(String getName) implements Principal {}
 

@@ -10,6 +10,8 @@ import org.systole.core.console.Order;
 
 /** {@code type=Cluster}. */
 final class ClusterBean implements ClusterMXBean {
+    private static final List<String> HEALTH = List.of("OK", "WARN", "CRITICAL");
+
     private final Supplier<ClusterView> view;
     private final Operator operator;
 
@@ -65,11 +67,26 @@ final class ClusterBean implements ClusterMXBean {
 
     @Override
     public String getHealthStatus() {
+        return HEALTH.get(getHealthCode());
+    }
+
+    @Override
+    public int getHealthCode() {
         ClusterView now = view.get();
         boolean critical = !now.quorate()
                 || now.nodes().stream().anyMatch(NodeView::unclean)
                 || now.resources().stream().anyMatch(r -> r.failed() || r.blocked());
-        return critical ? "CRITICAL" : now.problems().isEmpty() ? "OK" : "WARN";
+        return critical ? 2 : now.problems().isEmpty() ? 0 : 1;
+    }
+
+    @Override
+    public int getProblemCount() {
+        return view.get().problems().size();
+    }
+
+    @Override
+    public int getFailureCount() {
+        return view.get().failures().size();
     }
 
     @Override

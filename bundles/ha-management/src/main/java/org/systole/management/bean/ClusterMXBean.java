@@ -35,6 +35,15 @@ public interface ClusterMXBean {
     @Description("OK, WARN or CRITICAL")
     String getHealthStatus();
 
+    @Description("HealthStatus as a number: 0 for OK, 1 for WARN, 2 for CRITICAL")
+    int getHealthCode();
+
+    @Description("Number of current problems")
+    int getProblemCount();
+
+    @Description("Number of failed operations")
+    int getFailureCount();
+
     @Description("Current problems, most severe first")
     List<String> getProblems();
 

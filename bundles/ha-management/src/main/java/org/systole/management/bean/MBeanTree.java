@@ -40,6 +40,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
     private final MBeanServer server;
     private final ClusterWatch watch;
     private final Operator operator;
+    private final PluginsBean plugins;
     private final Instruments instruments;
     private final ThreadPoolExecutor notifier;
     private final Notices events;
@@ -53,6 +54,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
         this.server = server;
         this.watch = watch;
         this.operator = new Operator(console);
+        this.plugins = new PluginsBean(instruments, console);
         this.notifier = new ThreadPoolExecutor(
                 1,
                 1,
@@ -79,6 +81,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
         register(Names.of("Networks"), new MachineryBeans.Networks(instruments), NetworksMXBean.class, silent);
         register(Names.of("Operations"), new MachineryBeans.Operations(instruments), OperationsMXBean.class, silent);
         register(Names.of("Devices"), new MachineryBeans.Devices(instruments, operator), DevicesMXBean.class, silent);
+        register(Names.of("Plugins"), plugins, PluginsMXBean.class, silent);
         register(Names.of("Clock"), new MachineryBeans.Clock(instruments), ClockMXBean.class, silent);
         follow(last);
         watch.listen(this);

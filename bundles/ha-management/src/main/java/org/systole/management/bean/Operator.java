@@ -2,12 +2,16 @@ package org.systole.management.bean;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.systole.core.console.Console;
 
 /** Runs commands for MBeans, as whoever called the MBean. */
 final class Operator {
     /** Exit code of {@code systole status} and the like when they found something to tell. */
     private static final int TOLD = 1;
+
+    /** The exit codes of a missing permission. */
+    private static final Set<Integer> NOT_PERMITTED = Set.of(4, 77);
 
     private final Console console;
 
@@ -25,10 +29,17 @@ final class Operator {
     String run(List<String> words) {
         Console.Reply reply = console.run(call(words));
         if (reply.exitCode() != 0) {
-            throw new IllegalStateException(
-                    (reply.errors() + reply.output()).strip() + " [exit code " + reply.exitCode() + "]");
+            throw failure(reply.errors() + reply.output(), reply.exitCode());
         }
         return reply.output();
+    }
+
+    /** Jolokia derives its status from the type. Other clients keep the type that they have always caught. */
+    private static RuntimeException failure(String text, int exitCode) {
+        String message = text.strip() + " [exit code " + exitCode + "]";
+        return NOT_PERMITTED.contains(exitCode) && CallingUser.isOverHttp()
+                ? new SecurityException(message)
+                : new IllegalStateException(message);
     }
 
     private static Console.Call call(List<String> words) {
@@ -43,7 +54,7 @@ final class Operator {
     String tell(String... words) {
         Console.Reply reply = console.run(call(List.of(words)));
         if (reply.exitCode() > TOLD) {
-            throw new IllegalStateException(reply.errors().strip() + " [exit code " + reply.exitCode() + "]");
+            throw failure(reply.errors(), reply.exitCode());
         }
         return reply.output() + reply.errors();
     }

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -63,6 +65,29 @@ public record Listener(String name, InetAddress address, String certificate, Str
      * @param node the name for a certificate of the node's own
      */
     public Optional<SSLContext> tls(boolean passwords, Supplier<String> node) throws IOException {
+        return tls(passwords, node, List.of());
+    }
+
+    /**
+     * As {@link #tls(boolean, Supplier)}, for clients that log in and are then redirected to an address, as those of
+     * RMI are. A self-signed certificate also names loopback, these hosts, and each address that the listener has.
+     */
+    public Optional<SSLContext> tlsForAllAddresses(Supplier<String> node, List<String> hosts) throws IOException {
+        Stream<String> local = address.isAnyLocalAddress()
+                ? NetworkInterface.networkInterfaces()
+                        .flatMap(NetworkInterface::inetAddresses)
+                        .filter(a -> !a.isLinkLocalAddress())
+                        .map(a -> a.getHostAddress().replaceFirst("%.*", ""))
+                : Stream.empty();
+        List<String> names = Stream.of(Stream.of("localhost", "127.0.0.1"), hosts.stream(), local)
+                .flatMap(all -> all)
+                .distinct()
+                .map(host -> (literal(host).isPresent() ? "ip:" : "dns:") + host)
+                .toList();
+        return tls(true, node, names);
+    }
+
+    private Optional<SSLContext> tls(boolean passwords, Supplier<String> node, List<String> more) throws IOException {
         if (!certificate.isEmpty() && !key.isEmpty()) {
             return Optional.of(Certificates.ofSite(base.resolve(certificate), base.resolve(key)));
         }
@@ -78,6 +103,7 @@ public record Listener(String name, InetAddress address, String certificate, Str
         if (!address.isAnyLocalAddress()) {
             names.add("ip:" + address.getHostAddress());
         }
+        more.stream().filter(other -> !names.contains(other)).forEach(names::add);
         return Optional.of(Certificates.ofNode(base.resolve("var/" + name + ".p12"), names, Clock.systemUTC()));
     }
 

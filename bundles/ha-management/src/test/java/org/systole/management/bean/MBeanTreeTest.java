@@ -91,6 +91,7 @@ class MBeanTreeTest {
                         name("type=Operations"),
                         name("type=Devices"),
                         name("type=Clock"),
+                        name("type=Plugins"),
                         name("type=Node,node=\"node1\""),
                         name("type=Node,node=\"node2\""),
                         name("type=Group,resource=\"server0\""),
@@ -102,6 +103,9 @@ class MBeanTreeTest {
     void attributesComeFromTheView() throws Exception {
         assertThat(get("type=Cluster", "Name")).isEqualTo("pvfs");
         assertThat(get("type=Cluster", "HealthStatus")).isEqualTo("OK");
+        assertThat(get("type=Cluster", "HealthCode")).isEqualTo(0);
+        assertThat(get("type=Cluster", "ProblemCount")).isEqualTo(0);
+        assertThat(get("type=Cluster", "FailureCount")).isEqualTo(0);
         assertThat(get("type=Cluster", "OnlineNodes")).isEqualTo(2);
         assertThat(get("type=Quorum", "Quorate")).isEqualTo(true);
         assertThat(get("type=Quorum", "NeededVotes")).isEqualTo(2);
@@ -245,7 +249,7 @@ class MBeanTreeTest {
             List<ResourceView> one = List.of(FakeConsole.resource("r,=:\"*?" + i, "primitive", "Stopped"));
             show(FakeConsole.view(List.of(FakeConsole.node("n" + i, "online")), one));
         }
-        assertThat(ours()).isEqualTo(11 + 2);
+        assertThat(ours()).isEqualTo(12 + 2);
         show(FakeConsole.view(NODES, RESOURCES));
 
         assertThat(ours()).isEqualTo(before);
@@ -301,5 +305,7 @@ class MBeanTreeTest {
         await().untilAsserted(
                         () -> assertThat(get("type=Cluster", "HealthStatus")).isEqualTo("CRITICAL"));
         assertThat(get("type=Cluster", "Problems")).isEqualTo(new String[] {"no quorum"});
+        assertThat(get("type=Cluster", "HealthCode")).isEqualTo(2);
+        assertThat(get("type=Cluster", "ProblemCount")).isEqualTo(1);
     }
 }

@@ -112,6 +112,12 @@ final class AccessRules implements Verb.Visitor<AccessRules.Rule> {
         return Rule.aclWrite(cib);
     }
 
+    /** A plug-in runs as root on every node, so no ACL role grants this. */
+    @Override
+    public Rule changePlugin(Verb.ChangePlugin request) {
+        return Rule.ADMINISTRATORS_ONLY;
+    }
+
     @Override
     public Rule drain(Verb.Drain request) {
         return Rule.aclWrite(node(request.node())).orMembers().orOperators();

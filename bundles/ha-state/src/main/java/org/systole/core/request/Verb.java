@@ -10,6 +10,7 @@ import org.systole.cib.change.Increment;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
+import org.systole.core.plugin.PluginJar;
 
 /** What can be asked for. */
 public sealed interface Verb {
@@ -49,6 +50,8 @@ public sealed interface Verb {
         R keepSecret(KeepSecret request);
 
         R keepUser(KeepUser request);
+
+        R changePlugin(ChangePlugin request);
 
         R drain(Drain request);
 
@@ -239,6 +242,25 @@ public sealed interface Verb {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.keepUser(this);
+        }
+    }
+
+    /**
+     * Starts to install or remove a plug-in on all nodes.
+     *
+     * @param id unique; the result of the rollout is stored under it
+     * @param jar empty for a removal
+     * @param holders the nodes that have confirmed that the jar is on their disk
+     */
+    record ChangePlugin(String id, String name, Optional<PluginJar> jar, List<NodeId> holders, String origin)
+            implements Verb {
+        public ChangePlugin {
+            holders = List.copyOf(holders);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.changePlugin(this);
         }
     }
 

@@ -34,7 +34,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         }
         Applied applied = entry.accept(new Applier(state, position));
         ClusterState next = LiveMigration.settled(state, applied.state(), entry.at());
-        return new Applied(LogLevel.settled(state, next), applied.verdict());
+        return new Applied(PluginEntries.settled(LogLevel.settled(state, next)), applied.verdict());
     }
 
     private Applied changed(ClusterState next, long at) {
@@ -306,6 +306,11 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
     @Override
     public Applied user(Entry.User entry) {
         return changed(state.withUsers(state.users().with(entry.name(), entry.user())), entry.at());
+    }
+
+    @Override
+    public Applied plugins(Entry.Plugins entry) {
+        return PluginEntries.apply(state, entry.change());
     }
 
     @Override

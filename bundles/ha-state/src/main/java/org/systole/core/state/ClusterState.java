@@ -19,6 +19,7 @@ import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.RuleZone;
+import org.systole.core.plugin.ClusterPlugins;
 
 /**
  * All that the log has decided so far. Immutable; {@link Applier} makes the next one from an entry.
@@ -34,6 +35,7 @@ import org.systole.cib.view.RuleZone;
  * @param tickets what the site knows of its tickets, as the {@code <tickets>} of a status; without children for nothing
  * @param secrets values that the configuration only refers to
  * @param users who comes in by a password
+ * @param plugins what is installed cluster-wide, and what each node runs
  * @param fencing who is to be fenced, attempts under way and what came of earlier ones
  * @param calls how many history lines were ever recorded
  * @param time cluster time in seconds since the epoch: the greatest that an entry carried since it was last set back
@@ -50,6 +52,7 @@ public record ClusterState(
         Element tickets,
         KeptSecrets secrets,
         ClusterUsers users,
+        ClusterPlugins plugins,
         FencingRecords fencing,
         long calls,
         long time,
@@ -65,6 +68,7 @@ public record ClusterState(
         Objects.requireNonNull(tickets);
         Objects.requireNonNull(secrets);
         Objects.requireNonNull(users);
+        Objects.requireNonNull(plugins);
         Objects.requireNonNull(fencing);
         Objects.requireNonNull(facts);
     }
@@ -84,6 +88,7 @@ public record ClusterState(
                 Element.of("tickets"),
                 KeptSecrets.NONE,
                 ClusterUsers.NONE,
+                ClusterPlugins.NONE,
                 FencingRecords.none(),
                 0,
                 0,
@@ -267,6 +272,10 @@ public record ClusterState(
         return changed(next -> next.users = now);
     }
 
+    ClusterState withPlugins(ClusterPlugins now) {
+        return changed(next -> next.plugins = now);
+    }
+
     ClusterState withFencing(FencingRecords now) {
         return changed(next -> next.fencing = now);
     }
@@ -304,6 +313,7 @@ public record ClusterState(
         private Element tickets;
         private KeptSecrets secrets;
         private ClusterUsers users;
+        private ClusterPlugins plugins;
         private FencingRecords fencing;
         private long calls;
         private long time;
@@ -321,6 +331,7 @@ public record ClusterState(
             this.tickets = state.tickets;
             this.secrets = state.secrets;
             this.users = state.users;
+            this.plugins = state.plugins;
             this.fencing = state.fencing;
             this.calls = state.calls;
             this.time = state.time;
@@ -340,6 +351,7 @@ public record ClusterState(
                     tickets,
                     secrets,
                     users,
+                    plugins,
                     fencing,
                     calls,
                     time,

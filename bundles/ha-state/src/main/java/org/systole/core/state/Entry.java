@@ -10,6 +10,7 @@ import org.systole.cib.change.Increment;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Incarnation;
+import org.systole.core.plugin.PluginChange;
 
 /**
  * What is written into the log. Entries with a {@code term} are a coordinator's decisions: they count only if the log
@@ -68,6 +69,8 @@ public sealed interface Entry {
         R secret(Secret entry);
 
         R user(User entry);
+
+        R plugins(Plugins entry);
 
         R addNode(AddNode entry);
 
@@ -392,6 +395,14 @@ public sealed interface Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.user(this);
+        }
+    }
+
+    /** Changes the state of plug-ins; from {@link LogLevel#PLUGINS} on. */
+    record Plugins(PluginChange change, long at) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.plugins(this);
         }
     }
 

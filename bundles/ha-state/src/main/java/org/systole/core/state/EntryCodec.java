@@ -17,6 +17,7 @@ import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.cib.view.Definition;
 import org.systole.core.model.Incarnation;
+import org.systole.core.plugin.PluginCodec;
 
 /** Entries as the log keeps them: one line of XML each, so that a log can be read by eye. */
 public final class EntryCodec {
@@ -196,6 +197,11 @@ public final class EntryCodec {
         @Override
         public Element user(Entry.User e) {
             return ClusterUsers.write(e.name(), e.user()).with("at", String.valueOf(e.at()));
+        }
+
+        @Override
+        public Element plugins(Entry.Plugins e) {
+            return of("plugins", "at", e.at()).and(PluginCodec.write(e.change()));
         }
 
         @Override
@@ -400,6 +406,7 @@ public final class EntryCodec {
             case "secret" -> new Entry.Secret(
                     new ResourceId(need(e, "resource")), need(e, "name"), e.attribute("value"), at);
             case "user" -> new Entry.User(need(e, "name"), ClusterUsers.user(e), at);
+            case "plugins" -> new Entry.Plugins(PluginCodec.change(only(e)), at);
             case "add-node" -> readAddNode(e, at);
             case "remove-node" -> new Entry.RemoveNode(node(e, "node"), need(e, "user"), need(e, "client"), at);
             case "nodes" -> new Entry.ChangeNodes(NodesChange.of(only(e)), need(e, "user"), need(e, "client"), at);

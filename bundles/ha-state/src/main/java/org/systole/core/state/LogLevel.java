@@ -84,6 +84,9 @@ public final class LogLevel {
     /** An agent of a template unit answers for all its instances. */
     public static final int TEMPLATES = 4;
 
+    /** Nodes publish their plug-ins, and plug-ins are installed cluster-wide. */
+    public static final int PLUGINS = 4;
+
     /** A member reports its progress and its problems to the leader. */
     public static final int STATUS_REPORTS = 4;
 
@@ -118,6 +121,9 @@ public final class LogLevel {
         }
         if (!OptionCompatibility.misread(state).isEmpty()) {
             uses.add(new Use(RESOLVED_OPTIONS, "safety options with rules, references or newer names"));
+        }
+        if (state.plugins().inUse()) {
+            uses.add(new Use(PLUGINS, "cluster-wide plug-ins"));
         }
         uses.removeIf(use -> use.level() > state.level());
         return uses;

@@ -21,6 +21,7 @@ import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.change.NodesChange;
+import org.systole.core.plugin.PluginCodec;
 
 /** The whole state as bytes, for snapshots: XML, so that a snapshot can be read by eye. */
 public final class StateCodec {
@@ -63,6 +64,7 @@ public final class StateCodec {
                         tickets,
                         s.secrets().write(),
                         s.users().write(),
+                        PluginCodec.write(s.plugins()),
                         fencings)
                 .flatMap(x -> x)
                 .toList());
@@ -84,6 +86,7 @@ public final class StateCodec {
                 e.childOrEmpty("tickets"),
                 KeptSecrets.read(e.children("secret")),
                 ClusterUsers.read(e.children("user")),
+                PluginCodec.state(e.childOrEmpty("plugins")),
                 FencingCodec.records(e),
                 number(e, "calls"),
                 number(e, "time"),

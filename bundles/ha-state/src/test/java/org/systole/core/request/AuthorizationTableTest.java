@@ -65,6 +65,7 @@ class AuthorizationTableTest {
                         AddNode               yes  yes           -      -               -        -      -
                         ChangeConfiguration   yes  yes           yes    yes             -        -      -
                         ChangeNodes           yes  yes           -      -               -        -      -
+                        ChangePlugin          yes  yes           -      -               -        -      -
                         ChangeTicket          yes  yes           yes    yes             -        -      -
                         CleanUp               yes  yes           yes    yes             yes      -      -
                         ConfirmDown           yes  yes           -      -               yes      -      -
@@ -116,6 +117,7 @@ class AuthorizationTableTest {
                         AddNode               yes  -      -        -      -        -    yes -        -      -    -     -        -             yes
                         ChangeConfiguration   yes  -      -        -      -        -    yes yes      -      -    -     -        -             -
                         ChangeNodes           yes  -      -        -      -        -    yes -        -      -    -     -        -             yes
+                        ChangePlugin          yes  -      -        -      -        -    -   -        -      -    -     -        -             -
                         ChangeTicket          yes  -      -        -      -        -    yes -        yes    -    -     -        -             -
                         CleanUp               yes  -      -        -      -        -    yes yes      -      -    -     -        -             -
                         ConfirmDown           yes  -      -        -      -        -    yes -        -      -    -     -        yes           yes

@@ -44,7 +44,8 @@ class RightsTest {
             Verb.AddNode.class,
             Verb.RemoveNode.class,
             Verb.ChangeNodes.class,
-            Verb.KeepUser.class);
+            Verb.KeepUser.class,
+            Verb.ChangePlugin.class);
 
     /** One of each kind there is, made of its components: whoever adds a kind has it judged here. */
     static Stream<Verb> verbs() {
@@ -137,7 +138,7 @@ class RightsTest {
         assertThat(may(OUTSIDER, CIB, verb)).isFalse();
 
         assertThat(may(ANA, with("<acl_permission id='w' kind='write' xpath='/cib'/>"), verb))
-                .isTrue();
+                .isEqualTo(!(verb instanceof Verb.ChangePlugin));
         assertThat(may(ANA, with("<acl_permission id='w' kind='read' xpath='/cib'/>"), verb))
                 .isFalse();
         assertThat(may(ANA, with(""), verb)).isFalse();

@@ -17,6 +17,7 @@ import org.systole.cib.change.Increment;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
+import org.systole.core.plugin.PluginJar;
 
 /** A sample of each request type. Optional fields are set, so that a codec that drops one fails its test. */
 public final class VerbSamples {
@@ -46,6 +47,8 @@ public final class VerbSamples {
                     new TicketChange("site", new TreeMap<>(Map.of("granted", "true")), new TreeSet<>(), false), ORIGIN),
             new Verb.KeepSecret(RESOURCE, "passwd", Optional.of("value"), ORIGIN),
             new Verb.KeepUser("ola", Optional.of(Role.OPERATOR), Optional.of("hash"), ORIGIN),
+            new Verb.ChangePlugin(
+                    "7", "demo", Optional.of(new PluginJar("1.0.0", "a".repeat(64))), List.of(NODE), ORIGIN),
             new Verb.Drain(NODE, ORIGIN),
             new Verb.AddNode(new NodeId("node9"), List.of("192.0.2.9", "198.51.100.9"), "ana", "test"),
             new Verb.RemoveNode(NODE, "ana", "test"),

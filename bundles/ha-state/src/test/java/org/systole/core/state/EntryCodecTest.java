@@ -19,6 +19,7 @@ import org.systole.cib.change.TicketChange;
 import org.systole.cib.view.Definition;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Role;
+import org.systole.core.plugin.PluginChange;
 
 class EntryCodecTest {
     private static final NodeId NODE = new NodeId("node1");
@@ -140,6 +141,7 @@ class EntryCodecTest {
                 new Entry.SetAttributes(List.of(attribute), 100),
                 new Entry.Ticket(ticket, 100),
                 new Entry.Secret(WEB, text, Optional.of(text), 100),
+                new Entry.Plugins(new PluginChange.Progress(text, 1, PluginChange.Step.FAILED, text), 100),
                 new Entry.User(text, Optional.of(new ClusterUsers.User(Role.OPERATOR, text)), 100));
     }
 }

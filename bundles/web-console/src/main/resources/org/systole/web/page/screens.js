@@ -6,9 +6,11 @@ import * as failover from "./failover.js";
 import * as fencing from "./fencing.js";
 import { whoAmI } from "./live.js";
 import { logIn } from "./orders.js";
+import * as plugins from "./plugins.js";
 import * as whatif from "./whatif.js";
 
-const SCREENS = new Map([["what-if", whatif], ["configuration", configuration], ["fencing", fencing], ["last-failover", failover]]);
+const SCREENS = new Map([["what-if", whatif], ["configuration", configuration], ["fencing", fencing], ["plugins", plugins],
+  ["last-failover", failover]]);
 let shown = "";
 
 const named = () => (SCREENS.has(location.hash.slice(1)) ? location.hash.slice(1) : "");

@@ -30,6 +30,7 @@ import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
+import org.systole.core.command.PluginJars;
 import org.systole.core.command.TestMessages;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
@@ -238,6 +239,12 @@ public final class GuardedCluster implements ClusterAccess {
     public NodeReports reports() {
         throw new NotAllowed(caller.name()
                 + " may not create a report, which contains the log files of all nodes; this requires root.");
+    }
+
+    /** A plug-in runs as root on every node, so only administrators may store a jar. */
+    @Override
+    public Optional<PluginJars> pluginJars() {
+        return Optional.empty();
     }
 
     /** Messages wake people, and their outcome tells of servers. */

@@ -7,7 +7,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 
-/** {@code systole notify test}: sends a message from the node that answers, and says to whom it came. */
+/** {@code systole notify test}: has the coordinator send a test message, and prints the result for each recipient. */
 final class NotifyTest {
     private NotifyTest() {}
 

@@ -268,6 +268,15 @@ public final class PlanForecast implements Session.Forecast {
         }
 
         @Override
+        public Preview changePlugin(Verb.ChangePlugin request) {
+            return new Described("Dry run, nothing was changed.\nEvery node would "
+                    + request.jar()
+                            .map(jar -> "activate " + request.name() + " " + jar)
+                            .orElse("remove " + request.name())
+                    + ", one node at a time.\n");
+        }
+
+        @Override
         public Preview drain(Verb.Drain request) {
             return new Planned(() -> new Change(
                     StatusEdits.attribute(cib, request.node().value(), "standby", Optional.of("on")),

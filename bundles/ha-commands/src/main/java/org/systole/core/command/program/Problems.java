@@ -36,6 +36,8 @@ final class Problems {
         }
         report.instances().forEach(problems::instance);
         report.leftovers().forEach(problems::leftover);
+        // They quote manifests and file names.
+        snapshot.plugins().problems().forEach(p -> problems.found.add(new Problem(false, false, "", p, "", List.of())));
         return problems.found;
     }
 

@@ -71,6 +71,7 @@ final class Reports {
     /** Lines below the text report: what it has no place for. */
     static String remarks(Snapshot snapshot, ClusterReport report) {
         List<String> lines = new ArrayList<>(snapshot.problems());
+        lines.addAll(snapshot.plugins().problems());
         report.leftovers()
                 .forEach(id -> lines.add("constraint " + id
                         + " is left over from a move or ban; crm_resource --clear -r RESOURCE removes it"));

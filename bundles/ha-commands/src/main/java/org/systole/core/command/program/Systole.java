@@ -46,6 +46,7 @@ final class Systole implements Command {
         VERBS.put("apply", Apply::run);
         VERBS.put("notify", NotifyTest::run);
         VERBS.put("user", UserAccounts::run);
+        VERBS.put("plugin", PluginCommand::run);
         VERBS.put("diagnose", Diagnosis::print);
         VERBS.put("report", SupportReport::run);
         VERBS.put("version", Systole::version);
@@ -82,41 +83,51 @@ final class Systole implements Command {
                         "notify test [RECIPIENT]     send a test alert to all recipients, or to one",
                         "user list | add NAME ROLE | role NAME ROLE | password"
                                 + " NAME | remove NAME   manage user accounts",
+                        "plugin list | show NAME     show the plug-ins of all nodes",
+                        "plugin install FILE | remove NAME | rollback NAME   change a plug-in on all nodes",
                         "diagnose                    list problems and how to fix them",
                         "report                      create a support archive with data from all nodes",
                         "version"),
-                List.of(
-                        Option.value('t', "timeout", "SECONDS", Common.TIMEOUT.help()),
-                        Option.flag(
-                                'a',
-                                "all",
-                                "drain: all nodes (shuts down the cluster); config"
-                                        + " history, history plans and audit: all entries"),
-                        Option.value('f', "file", "FILE", "apply: a configuration or one section; - for stdin"),
-                        Option.flag(' ', "prune", "apply: remove objects missing from the file's sections"),
-                        Option.value(
-                                ' ',
-                                "since",
-                                "V",
-                                "apply: the file is based on version V; keep changes that others made since"),
-                        Option.flag(' ', "exit-code", "apply: exit with 2 if anything differed, otherwise 0"),
-                        Option.flag(' ', "clean", "remove: also remove the node's constraints and fencing levels"),
-                        Option.flag(' ', "keep", "remove: keep the node's constraints and fencing levels"),
-                        Option.flag(' ', "confirm", "give-up: confirm that these nodes are off and will stay off"),
-                        Option.value(
-                                ' ',
-                                "from",
-                                "TIME",
-                                "report: start time, 12:00 or \"2030-1-31 12:00\"; default: 3 hours before the end"),
-                        Option.value(' ', "to", "TIME", "report: end time; default: now"),
-                        Option.value(' ', "nodes", "NODES", "report: only these nodes, separated by spaces"),
-                        Option.value(' ', "output", "FILE", "report: output file; - for stdout"),
-                        Option.flag('y', "yes", "apply, config rollback: proceed even if resources stop"),
-                        Common.REASON,
-                        Common.DRY_RUN,
-                        Common.QUIET,
-                        Common.VERBOSE),
+                options(),
                 List.of("systole status", "systole why server1", "systole move server1 node5 --dry-run"));
+    }
+
+    private static List<Option> options() {
+        return List.of(
+                Option.value('t', "timeout", "SECONDS", Common.TIMEOUT.help()),
+                Option.flag(
+                        'a',
+                        "all",
+                        "drain: all nodes (shuts down the cluster); config"
+                                + " history, history plans and audit: all entries"),
+                Option.value('f', "file", "FILE", "apply: a configuration or one section; - for stdin"),
+                Option.flag(' ', "prune", "apply: remove objects missing from the file's sections"),
+                Option.value(
+                        ' ',
+                        "since",
+                        "V",
+                        "apply: the file is based on version V; keep changes that others made since"),
+                Option.flag(' ', "exit-code", "apply: exit with 2 if anything differed, otherwise 0"),
+                Option.flag(' ', "clean", "remove: also remove the node's constraints and fencing levels"),
+                Option.flag(' ', "keep", "remove: keep the node's constraints and fencing levels"),
+                Option.flag(' ', "confirm", "give-up: confirm that these nodes are off and will stay off"),
+                Option.value(
+                        ' ',
+                        "from",
+                        "TIME",
+                        "report: start time, 12:00 or \"2030-1-31 12:00\"; default: 3 hours before the end"),
+                Option.value(' ', "to", "TIME", "report: end time; default: now"),
+                Option.value(' ', "nodes", "NODES", "report: only these nodes, separated by spaces"),
+                Option.value(' ', "output", "FILE", "report: output file; - for stdout"),
+                Option.flag(
+                        'y',
+                        "yes",
+                        "apply, config rollback: proceed even if resources stop; plugin remove: even if it is in use"),
+                Option.flag(' ', "base64", "plugin install: the file is Base64 text"),
+                Common.REASON,
+                Common.DRY_RUN,
+                Common.QUIET,
+                Common.VERBOSE);
     }
 
     @Override

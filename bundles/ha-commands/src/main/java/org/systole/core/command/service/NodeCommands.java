@@ -5,6 +5,10 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -22,6 +26,7 @@ import org.systole.core.command.socket.Conversation;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
 import org.systole.core.request.Caller;
+import org.systole.support.DaemonThreads;
 
 /**
  * Serves the operators' commands: on the node's socket, and as a service to the bundles beside the core. Immediate,
@@ -45,6 +50,8 @@ public final class NodeCommands implements Console {
     private final Commands commands;
     private final CommandServer server;
     private final Path archives;
+    private final ScheduledExecutorService inboxThread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-inbox"));
     private volatile Seen seen;
 
     private record Seen(ClusterAccess.Snapshot snapshot, ClusterView view) {
@@ -73,6 +80,21 @@ public final class NodeCommands implements Console {
         } catch (IOException e) {
             // A node that nobody can talk to is no use; the operator learns why from the exit.
             process.exit(UNAVAILABLE, e.getMessage());
+        }
+        PluginInbox inbox = new PluginInbox(
+                process.base().resolve("deploy/cluster"),
+                cluster,
+                commands::run,
+                Set.copyOf(List.of("root", "hacluster", System.getProperty("user.name"))),
+                System::nanoTime);
+        Future<?> unused = inboxThread.scheduleWithFixedDelay(() -> poll(inbox), 500, 500, TimeUnit.MILLISECONDS);
+    }
+
+    private static void poll(PluginInbox inbox) {
+        try {
+            inbox.poll();
+        } catch (IOException | RuntimeException e) {
+            log.warn("SY-2006 Cannot process the files in deploy/cluster; retrying: {}", e.toString());
         }
     }
 
@@ -103,6 +125,7 @@ public final class NodeCommands implements Console {
 
     @Deactivate
     void end() throws IOException {
+        inboxThread.shutdownNow();
         server.close();
     }
 }

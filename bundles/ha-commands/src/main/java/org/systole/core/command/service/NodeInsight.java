@@ -13,6 +13,7 @@ import org.systole.core.command.program.ConfigurationReview;
 import org.systole.core.command.program.Insights;
 import org.systole.core.command.program.PlanForecast;
 import org.systole.core.console.Insight;
+import org.systole.core.console.PluginView;
 
 /** Answers from the node's newest snapshot; made when the first bundle asks for it. */
 @Component(service = Insight.class)
@@ -90,6 +91,11 @@ public final class NodeInsight implements Insight {
     @Override
     public List<Change> changes() {
         return configuration.changes();
+    }
+
+    @Override
+    public PluginView plugins() {
+        return cluster.snapshot().plugins();
     }
 
     @Override

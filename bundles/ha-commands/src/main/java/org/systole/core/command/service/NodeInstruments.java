@@ -13,6 +13,7 @@ import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.console.Instruments;
+import org.systole.core.console.PluginView;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.DeviceReports;
@@ -92,6 +93,11 @@ public final class NodeInstruments implements Instruments {
             }
         }
         return all;
+    }
+
+    @Override
+    public PluginView plugins() {
+        return cluster.snapshot().plugins();
     }
 
     @Override

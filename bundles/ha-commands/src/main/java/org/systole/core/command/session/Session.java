@@ -8,9 +8,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
@@ -31,6 +28,7 @@ import org.systole.core.command.LocalAgents;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
+import org.systole.core.command.PluginJars;
 import org.systole.core.command.TestMessages;
 import org.systole.core.command.access.GuardedCluster;
 import org.systole.core.command.words.Parsed;
@@ -50,8 +48,6 @@ import org.systole.policy.reason.Explanation;
 public final class Session {
     /** How long a change is waited for unless the command line says otherwise. */
     public static final Duration PATIENCE = Duration.ofSeconds(30);
-
-    private static final Duration GRACE = Duration.ofSeconds(2);
 
     private final Surroundings surroundings;
     private final Terminal terminal;
@@ -219,6 +215,11 @@ public final class Session {
     /** What nodes hand over for a report. */
     public NodeReports reports() {
         return surroundings.cluster().reports();
+    }
+
+    /** The store of plug-in jars; empty where no node runs, and for callers who are not administrators. */
+    public Optional<PluginJars> pluginJars() {
+        return surroundings.cluster().pluginJars();
     }
 
     /** The plans that were carried out. */
@@ -431,22 +432,7 @@ public final class Session {
     }
 
     private Answer ask(Verb verb) throws Refusal {
-        Duration patience = patienceForChanges();
-        try {
-            return surroundings
-                    .cluster()
-                    .submit(verb, patience)
-                    .get(patience.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            return new Answer.Unknown("no response within " + patience.toSeconds()
-                    + "s; the request may still complete. Check with crm_mon -1, then retry if necessary");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new Answer.Unknown("the node is stopping; the request may still complete");
-        } catch (ExecutionException e) {
-            return new Answer.Unknown("the node failed while processing the request: " + e.getCause()
-                    + "; the request may still complete. See the node's log file");
-        }
+        return ClusterCall.await(surroundings.cluster(), verb, patienceForChanges());
     }
 
     /**
@@ -470,7 +456,8 @@ public final class Session {
         }
     }
 
-    private void record(String outcome) {
+    /** Writes an audit record of this command. {@link #submit} does that itself. */
+    public void record(String outcome) {
         surroundings
                 .audit()
                 .record(new Audit.Entry(

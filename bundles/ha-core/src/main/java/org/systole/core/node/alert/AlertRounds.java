@@ -53,6 +53,7 @@ public final class AlertRounds implements AutoCloseable {
     private final Supplier<NodeSnapshot> now;
     private final Supplier<Leadership> leadership;
     private final Dispatch dispatch;
+    private final AlertForwarding forwarding;
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1, DaemonThreads.factory("systole-alerts"), new ThreadPoolExecutor.DiscardPolicy());
 
@@ -80,6 +81,12 @@ public final class AlertRounds implements AutoCloseable {
         this.now = now;
         this.leadership = leadership;
         this.dispatch = dispatch;
+        this.forwarding = new AlertForwarding(worker, new ClusterPeers(now, dispatch));
+    }
+
+    /** Sends test messages, and answers the deliveries and tests of other nodes. */
+    public AlertForwarding forwarding() {
+        return forwarding;
     }
 
     /** Before the log is read, whose old entries are applied once more. */
@@ -91,6 +98,7 @@ public final class AlertRounds implements AutoCloseable {
         } catch (IOException e) {
             trouble(e);
         }
+        worker.forwardTo(forwarding);
         worker.join(() -> leads(sending), () -> thread.execute(this::passOn));
         StandstillNews news = new StandstillNews(worker::announce);
         thread.scheduleWithFixedDelay(

@@ -35,6 +35,7 @@ public final class Dispatch {
     public static final byte REPORTS = 'R';
     public static final byte ALERTS = 'N';
     public static final byte STATUS = 'H';
+    public static final byte JARS = 'J';
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -79,6 +79,11 @@ public final class RequestRouter<R> implements Verb.Visitor<R> {
     }
 
     @Override
+    public R changePlugin(Verb.ChangePlugin request) {
+        return coordinator.apply(request);
+    }
+
+    @Override
     public R drain(Verb.Drain request) {
         return coordinator.apply(request);
     }

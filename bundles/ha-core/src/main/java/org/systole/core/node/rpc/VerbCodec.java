@@ -13,6 +13,7 @@ import org.systole.cib.change.Increment;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
+import org.systole.core.plugin.PluginCodec;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
@@ -120,6 +121,15 @@ public final class VerbCodec {
         }
 
         @Override
+        public Element changePlugin(Verb.ChangePlugin v) {
+            Element e = Element.of("plugin", "id", v.id(), "name", v.name())
+                    .withChildren(v.holders().stream()
+                            .map(node -> Element.of("holder", "node", node.value()))
+                            .toList());
+            return PluginCodec.withJar(e, "jar", v.jar());
+        }
+
+        @Override
         public Element drain(Verb.Drain v) {
             return Element.of("drain", "node", v.node().value());
         }
@@ -209,6 +219,12 @@ public final class VerbCodec {
                     new ResourceId(e.attribute("resource", "")), e.attribute("name", ""), e.attribute("value"), origin);
             case "user" -> new Verb.KeepUser(
                     e.attribute("name", ""), e.attribute("role").flatMap(Role::of), e.attribute("digest"), origin);
+            case "plugin" -> new Verb.ChangePlugin(
+                    e.id(),
+                    e.attribute("name", ""),
+                    PluginCodec.jar(e, "jar"),
+                    e.children("holder").map(VerbCodec::node).toList(),
+                    origin);
             case "add-node" -> new Verb.AddNode(
                     node(e),
                     List.of(e.attribute("reached-at", "").split(" ")),

@@ -1,0 +1,105 @@
+package org.systole.core.console;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The plug-ins of all nodes, as commands, MBeans, metrics and the console show them.
+ *
+ * @param available false while a node of an earlier version keeps the nodes from publishing their plug-ins
+ * @param nodes all nodes of the cluster, sorted
+ * @param plugins sorted by name
+ * @param rollouts the latest ones, oldest first; only the last can be in progress
+ * @param problems differences between nodes, and configured agents, drivers or notifiers that a node lacks
+ */
+public record PluginView(
+        boolean available, List<String> nodes, List<Plugin> plugins, List<Rollout> rollouts, List<String> problems) {
+    /** Where no node runs, or the caller may read only a part of the configuration. */
+    public static final PluginView NONE = new PluginView(false, List.of(), List.of(), List.of(), List.of());
+
+    public PluginView {
+        nodes = List.copyOf(nodes);
+        plugins = List.copyOf(plugins);
+        rollouts = List.copyOf(rollouts);
+        problems = List.copyOf(problems);
+    }
+
+    public Optional<Plugin> plugin(String name) {
+        return plugins.stream().filter(plugin -> plugin.name().equals(name)).findFirst();
+    }
+
+    public Optional<Rollout> rolloutInProgress() {
+        return rollouts.stream().filter(Rollout::inProgress).findFirst();
+    }
+
+    /** One build of a plug-in. */
+    public record Jar(String version, String sha256) {}
+
+    /**
+     * All files of one symbolic name.
+     *
+     * @param installed the cluster-wide version
+     * @param previous the version that a rollback returns to
+     * @param consistent whether the online nodes agree with each other and with the cluster-wide version
+     */
+    public record Plugin(
+            String name,
+            Optional<Jar> installed,
+            Optional<Jar> previous,
+            boolean consistent,
+            List<Copy> copies,
+            Dependents dependents) {
+        public Plugin {
+            copies = List.copyOf(copies);
+        }
+    }
+
+    /**
+     * A plug-in file on one node.
+     *
+     * @param origin {@code local}, {@code cluster}, {@code shipped} or {@code inbox}
+     * @param state {@code offline} if this is only the last report of a node that is not online
+     * @param services each a type and a name, such as {@code notifier webhook}
+     * @param problem why it is not in use; empty if nothing is wrong
+     */
+    public record Copy(
+            String node,
+            String version,
+            String sha256,
+            String origin,
+            String state,
+            String path,
+            List<String> services,
+            String problem) {
+        public Copy {
+            services = List.copyOf(services);
+        }
+
+        public boolean isActive() {
+            return state.equals("active");
+        }
+    }
+
+    /** The resources and alerts that use a plug-in's services, and the plug-ins that import its packages. */
+    public record Dependents(List<String> resources, List<String> alerts, List<String> plugins) {
+        public Dependents {
+            resources = List.copyOf(resources);
+            alerts = List.copyOf(alerts);
+            plugins = List.copyOf(plugins);
+        }
+
+        /** All of them, such as "resource web" and "alert pager". */
+        public List<String> all() {
+            return Stream.of(
+                            resources.stream().map(id -> "resource " + id),
+                            alerts.stream().map(id -> "alert " + id),
+                            plugins.stream().map(name -> "plug-in " + name))
+                    .flatMap(each -> each)
+                    .toList();
+        }
+    }
+
+    /** An installation or removal on all nodes; the message says how far it is, or how it ended. */
+    public record Rollout(String id, String plugin, boolean inProgress, boolean succeeded, String message) {}
+}

@@ -1,0 +1,62 @@
+package org.systole.core.command.program;
+
+import java.util.List;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.UsageError;
+import org.systole.core.console.PluginView;
+
+/** {@code systole plugin}: checks the arguments and selects the subcommand. */
+final class PluginCommand {
+    private static final List<String> SUBCOMMANDS = List.of("list", "show", "install", "remove", "rollback");
+
+    private PluginCommand() {}
+
+    static ExitCode run(Session session) throws Refusal, UsageError {
+        String subcommand = session.words().operand(1, "the subcommand (" + String.join(", ", SUBCOMMANDS) + ")");
+        if (!SUBCOMMANDS.contains(subcommand)) {
+            throw new UsageError(
+                    "unknown plugin subcommand '" + subcommand + "'." + DidYouMean.hint(subcommand, SUBCOMMANDS));
+        }
+        boolean lists = subcommand.equals("list");
+        if (session.words().operands().size() > (lists ? 2 : 3)) {
+            throw new UsageError("systole plugin " + subcommand + " takes " + (lists ? "no argument" : "one argument"));
+        }
+        if (lists) {
+            return PluginListing.list(session, view(session));
+        }
+        String argument =
+                session.words().operand(2, subcommand.equals("install") ? "the jar file" : "the plug-in's name");
+        if (subcommand.equals("show")) {
+            PluginView view = view(session);
+            return PluginListing.show(session, view, find(view, argument));
+        }
+        return new PluginChanges(session).run(subcommand, argument);
+    }
+
+    static PluginView view(Session session) throws Refusal {
+        session.cibToPlan(); // the view names resources, so it requires read access to all of them
+        PluginView view = session.snapshot().plugins();
+        if (view.nodes().isEmpty()) {
+            throw new Refusal(ExitCode.NOT_CONNECTED, "This requires a running node that has joined its cluster.");
+        }
+        if (!view.available()) {
+            throw new Refusal(
+                    ExitCode.UNIMPLEMENTED,
+                    "A node runs an earlier version, or has never joined, so the nodes do not publish their plug-ins;"
+                            + " start or update all nodes first.");
+        }
+        return view;
+    }
+
+    static PluginView.Plugin find(PluginView view, String name) throws Refusal {
+        List<String> names =
+                view.plugins().stream().map(PluginView.Plugin::name).toList();
+        return view.plugin(name)
+                .orElseThrow(() -> new Refusal(
+                        ExitCode.NO_SUCH_OBJECT,
+                        "There is no plug-in '" + name + "'; see systole plugin list." + DidYouMean.hint(name, names)));
+    }
+}

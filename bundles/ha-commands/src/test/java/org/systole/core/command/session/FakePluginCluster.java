@@ -1,0 +1,108 @@
+package org.systole.core.command.session;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.systole.api.model.NodeId;
+import org.systole.core.command.ClusterAccess;
+import org.systole.core.command.PluginJars;
+import org.systole.core.command.program.Commands;
+import org.systole.core.command.program.PlanForecast;
+import org.systole.core.console.PluginView;
+import org.systole.core.plugin.PluginJar;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
+
+/** A cluster with the plug-in "demo", whose rollouts end at once. */
+public final class FakePluginCluster implements ClusterAccess, PluginJars {
+    public static final PluginJar NEW = new PluginJar("3.0.0", "3".repeat(64));
+    public static final PluginJar OLD = new PluginJar("1.0.0", "1".repeat(64));
+
+    public final List<Verb.ChangePlugin> requests = new ArrayList<>();
+    public final List<String> stored = new ArrayList<>();
+    public final List<String> audit = new ArrayList<>();
+    public final List<PluginView.Rollout> rollouts = new ArrayList<>();
+    public SortedMap<Path, String> rejected = new TreeMap<>();
+    public boolean succeeds = true;
+    public boolean available = true;
+
+    private final Snapshot base =
+            FakeCluster.of(FakeCluster.document("/commands/healthy.xml")).snapshot();
+
+    public Commands commands() {
+        Audit log = entry -> audit.add(entry.user() + " " + entry.way() + " " + entry.outcome());
+        return new Commands(
+                new Session.Surroundings(this, log, PlanForecast.withScheduler(FakeCluster.CLOCK), FakeCluster.CLOCK),
+                (program, bug) -> {
+                    throw bug;
+                });
+    }
+
+    private static PluginView.Copy copy(String node, String state, String problem) {
+        return new PluginView.Copy(
+                node, "2.0.0", "2".repeat(64), "cluster", state, "/demo.jar", List.of("agent ocf:x:Y"), problem);
+    }
+
+    @Override
+    public Snapshot snapshot() {
+        PluginView.Plugin demo = new PluginView.Plugin(
+                "demo",
+                Optional.of(new PluginView.Jar("2.0.0", "2".repeat(64))),
+                Optional.of(new PluginView.Jar(OLD.version(), OLD.sha256())),
+                false,
+                List.of(
+                        copy("node1", "active", ""),
+                        copy("node2", "active", ""),
+                        copy("node3", "unresolved", "needs x")),
+                new PluginView.Dependents(List.of("web"), List.of("pager"), List.of()));
+        return base.withPlugins(new PluginView(
+                available,
+                List.of("node1", "node2", "node3", "node4"),
+                List.of(demo),
+                rollouts,
+                List.of("demo differs")));
+    }
+
+    @Override
+    public CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
+        Verb.ChangePlugin request = (Verb.ChangePlugin) verb;
+        requests.add(request);
+        rollouts.add(
+                new PluginView.Rollout(request.id(), "demo", false, succeeds, succeeds ? "succeeded" : "rolled back"));
+        return CompletableFuture.completedFuture(new Answer.Done("started"));
+    }
+
+    @Override
+    public Optional<PluginJars> pluginJars() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public Inspected inspect(byte[] content, boolean keep) throws IOException {
+        String text = new String(content, StandardCharsets.ISO_8859_1);
+        if (!text.startsWith("PK")) {
+            throw new IOException("is not a jar file");
+        }
+        if (keep) {
+            stored.add(text);
+        }
+        return new Inspected("demo", NEW);
+    }
+
+    @Override
+    public Stored distribute(PluginJar jar) {
+        return new Stored(List.of(new NodeId("node1")), List.of());
+    }
+
+    @Override
+    public void reportRejected(SortedMap<Path, String> files) {
+        rejected = files;
+    }
+}

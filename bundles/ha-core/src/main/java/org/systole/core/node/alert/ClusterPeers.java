@@ -1,0 +1,52 @@
+package org.systole.core.node.alert;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.state.NodeRecord;
+
+/** The cluster of a running node, for {@link AlertForwarding}. */
+record ClusterPeers(Supplier<NodeSnapshot> now, Dispatch dispatch) implements AlertForwarding.Peers {
+    /** The first feature level whose nodes answer {@link AlertForwarding#KIND}. */
+    private static final int FIRST_LEVEL = 4;
+
+    @Override
+    public NodeId self() {
+        return now.get().self();
+    }
+
+    @Override
+    public Optional<NodeId> coordinator() {
+        return now.get().leadership().leader();
+    }
+
+    @Override
+    public List<NodeId> others() {
+        NodeSnapshot present = now.get();
+        return present.view().members().keySet().stream()
+                .filter(node -> !node.equals(present.self()))
+                .filter(node -> !isOlder(present.state().node(node)))
+                .toList();
+    }
+
+    /** A node that has not published its level yet is asked. */
+    private static boolean isOlder(NodeRecord node) {
+        return !node.agents().isEmpty() && node.level() < FIRST_LEVEL;
+    }
+
+    @Override
+    public Element configuration() {
+        return now.get().state().configuration();
+    }
+
+    @Override
+    public CompletableFuture<byte[]> ask(NodeId node, byte[] message, Duration timeout) {
+        return dispatch.ask(node, AlertForwarding.KIND, message, timeout);
+    }
+}

@@ -1,0 +1,228 @@
+package org.systole.core.node.plugin;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.api.model.NodeId;
+import org.systole.boot.NodePlugins;
+import org.systole.core.model.Incarnation;
+import org.systole.core.plugin.ClusterPlugins;
+import org.systole.core.plugin.PluginChange;
+import org.systole.core.plugin.PluginFile;
+import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.Rollout;
+
+/**
+ * Makes this node's cluster-wide plug-ins equal to what the log asks for, and publishes what the node runs. Each call
+ * works from the current state alone, so it can follow a restart or a lost message. Used by one thread, which it
+ * blocks.
+ */
+final class PluginReconciler {
+    static final Duration FETCH_RETRY = Duration.ofSeconds(10);
+
+    private static final Logger log = LoggerFactory.getLogger(PluginReconciler.class);
+
+    /** Supplies a verified jar by its checksum. */
+    interface Jars {
+        Path fetch(String sha256) throws IOException, InterruptedException;
+    }
+
+    /** Appends to the Raft log; returns whether the change was certainly accepted. */
+    interface Proposals {
+        boolean submit(PluginChange change) throws InterruptedException;
+    }
+
+    /**
+     * A change that failed while this node was catching up.
+     *
+     * @param active the checksums of the plug-ins that were active then
+     * @param retryAt for a transfer, in nanoseconds; an activation is not repeated on a timer, as it may hang
+     */
+    private record Failure(Optional<PluginJar> jar, String reason, Set<String> active, OptionalLong retryAt) {}
+
+    private final NodeId self;
+    private final NodePlugins launcher;
+    private final JarActivator activator;
+    private final Jars jars;
+    private final Proposals proposals;
+    private final LongSupplier nanos;
+    private final LocalInventory inventory = new LocalInventory();
+    private final SortedMap<String, Failure> failures = new TreeMap<>();
+    private volatile List<PluginFile> rejected = List.of();
+    private Optional<PluginChange.Progress> lastResult = Optional.empty();
+
+    /** @param directory for the records of {@link JarActivator} */
+    PluginReconciler(
+            NodeId self, NodePlugins launcher, Path directory, Jars jars, Proposals proposals, LongSupplier nanos) {
+        this.activator = new JarActivator(launcher, directory);
+        this.self = self;
+        this.launcher = launcher;
+        this.jars = jars;
+        this.proposals = proposals;
+        this.nanos = nanos;
+    }
+
+    /** Sets the rejected files of the inbox, which the next call publishes. Thread-safe. */
+    void setRejected(List<PluginFile> files) {
+        rejected = List.copyOf(files);
+    }
+
+    /**
+     * Makes at most one change, so that each is based on a recent state.
+     *
+     * @return whether there may be more to do at once
+     */
+    boolean reconcile(ClusterPlugins wanted, Incarnation incarnation) throws InterruptedException {
+        Optional<Rollout> ownTurn = wanted.rollout().filter(r -> r.turn().node().equals(self));
+        if (ownTurn.isPresent()) {
+            takeTurn(ownTurn.get(), wanted, incarnation);
+            return false;
+        }
+        boolean attempted = catchUp(wanted);
+        if (!attempted) {
+            publish(wanted, incarnation);
+        }
+        return attempted;
+    }
+
+    private void takeTurn(Rollout rollout, ClusterPlugins wanted, Incarnation incarnation) throws InterruptedException {
+        boolean executed = lastResult
+                .filter(result -> result.id().equals(rollout.id())
+                        && result.turn() == rollout.turn().number())
+                .isPresent();
+        if (!executed) {
+            lastResult = execute(rollout, rollout.isRollingBack() ? wanted.current(rollout.name()) : rollout.target());
+        }
+        if (lastResult.isPresent()) {
+            publish(wanted, incarnation); // first, so that the list is complete when the rollout ends
+            proposals.submit(lastResult.get());
+        }
+    }
+
+    /** Empty if the log did not confirm the turn. */
+    private Optional<PluginChange.Progress> execute(Rollout rollout, Optional<PluginJar> jar)
+            throws InterruptedException {
+        Optional<Path> file;
+        try {
+            file = fetch(jar);
+        } catch (IOException e) {
+            return Optional.of(progress(rollout, PluginChange.Step.FAILED, e.getMessage()));
+        }
+        if (!proposals.submit(progress(rollout, PluginChange.Step.ACTIVATING, ""))) {
+            return Optional.empty();
+        }
+        NodePlugins.Outcome outcome = apply(
+                rollout.name(),
+                file,
+                rollout.turn().activating() ? JarActivator.Retry.NEVER : JarActivator.Retry.ALWAYS);
+        return Optional.of(
+                outcome.succeeded()
+                        ? progress(rollout, PluginChange.Step.SUCCEEDED, "")
+                        : progress(rollout, PluginChange.Step.FAILED, outcome.message()));
+    }
+
+    private static PluginChange.Progress progress(Rollout rollout, PluginChange.Step step, String detail) {
+        return new PluginChange.Progress(rollout.id(), rollout.turn().number(), step, LocalInventory.text(detail));
+    }
+
+    private Optional<Path> fetch(Optional<PluginJar> jar) throws IOException, InterruptedException {
+        return jar.isPresent() ? Optional.of(jars.fetch(jar.get().sha256())) : Optional.empty();
+    }
+
+    private NodePlugins.Outcome apply(String name, Optional<Path> jar, JarActivator.Retry retry)
+            throws InterruptedException {
+        NodePlugins.Outcome outcome =
+                jar.isPresent() ? activator.activate(name, jar.get(), retry) : launcher.remove(name);
+        if (outcome.succeeded()) {
+            failures.remove(name);
+        }
+        return outcome;
+    }
+
+    /** Attempts the first change that is due, and returns whether there was one. */
+    private boolean catchUp(ClusterPlugins wanted) throws InterruptedException {
+        List<NodePlugins.Plugin> present = launcher.list();
+        SortedSet<String> differing = new TreeSet<>(wanted.installed().keySet());
+        present.forEach(plugin -> differing.add(plugin.symbolicName()));
+        differing.removeIf(name -> matches(present, name, wanted.current(name)));
+        failures.keySet().retainAll(differing);
+        wanted.rollout().ifPresent(rollout -> differing.remove(rollout.name()));
+        for (String name : differing) {
+            if (isDue(name, wanted.current(name))) {
+                catchUp(name, wanted.current(name));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean matches(List<NodePlugins.Plugin> present, String name, Optional<PluginJar> wanted) {
+        Stream<NodePlugins.Plugin> stored = present.stream()
+                .filter(plugin -> plugin.symbolicName().equals(name) && plugin.origin() == NodePlugins.Origin.CLUSTER);
+        return wanted.isEmpty()
+                ? stored.findAny().isEmpty()
+                : stored.anyMatch(plugin -> plugin.sha256().equals(wanted.get().sha256())
+                        && plugin.problem().isEmpty());
+    }
+
+    /** A failed activation is repeated when other plug-ins have changed, as it may have lacked one of them. */
+    private boolean isDue(String name, Optional<PluginJar> jar) {
+        Failure last = failures.get(name);
+        return last == null
+                || !last.jar().equals(jar)
+                || !last.active().equals(activeChecksums())
+                || last.retryAt().stream().anyMatch(at -> nanos.getAsLong() - at >= 0);
+    }
+
+    private Set<String> activeChecksums() {
+        return launcher.list().stream()
+                .filter(plugin -> plugin.state() == NodePlugins.State.ACTIVE)
+                .map(NodePlugins.Plugin::sha256)
+                .collect(Collectors.toSet());
+    }
+
+    private void catchUp(String name, Optional<PluginJar> jar) throws InterruptedException {
+        try {
+            NodePlugins.Outcome outcome = apply(name, fetch(jar), JarActivator.Retry.ONCE);
+            if (outcome.succeeded() && matches(launcher.list(), name, jar)) {
+                log.info("Caught up with the cluster's plug-ins: {}", outcome.message());
+            } else {
+                failed(name, new Failure(jar, outcome.message(), activeChecksums(), OptionalLong.empty()));
+            }
+        } catch (IOException e) {
+            OptionalLong retryAt = OptionalLong.of(nanos.getAsLong() + FETCH_RETRY.toNanos());
+            failed(name, new Failure(jar, e.getMessage(), activeChecksums(), retryAt));
+        }
+    }
+
+    private void failed(String name, Failure failure) {
+        Failure before = failures.put(name, failure);
+        if (before == null || !before.reason().equals(failure.reason())) {
+            log.warn("SY-2003 This node cannot catch up with the cluster's plug-in {}: {}", name, failure.reason());
+        }
+    }
+
+    private void publish(ClusterPlugins wanted, Incarnation incarnation) throws InterruptedException {
+        List<PluginFile> files = new ArrayList<>(inventory.describe(launcher.list()));
+        failures.forEach((name, failure) -> files.add(LocalInventory.failed(name, failure.jar(), failure.reason())));
+        files.addAll(rejected);
+        ClusterPlugins.Inventory current = new ClusterPlugins.Inventory(incarnation, files);
+        if (!current.equals(wanted.inventories().get(self))) {
+            proposals.submit(new PluginChange.Publish(self, current));
+        }
+    }
+}

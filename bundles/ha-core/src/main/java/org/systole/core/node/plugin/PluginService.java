@@ -1,0 +1,219 @@
+package org.systole.core.node.plugin;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.api.model.NodeId;
+import org.systole.boot.NodePlugins;
+import org.systole.core.command.PluginJars;
+import org.systole.core.controller.Event;
+import org.systole.core.model.Incarnation;
+import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.plugin.ClusterPlugins;
+import org.systole.core.plugin.PluginChange;
+import org.systole.core.plugin.PluginJar;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.Roll;
+import org.systole.support.DaemonThreads;
+
+/** Connects the jar store, the transfer and the reconciler to a running node, and owns the reconciler's thread. */
+public final class PluginService implements PluginJars, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(PluginService.class);
+
+    /** Changes wake the thread at once; this is the interval of retries. */
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private static final Duration SUBMIT_TIMEOUT = Duration.ofSeconds(15);
+    private static final Pattern SYMBOLIC_NAME = Pattern.compile("\\w[\\w.-]{0,199}");
+
+    private final NodePlugins launcher;
+    private final Supplier<NodeSnapshot> now;
+    private final Dispatch dispatch;
+    private final JarStore store;
+    private final JarTransfer transfer;
+    private final PluginReconciler reconciler;
+    private final Semaphore changes = new Semaphore(0);
+    private final Runnable wake = changes::release;
+    private final Thread thread = DaemonThreads.create(this::run, "systole-plugins");
+    private volatile boolean closed;
+
+    /** Used by the controller's thread. */
+    private ClusterPlugins seen = ClusterPlugins.NONE;
+
+    /** Used by the reconciler's thread. */
+    private Instant prunedAt = Instant.EPOCH;
+
+    /** @param base the node's directory */
+    public PluginService(Path base, NodePlugins launcher, Supplier<NodeSnapshot> now, Dispatch dispatch) {
+        NodeId self = now.get().self();
+        this.launcher = launcher;
+        this.now = now;
+        this.dispatch = dispatch;
+        this.store = new JarStore(base.resolve("var/cluster-jars"));
+        this.transfer = new JarTransfer(
+                self,
+                store,
+                () -> now.get().view().members().keySet(),
+                (node, request, timeout) -> dispatch.ask(node, Dispatch.JARS, request, timeout));
+        this.reconciler = new PluginReconciler(
+                self,
+                launcher,
+                base.resolve("var/cluster-activations"),
+                transfer::fetch,
+                this::submit,
+                System::nanoTime);
+    }
+
+    public void start() {
+        launcher.addListener(wake);
+        thread.start();
+    }
+
+    /** Called after each step of the controller; does not block. */
+    public void onStep() {
+        ClusterPlugins current = now.get().state().plugins();
+        if (!current.equals(seen)) {
+            seen = current;
+            wake.run();
+        }
+    }
+
+    /** Answers another node's request for a jar. */
+    public CompletableFuture<byte[]> answer(NodeId from, byte[] request) {
+        return transfer.answer(from, request);
+    }
+
+    private void run() {
+        try {
+            while (!closed) {
+                if (!guardedStep() && changes.tryAcquire(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                    changes.drainPermits();
+                }
+            }
+        } catch (InterruptedException e) {
+            log.debug("Stopped following the cluster's plug-ins.");
+        }
+    }
+
+    private boolean guardedStep() throws InterruptedException {
+        try {
+            return step();
+        } catch (IOException | RuntimeException e) {
+            if (!closed) {
+                log.error("SY-2004 Cannot maintain this node's cluster-wide plug-ins; retrying.", e);
+            }
+            return false;
+        }
+    }
+
+    /** Until the node has joined in this incarnation, its state may be an old one from its disk. */
+    private boolean step() throws IOException, InterruptedException {
+        NodeSnapshot snapshot = now.get();
+        ClusterState state = snapshot.state();
+        Incarnation incarnation = snapshot.view().members().get(snapshot.self());
+        if (!snapshot.quorate()
+                || incarnation == null
+                || !state.node(snapshot.self()).isLiving(incarnation)
+                || state.level() < LogLevel.PLUGINS) {
+            return false;
+        }
+        Instant time = Instant.now();
+        if (Duration.between(prunedAt, time).abs().toMinutes() >= 1) {
+            prunedAt = time;
+            store.prune(state.plugins().checksums(), time);
+        }
+        return reconciler.reconcile(state.plugins(), incarnation);
+    }
+
+    private boolean submit(PluginChange change) throws InterruptedException {
+        try {
+            Event.Submission submission = dispatch.submit(
+                            new Entry.Plugins(change, now.get().time()))
+                    .get(SUBMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return submission.how() == Event.Submission.How.ACCEPTED;
+        } catch (ExecutionException | TimeoutException e) {
+            log.debug("A plug-in entry was not confirmed; it is repeated if it is still needed.", e);
+            return false;
+        }
+    }
+
+    @Override
+    public Inspected inspect(byte[] content, boolean keep) throws IOException {
+        if (content.length > PluginJar.MAX_BYTES) {
+            throw new IOException("is larger than the limit of " + (PluginJar.MAX_BYTES >> 20) + " MiB");
+        }
+        NodePlugins.Inspection found;
+        try {
+            found = inspect(content);
+            if (keep && refusal(found).isEmpty()) {
+                store.put(found.sha256(), content);
+            }
+        } catch (IOException e) {
+            throw new IOException("cannot be stored on this node: " + e, e);
+        }
+        if (refusal(found).isPresent()) {
+            throw new IOException(LocalInventory.text(refusal(found).get()));
+        }
+        return new Inspected(found.symbolicName(), new PluginJar(found.version(), found.sha256()));
+    }
+
+    private NodePlugins.Inspection inspect(byte[] content) throws IOException {
+        Path file = store.temporary(content);
+        try {
+            return launcher.inspect(file);
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private static Optional<String> refusal(NodePlugins.Inspection found) {
+        return found.refusal()
+                .or(() -> SYMBOLIC_NAME.matcher(found.symbolicName()).matches()
+                        ? Optional.empty()
+                        : Optional.of("has an invalid Bundle-SymbolicName; use at most 200 letters, digits and . _ -"));
+    }
+
+    @Override
+    public Stored distribute(PluginJar jar) throws InterruptedException {
+        NodeSnapshot snapshot = now.get();
+        Roll roll = snapshot.state().roll();
+        return transfer.distribute(
+                jar.sha256(),
+                holders -> holders.stream()
+                                .filter(node -> !roll.called() || roll.voters().contains(node))
+                                .count()
+                        >= snapshot.votes().needed());
+    }
+
+    @Override
+    public void reportRejected(SortedMap<Path, String> files) {
+        reconciler.setRejected(files.entrySet().stream()
+                .map(file -> LocalInventory.rejected(file.getKey(), file.getValue()))
+                .toList());
+        wake.run();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        launcher.removeListener(wake);
+        thread.interrupt();
+        transfer.close();
+    }
+}

@@ -1,0 +1,124 @@
+package org.systole.core.node.plugin.view;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.cib.view.Configuration;
+import org.systole.core.console.PluginView;
+import org.systole.core.plugin.ClusterPlugins;
+import org.systole.core.plugin.PluginFile;
+import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.Rollout;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+
+/** Builds the {@link PluginView} of a state, and reuses it while its inputs stay the same. Not thread-safe. */
+public final class PluginViews {
+    private Optional<Configuration> configuration = Optional.empty();
+    private ServiceUsers users;
+    private List<Object> inputs = List.of();
+    private PluginView view = PluginView.NONE;
+
+    /** Only the present nodes count as online, because the records of the others may be out of date. */
+    public PluginView of(ClusterState state, Set<NodeId> present) {
+        if (!configuration.equals(Optional.of(state.view()))) {
+            configuration = Optional.of(state.view());
+            users = new ServiceUsers(state);
+        }
+        List<NodeRecord> online = state.nodes().values().stream()
+                .filter(node -> node.online() && present.contains(node.node()))
+                .toList();
+        List<Object> current = new ArrayList<>(
+                List.of(users, state.plugins(), state.level(), state.nodes().keySet()));
+        online.forEach(node -> current.add(List.of(node.node(), node.incarnation(), node.agents(), node.attributes())));
+        if (!current.equals(inputs)) {
+            inputs = current;
+            view = build(state, online);
+        }
+        return view;
+    }
+
+    private PluginView build(ClusterState state, List<NodeRecord> online) {
+        ClusterPlugins plugins = state.plugins();
+        List<NodeId> reporting = online.stream()
+                .filter(node -> plugins.inventories().containsKey(node.node())
+                        && node.isLiving(plugins.inventories().get(node.node()).incarnation()))
+                .map(NodeRecord::node)
+                .toList();
+        List<String> problems = new ArrayList<>();
+        List<PluginView.Plugin> all = new ArrayList<>();
+        filesByName(plugins).forEach((name, files) -> {
+            SortedMap<NodeId, List<PluginFile>> live = new TreeMap<>();
+            reporting.forEach(node -> live.put(node, files.getOrDefault(node, List.of())));
+            List<String> differences = VersionDifferences.of(name, plugins.current(name), live);
+            if (plugins.rollout().filter(rollout -> rollout.name().equals(name)).isEmpty()) {
+                problems.addAll(differences);
+            }
+            live.forEach((node, own) -> own.stream()
+                    .filter(file -> file.origin().equals(PluginFile.INBOX))
+                    .forEach(file -> problems.add(file.path() + " on " + node + " was not installed: " + file.problem()
+                            + "; delete the file to clear this problem")));
+            all.add(new PluginView.Plugin(
+                    name,
+                    plugins.current(name).map(PluginViews::jar),
+                    Optional.ofNullable(plugins.installed().get(name))
+                            .flatMap(ClusterPlugins.Installed::previous)
+                            .map(PluginViews::jar),
+                    differences.isEmpty(),
+                    copies(files, reporting),
+                    users.of(files.values().stream().flatMap(List::stream).toList())));
+        });
+        problems.addAll(users.missingOn(online));
+        List<String> nodes = state.nodes().keySet().stream().map(NodeId::value).toList();
+        return new PluginView(state.level() >= LogLevel.PLUGINS, nodes, all, rollouts(plugins), problems);
+    }
+
+    private static SortedMap<String, SortedMap<NodeId, List<PluginFile>>> filesByName(ClusterPlugins plugins) {
+        SortedMap<String, SortedMap<NodeId, List<PluginFile>>> byName = new TreeMap<>();
+        plugins.installed().keySet().forEach(name -> byName.put(name, new TreeMap<>()));
+        plugins.inventories().forEach((node, inventory) -> inventory.files().forEach(file -> byName.computeIfAbsent(
+                        file.name(), key -> new TreeMap<>())
+                .computeIfAbsent(node, key -> new ArrayList<>())
+                .add(file)));
+        return byName;
+    }
+
+    private static List<PluginView.Copy> copies(SortedMap<NodeId, List<PluginFile>> files, List<NodeId> reporting) {
+        List<PluginView.Copy> copies = new ArrayList<>();
+        files.forEach((node, own) -> own.forEach(file -> copies.add(new PluginView.Copy(
+                node.value(),
+                file.version(),
+                file.sha256(),
+                file.origin(),
+                reporting.contains(node) ? file.state() : "offline",
+                file.path(),
+                file.services(),
+                file.problem()))));
+        return copies;
+    }
+
+    private static PluginView.Jar jar(PluginJar jar) {
+        return new PluginView.Jar(jar.version(), jar.sha256());
+    }
+
+    private static List<PluginView.Rollout> rollouts(ClusterPlugins plugins) {
+        return Stream.concat(
+                        plugins.results().stream()
+                                .map(r -> new PluginView.Rollout(r.id(), r.name(), false, r.succeeded(), r.message())),
+                        plugins.rollout().stream()
+                                .map(r -> new PluginView.Rollout(r.id(), r.name(), true, false, progress(r))))
+                .toList();
+    }
+
+    private static String progress(Rollout rollout) {
+        return rollout.describe()
+                + (rollout.isRollingBack() ? " is being rolled back on " : " is in progress on ")
+                + rollout.turn().node();
+    }
+}

@@ -1,0 +1,32 @@
+package org.systole.core.plugin;
+
+import java.util.Optional;
+import org.systole.api.model.NodeId;
+
+/** The content of a log entry about plug-ins. */
+public sealed interface PluginChange {
+    /** A node reports its plug-in files. */
+    record Publish(NodeId node, ClusterPlugins.Inventory inventory) implements PluginChange {}
+
+    /**
+     * Starts a rollout.
+     *
+     * @param target empty for a removal
+     */
+    record Start(String id, String name, Optional<PluginJar> target) implements PluginChange {}
+
+    /**
+     * An event in one turn of a rollout.
+     *
+     * @param detail the cause of a failure; otherwise empty
+     */
+    record Progress(String id, int turn, Step step, String detail) implements PluginChange {}
+
+    /** The events of a turn. The coordinator reports {@link #EXPIRED}, and the node the others. */
+    enum Step {
+        ACTIVATING,
+        SUCCEEDED,
+        FAILED,
+        EXPIRED
+    }
+}

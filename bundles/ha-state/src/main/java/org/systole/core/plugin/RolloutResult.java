@@ -1,0 +1,9 @@
+package org.systole.core.plugin;
+
+/**
+ * How a rollout ended.
+ *
+ * @param id as in the request
+ * @param message one sentence for the operator
+ */
+public record RolloutResult(String id, String name, boolean succeeded, String message) {}

@@ -1,0 +1,78 @@
+package org.systole.core.state;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.systole.api.model.NodeId;
+import org.systole.core.plugin.ClusterPlugins;
+import org.systole.core.plugin.PluginChange;
+import org.systole.core.plugin.RolloutRules;
+
+/** Applies {@link Entry.Plugins}, and adapts the plug-in state to what other entries change. */
+final class PluginEntries {
+    private PluginEntries() {}
+
+    /** The version of the CIB stays the same, because the CIB does not show plug-ins. */
+    static Applier.Applied apply(ClusterState state, PluginChange change) {
+        if (state.level() < LogLevel.PLUGINS) {
+            return refused(state, "a node runs an earlier version that does not support cluster-wide plug-ins");
+        }
+        if (change instanceof PluginChange.Publish publish) {
+            return publish(state, publish);
+        }
+        RolloutRules rules = rules(state);
+        if (change instanceof PluginChange.Start start) {
+            return rules.refusal(start)
+                    .map(reason -> refused(state, reason))
+                    .orElseGet(() -> accepted(state, rules.start(start)));
+        }
+        return rules.progress((PluginChange.Progress) change)
+                .map(next -> accepted(state, next))
+                .orElseGet(() -> refused(state, "this turn of the rollout is over"));
+    }
+
+    private static Applier.Applied publish(ClusterState state, PluginChange.Publish publish) {
+        if (!state.node(publish.node()).isLiving(publish.inventory().incarnation())) {
+            return refused(state, publish.node() + " is not a member in that incarnation");
+        }
+        SortedMap<NodeId, ClusterPlugins.Inventory> all =
+                new TreeMap<>(state.plugins().inventories());
+        all.put(publish.node(), publish.inventory());
+        return accepted(state, state.plugins().withInventories(all));
+    }
+
+    /** Runs after every entry. */
+    static ClusterState settled(ClusterState state) {
+        ClusterPlugins plugins = state.plugins();
+        if (plugins.rollout().isPresent()) {
+            plugins = rules(state).afterMembershipChange();
+        }
+        if (!plugins.inventories().isEmpty() && state.level() < LogLevel.PLUGINS) {
+            // A node of an earlier version has joined. Its snapshots lack this state, so no node may keep it.
+            plugins = plugins.inUse() ? plugins : ClusterPlugins.NONE;
+        } else if (!state.nodes().keySet().containsAll(plugins.inventories().keySet())) {
+            SortedMap<NodeId, ClusterPlugins.Inventory> remaining = new TreeMap<>(plugins.inventories());
+            remaining.keySet().retainAll(state.nodes().keySet());
+            plugins = plugins.withInventories(remaining);
+        }
+        return plugins.equals(state.plugins()) ? state : state.withPlugins(plugins);
+    }
+
+    private static RolloutRules rules(ClusterState state) {
+        return new RolloutRules(
+                state.plugins(),
+                state.nodes().values().stream()
+                        .filter(NodeRecord::online)
+                        .map(NodeRecord::node)
+                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    private static Applier.Applied accepted(ClusterState state, ClusterPlugins next) {
+        return new Applier.Applied(state.withPlugins(next), Verdict.DONE);
+    }
+
+    private static Applier.Applied refused(ClusterState state, String reason) {
+        return new Applier.Applied(state, Verdict.refused(reason));
+    }
+}

@@ -1,0 +1,140 @@
+package org.systole.boot;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.osgi.annotation.versioning.ProviderType;
+
+/**
+ * The plug-ins of this node. The launcher registers this OSGi service before {@link NodeProcess}, when the plug-ins
+ * that were present at the start, including those of the cluster, are active or have failed. All methods are
+ * thread-safe.
+ *
+ * <p>One bundle of each symbolic name is active. {@link Origin#LOCAL} takes precedence over {@link Origin#CLUSTER},
+ * and that over {@link Origin#SHIPPED}, whatever their versions. The others are {@link State#OVERRIDDEN}. If the
+ * preferred one fails, the one that was active stays active; at a start, the next one in that order is activated.
+ *
+ * <p>The launcher creates the directory {@code deploy/cluster} but never deploys its files.
+ */
+@ProviderType
+public interface NodePlugins {
+    /** Where a plug-in comes from, in order of precedence. */
+    enum Origin {
+        /** A file directly in the node's {@code deploy} directory. */
+        LOCAL,
+        /** Stored by {@link NodePlugins#activate}. */
+        CLUSTER,
+        /** Part of the distribution. */
+        SHIPPED
+    }
+
+    /** What has become of a plug-in file. */
+    enum State {
+        /** In use. */
+        ACTIVE,
+        /** Being activated; its services are not in use yet. */
+        STARTING,
+        /** Not in use because another file with the same symbolic name takes precedence. This is no problem. */
+        OVERRIDDEN,
+        /** Needs a package or capability that nothing provides. Retried when another plug-in is activated. */
+        UNRESOLVED,
+        /** Its activation failed or exceeded the time limit. */
+        FAILED,
+        /** Not activated because the node's process died while activating it. */
+        QUARANTINED,
+        /** Not a bundle, or a bundle that must not run in a node. */
+        REFUSED
+    }
+
+    /**
+     * A service of the plug-in API.
+     *
+     * @param type {@code agent}, {@code fencing} or {@code notifier}
+     * @param name as the configuration refers to it, such as {@code ocf:heartbeat:IPaddr2} or {@code webhook}
+     */
+    record Service(String type, String name) {}
+
+    /**
+     * One plug-in file. A failed update and the version that stays active are two entries, and may have the same file.
+     *
+     * @param symbolicName the file name if the file is not a bundle
+     * @param version in OSGi syntax; empty if the file is not a bundle
+     * @param sha256 of the jar, in lower-case hexadecimal; empty if the file cannot be read
+     * @param services sorted; empty unless the plug-in is active
+     * @param problem one sentence that names the file and the root cause; also in
+     *     {@link NodeProcess#deploymentProblems}
+     */
+    record Plugin(
+            String symbolicName,
+            String version,
+            String sha256,
+            Path file,
+            Origin origin,
+            State state,
+            List<Service> services,
+            Optional<String> problem) {
+        /** Copies the list. */
+        public Plugin {
+            services = List.copyOf(services);
+        }
+    }
+
+    /**
+     * What a jar says about itself.
+     *
+     * @param symbolicName empty if the file is not a bundle
+     * @param version empty if the file is not a bundle
+     * @param sha256 empty if the file cannot be read
+     * @param refusal why the file cannot be a plug-in, as a predicate without the file name: "is not a jar file: ..."
+     */
+    record Inspection(String symbolicName, String version, String sha256, Optional<String> refusal) {}
+
+    /**
+     * The result of a change.
+     *
+     * @param message one sentence: what was done, or the root cause of the failure
+     */
+    record Outcome(boolean succeeded, String message) {}
+
+    /**
+     * All plug-in files, sorted by symbolic name and origin. Does not wait for an activation. The first call reads the
+     * shipped jars to compute their checksums, so do not make it on a thread that must not block.
+     */
+    List<Plugin> list();
+
+    /**
+     * Calls the listener after each change of {@link #list}, on a thread of the launcher. The listener must return
+     * quickly, and must not call {@link #activate} or {@link #remove}.
+     */
+    void addListener(Runnable listener);
+
+    /** Stops calling a listener. */
+    void removeListener(Runnable listener);
+
+    /** Reads a jar of any file name without installing it or running its code. */
+    Inspection inspect(Path jar);
+
+    /**
+     * Makes a jar the cluster's version of its plug-in on this node, also if its version is lower than the present one.
+     * Blocks for about {@link #activationLimit} at most, once the changes requested earlier are done.
+     *
+     * <p>On success, a copy is stored under {@code var/plugins} in place of the previous one, and is activated at each
+     * start of the node. On failure, nothing is stored, the previous version stays active, and only the outcome reports
+     * the cause. Repeating the call for the active jar succeeds and changes nothing. If a local plug-in overrides the
+     * jar, it is stored without being tried, and the call succeeds. A jar whose activation the process did not survive
+     * fails as quarantined, until {@link #remove} is called for its name.
+     *
+     * @param jar of any file name; the caller may delete it afterwards
+     */
+    Outcome activate(Path jar) throws InterruptedException;
+
+    /**
+     * Removes the cluster's version of a plug-in from this node; a shipped plug-in of that name becomes active again.
+     * Succeeds if there is none. Calls in progress in the plug-in may finish after this method returns.
+     */
+    Outcome remove(String symbolicName) throws InterruptedException;
+
+    /** How long the activation of one bundle may take. */
+    Duration activationLimit();
+}

@@ -1,0 +1,121 @@
+package org.systole.launcher.deploy;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.hooks.bundle.FindHook;
+import org.osgi.framework.hooks.resolver.ResolverHook;
+import org.osgi.framework.hooks.resolver.ResolverHookFactory;
+import org.osgi.framework.namespace.PackageNamespace;
+import org.osgi.framework.wiring.BundleCapability;
+import org.osgi.framework.wiring.BundleRequirement;
+import org.osgi.framework.wiring.BundleRevision;
+import org.osgi.framework.wiring.BundleWiring;
+
+/**
+ * Framework hooks that keep plug-ins from changing the distribution's bundles. Those are wired only to each other,
+ * their packages take precedence, and a plug-in does not find them in {@code getBundles()}. A plug-in is wired to
+ * another one only while that one is active. Thread-safe.
+ */
+final class BundleIsolation implements ResolverHook, FindHook {
+    private final Set<Bundle> distribution = ConcurrentHashMap.newKeySet();
+    private final Set<Bundle> active = ConcurrentHashMap.newKeySet();
+
+    BundleIsolation(Collection<Bundle> platform) {
+        distribution.addAll(platform);
+    }
+
+    void register(BundleContext context) {
+        context.registerService(ResolverHookFactory.class, triggers -> this, null);
+        context.registerService(FindHook.class, this, null);
+    }
+
+    void addShipped(Bundle bundle) {
+        distribution.add(bundle);
+    }
+
+    /** Lets other plug-ins use what the bundle exports. */
+    void addActive(Bundle bundle) {
+        active.add(bundle);
+    }
+
+    void remove(Bundle bundle) {
+        active.remove(bundle);
+    }
+
+    /** Forgets the shipped plug-ins that were uninstalled. */
+    void prune() {
+        distribution.removeIf(bundle -> bundle.getState() == Bundle.UNINSTALLED);
+    }
+
+    /** Whether a bundle uses a library bundle that has since been updated or removed. */
+    boolean isStale(Bundle bundle) {
+        BundleWiring wiring = bundle.adapt(BundleWiring.class);
+        return wiring != null
+                && Stream.ofNullable(wiring.getRequiredWires(null))
+                        .flatMap(List::stream)
+                        .anyMatch(wire -> !mayUse(bundle, wire.getProvider().getBundle()));
+    }
+
+    /** The capabilities in a namespace that a bundle may be wired to. */
+    List<BundleCapability> available(Bundle requirer, String namespace) {
+        return Stream.of(distribution, active, Set.of(requirer))
+                .flatMap(Set::stream)
+                .filter(provider -> mayUse(requirer, provider))
+                .flatMap(provider -> Stream.ofNullable(provider.adapt(BundleRevision.class)))
+                .flatMap(revision -> revision.getDeclaredCapabilities(namespace).stream())
+                .toList();
+    }
+
+    private boolean mayUse(Bundle requirer, Bundle provider) {
+        if (provider.equals(requirer) || distribution.contains(provider)) {
+            return true;
+        }
+        // A new version must not import its own packages from the version that it replaces.
+        return !distribution.contains(requirer)
+                && active.contains(provider)
+                && !provider.getSymbolicName().equals(requirer.getSymbolicName());
+    }
+
+    @Override
+    public void filterMatches(BundleRequirement requirement, Collection<BundleCapability> candidates) {
+        Bundle requirer = requirement.getRevision().getBundle();
+        candidates.removeIf(
+                candidate -> !mayUse(requirer, candidate.getRevision().getBundle()));
+        if (requirement.getNamespace().equals(PackageNamespace.PACKAGE_NAMESPACE)
+                && candidates.stream().anyMatch(this::isOfDistribution)) {
+            candidates.removeIf(candidate -> !isOfDistribution(candidate));
+        }
+    }
+
+    private boolean isOfDistribution(BundleCapability capability) {
+        return distribution.contains(capability.getRevision().getBundle());
+    }
+
+    /** During an update, two versions of a singleton are resolved at the same time. */
+    @Override
+    public void filterSingletonCollisions(BundleCapability singleton, Collection<BundleCapability> collisions) {
+        collisions.clear();
+    }
+
+    @Override
+    public void filterResolvable(Collection<BundleRevision> candidates) {
+        // Every bundle may be resolved.
+    }
+
+    @Override
+    public void end() {
+        // No state is kept for one resolution.
+    }
+
+    @Override
+    public void find(BundleContext context, Collection<Bundle> bundles) {
+        if (!distribution.contains(context.getBundle())) {
+            bundles.removeIf(bundle -> bundle.getBundleId() != 0 && distribution.contains(bundle));
+        }
+    }
+}

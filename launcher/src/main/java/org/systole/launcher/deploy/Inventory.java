@@ -1,0 +1,177 @@
+package org.systole.launcher.deploy;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.boot.NodePlugins.Plugin;
+import org.systole.boot.NodePlugins.Service;
+import org.systole.boot.NodePlugins.State;
+
+/** Publishes the state of the deployment to other threads, as a list of plug-ins and problems, and logs what is new. */
+final class Inventory {
+    private static final Logger log = LoggerFactory.getLogger(Inventory.class);
+
+    private static final Comparator<Entry> ORDER = Comparator.comparing(
+            Entry::plugin,
+            Comparator.comparing(Plugin::symbolicName)
+                    .thenComparing(Plugin::origin)
+                    .thenComparing(Plugin::state)
+                    .thenComparing(Plugin::file));
+
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final Map<Content, String> checksums = new ConcurrentHashMap<>();
+    private Set<String> logged = Set.of();
+    private volatile List<Entry> entries = List.of();
+    private volatile List<String> problems = List.of();
+
+    private record Content(Path path, Stamp stamp) {}
+
+    /** The checksum of the plug-in is empty if it has not been computed. */
+    private record Entry(Plugin plugin, Stamp stamp) {
+        Content content() {
+            return new Content(plugin.file(), stamp);
+        }
+    }
+
+    /**
+     * Called by the deployer's thread.
+     *
+     * @param others problems that concern no plug-in file
+     */
+    void publish(
+            Deployment deployment,
+            SortedMap<String, List<PlugInFile>> files,
+            List<Directory.Rejected> rejected,
+            List<String> others) {
+        List<Entry> now = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        deployment.allActive().forEach(plugIn -> now.add(activeEntry(deployment, plugIn)));
+        files.values().forEach(ofOneName -> addInactive(deployment, ofOneName, now, notes));
+        rejected.forEach(file -> now.add(rejectedEntry(deployment, file)));
+        now.sort(ORDER);
+        List<String> all = Stream.concat(now.stream().flatMap(e -> e.plugin().problem().stream()), others.stream())
+                .distinct()
+                .toList();
+        all.stream().filter(text -> !logged.contains(text)).forEach(text -> log.warn("SY-1910 {}", text));
+        notes.stream().filter(text -> !logged.contains(text)).forEach(text -> log.info("{}", text));
+        logged = new HashSet<>(all);
+        logged.addAll(notes);
+        problems = all;
+        if (!now.equals(entries)) {
+            entries = List.copyOf(now);
+            checksums.keySet().retainAll(now.stream().map(Entry::content).toList());
+            listeners.forEach(Inventory::notifyListener);
+        }
+    }
+
+    private static void notifyListener(Runnable listener) {
+        try {
+            listener.run();
+        } catch (RuntimeException e) {
+            log.warn("SY-1021 A listener for plug-in changes failed.", e);
+        }
+    }
+
+    private static Entry activeEntry(Deployment deployment, ActivePlugIn plugIn) {
+        Optional<String> problem = deployment
+                .failure(plugIn.file())
+                .map(failure -> plugIn.file().label() + " still uses a library that was updated or removed, and will"
+                        + " not start again: " + failure.cause())
+                .or(plugIn::problem);
+        return entry(plugIn.file(), State.ACTIVE, plugIn.services(), problem);
+    }
+
+    private static void addInactive(Deployment deployment, List<PlugInFile> files, List<Entry> to, List<String> notes) {
+        Optional<PlugInFile> active =
+                deployment.active(files.get(0).symbolicName()).map(ActivePlugIn::file);
+        Optional<PlugInFile> preferred = Optional.empty();
+        for (PlugInFile file : files) {
+            Optional<Failure> failure = deployment.failure(file);
+            if (active.filter(file::equals).isPresent()) {
+                preferred = preferred.or(() -> active);
+            } else if (failure.isPresent() && preferred.isEmpty()) {
+                String problem = failure.get().problem(file.label(), active.isPresent());
+                to.add(entry(file, failure.get().state(), List.of(), Optional.of(problem)));
+            } else if (preferred.isEmpty() && deployment.isStarting(file)) {
+                preferred = Optional.of(file);
+                to.add(entry(file, State.STARTING, List.of(), Optional.empty()));
+            } else {
+                to.add(entry(file, State.OVERRIDDEN, List.of(), Optional.empty()));
+                preferred
+                        .or(() -> active)
+                        .ifPresent(better -> notes.add(file.label() + " is not used: " + better.shortName() + " ("
+                                + better.version() + ") takes precedence"));
+            }
+        }
+    }
+
+    private static Entry rejectedEntry(Deployment deployment, Directory.Rejected file) {
+        String stays = deployment.allActive().stream()
+                .map(ActivePlugIn::file)
+                .filter(active -> active.path().equals(file.path()))
+                .map(active -> "; the previous version (" + active.nameAndVersion() + ") stays active")
+                .findFirst()
+                .orElse("");
+        String name = file.path().getFileName().toString();
+        Optional<String> problem = Optional.of(file.problem() + stays);
+        return new Entry(
+                new Plugin(name, "", "", file.path(), file.origin(), State.REFUSED, List.of(), problem), file.stamp());
+    }
+
+    private static Entry entry(PlugInFile file, State state, List<Service> services, Optional<String> problem) {
+        String version = file.version().toString();
+        return new Entry(
+                new Plugin(
+                        file.symbolicName(),
+                        version,
+                        file.sha256(),
+                        file.path(),
+                        file.origin(),
+                        state,
+                        services,
+                        problem),
+                file.stamp());
+    }
+
+    /** Computes the missing checksums on the caller's thread. */
+    List<Plugin> list() {
+        return entries.stream().map(this::withChecksum).toList();
+    }
+
+    private Plugin withChecksum(Entry entry) {
+        Plugin p = entry.plugin();
+        if (!p.sha256().isEmpty()) {
+            return p;
+        }
+        String sha256 = checksums.get(entry.content());
+        if (sha256 == null) {
+            sha256 = Checksums.orEmpty(p.file());
+            checksums.put(entry.content(), sha256);
+        }
+        return new Plugin(
+                p.symbolicName(), p.version(), sha256, p.file(), p.origin(), p.state(), p.services(), p.problem());
+    }
+
+    List<String> problems() {
+        return problems;
+    }
+
+    void addListener(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    void removeListener(Runnable listener) {
+        listeners.remove(listener);
+    }
+}

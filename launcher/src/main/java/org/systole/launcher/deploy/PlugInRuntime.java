@@ -1,0 +1,29 @@
+package org.systole.launcher.deploy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+
+/**
+ * What activations and removals work with.
+ *
+ * @param context of the system bundle
+ * @param limit how long a bundle may take to start or to stop
+ * @param onProgress called on any thread when an activation or a removal has ended
+ */
+record PlugInRuntime(
+        BundleContext context, BundleIsolation isolation, ServiceGate gate, Duration limit, Runnable onProgress) {
+
+    /** Treats the bundles that are installed now as the platform. Does not register the hooks yet. */
+    static PlugInRuntime of(BundleContext context, Duration limit, Runnable onProgress) {
+        List<Bundle> platform = List.of(context.getBundles());
+        ServiceGate gate = new ServiceGate(
+                context,
+                platform.stream()
+                        .filter(bundle -> bundle.getSymbolicName().startsWith("org.systole."))
+                        .collect(Collectors.toSet()));
+        return new PlugInRuntime(context, new BundleIsolation(platform), gate, limit, onProgress);
+    }
+}

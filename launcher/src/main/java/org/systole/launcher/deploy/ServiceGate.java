@@ -1,0 +1,224 @@
+package org.systole.launcher.deploy;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceEvent;
+import org.osgi.framework.ServiceReference;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.framework.hooks.service.EventListenerHook;
+import org.osgi.framework.hooks.service.FindHook;
+import org.osgi.framework.hooks.service.ListenerHook.ListenerInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Service hooks that keep the activation code of plug-ins off the core's threads. The core sees a service of a guarded
+ * bundle only after the service was instantiated elsewhere. In the other direction, a guarded bundle learns of a new
+ * API service of the core on a separate thread. Thread-safe.
+ */
+final class ServiceGate implements EventListenerHook, FindHook {
+    private static final Logger log = LoggerFactory.getLogger(ServiceGate.class);
+
+    /** The only listener context that gets the event which this thread is delivering. */
+    private static final ThreadLocal<BundleContext> RECIPIENT = new ThreadLocal<>();
+
+    private final BundleContext context;
+    private final Set<Bundle> core;
+    private final Map<Bundle, Guarded> guarded = new ConcurrentHashMap<>();
+
+    private static final class Guarded {
+        final Set<ServiceReference<?>> visible = ConcurrentHashMap.newKeySet();
+        final Set<ServiceReference<?>> probing = ConcurrentHashMap.newKeySet();
+        /** The threads that run the bundle's code after its activation, with their start times. */
+        final Map<Thread, Long> tasks = new ConcurrentHashMap<>();
+
+        volatile boolean open;
+    }
+
+    /** @param core the bundles from which services are hidden */
+    ServiceGate(BundleContext context, Set<Bundle> core) {
+        this.context = context;
+        this.core = Set.copyOf(core);
+    }
+
+    void register() {
+        context.registerService(new String[] {EventListenerHook.class.getName(), FindHook.class.getName()}, this, null);
+    }
+
+    /** Hides all services that the bundle will register. */
+    void guard(Bundle bundle) {
+        guarded.put(bundle, new Guarded());
+    }
+
+    /** Shows the services that were checked; others are checked in the background, now and in future. */
+    void open(Installed plugIn, Collection<ServiceReference<?>> checked) {
+        Guarded state = guarded.get(plugIn.bundle());
+        state.probing.addAll(checked);
+        state.open = true;
+        checked.forEach(service -> show(state, service));
+        state.probing.removeAll(checked);
+        plugIn.references().forEach(service -> probe(state, service));
+    }
+
+    /** Shows no further services of the bundle. */
+    void close(Bundle bundle) {
+        Guarded state = guarded.get(bundle);
+        if (state != null) {
+            state.open = false;
+            state.tasks.keySet().forEach(Thread::interrupt);
+        }
+    }
+
+    /** Call this when the bundle is uninstalled. */
+    void forget(Bundle bundle) {
+        guarded.remove(bundle);
+    }
+
+    boolean isVisible(ServiceReference<?> service) {
+        Guarded state = stateOf(service);
+        return state == null || state.visible.contains(service);
+    }
+
+    /** Whether a component of an active bundle has been activating for longer than the limit. */
+    boolean hangs(Bundle bundle, Duration limit) {
+        Guarded state = guarded.get(bundle);
+        long now = System.nanoTime();
+        return state != null && state.tasks.values().stream().anyMatch(since -> now - since > limit.toNanos());
+    }
+
+    /** Unregisters the visible services of a bundle that does not stop; each may block, so each gets a thread. */
+    void withdraw(Installed plugIn) {
+        for (ServiceReference<?> service : plugIn.references()) {
+            if (isVisible(service)) {
+                inBackground(new Guarded(), "withdraw", registration(service)::unregister);
+            }
+        }
+    }
+
+    private Guarded stateOf(ServiceReference<?> service) {
+        Bundle owner = service.getBundle();
+        return owner == null ? null : guarded.get(owner);
+    }
+
+    @Override
+    public void find(
+            BundleContext finder, String name, String filter, boolean all, Collection<ServiceReference<?>> services) {
+        if (isCore(finder)) {
+            services.removeIf(service -> !isVisible(service));
+        }
+    }
+
+    @Override
+    public void event(ServiceEvent event, Map<BundleContext, Collection<ListenerInfo>> listeners) {
+        ServiceReference<?> service = event.getServiceReference();
+        BundleContext recipient = RECIPIENT.get();
+        if (recipient != null) {
+            RECIPIENT.remove(); // later events of this thread are caused by the recipient
+            listeners.keySet().retainAll(Set.of(recipient));
+            return;
+        }
+        Guarded state = stateOf(service);
+        if (state == null) {
+            Bundle owner = service.getBundle();
+            if (event.getType() == ServiceEvent.REGISTERED && owner != null && core.contains(owner)) {
+                listeners.entrySet().removeIf(entry -> deliverLater(service, entry.getKey(), entry.getValue()));
+            }
+        } else if (event.getType() == ServiceEvent.UNREGISTERING) {
+            state.visible.remove(service);
+        } else if (!state.visible.contains(service)) {
+            listeners.keySet().removeIf(this::isCore);
+            probe(state, service);
+        }
+    }
+
+    private boolean isCore(BundleContext other) {
+        return core.contains(bundleOf(other));
+    }
+
+    /** The system bundle stands for a bundle that has just stopped: it is neither core nor guarded. */
+    private Bundle bundleOf(BundleContext other) {
+        try {
+            return other.getBundle();
+        } catch (IllegalStateException stopped) {
+            return context.getBundle();
+        }
+    }
+
+    private boolean deliverLater(ServiceReference<?> service, BundleContext to, Collection<ListenerInfo> listeners) {
+        Guarded state = guarded.get(bundleOf(to));
+        boolean wanted = state != null
+                && state.open
+                && Installed.apiInterfaces(service).stream()
+                        .anyMatch(name -> listeners.stream().anyMatch(listener -> String.valueOf(listener.getFilter())
+                                .contains(name)));
+        if (wanted) {
+            inBackground(state, "bind", () -> {
+                RECIPIENT.set(to);
+                announce(service);
+            });
+        }
+        return wanted;
+    }
+
+    private void probe(Guarded state, ServiceReference<?> service) {
+        if (state.open && !state.visible.contains(service) && state.probing.add(service)) {
+            inBackground(state, "probe", () -> {
+                try {
+                    if (ServiceProbe.defect(context, service).isEmpty() && state.open) {
+                        show(state, service);
+                    }
+                } finally {
+                    state.probing.remove(service);
+                }
+            });
+        }
+    }
+
+    private static void show(Guarded state, ServiceReference<?> service) {
+        state.visible.add(service);
+        try {
+            announce(service);
+        } catch (IllegalStateException unregistered) {
+            state.visible.remove(service);
+        }
+    }
+
+    /** Causes a MODIFIED event. Service trackers and components bind a service that is new to them on that event. */
+    private static void announce(ServiceReference<?> service) {
+        registration(service).setProperties(service.getProperties());
+    }
+
+    /** OSGi has no API that repeats an event or unregisters another bundle's service, so this uses Felix's class. */
+    private static ServiceRegistration<?> registration(ServiceReference<?> service) {
+        try {
+            Method getter = service.getClass().getDeclaredMethod("getRegistration");
+            getter.setAccessible(true);
+            return (ServiceRegistration<?>) getter.invoke(service);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("this version of Felix has no ServiceReferenceImpl.getRegistration()", e);
+        }
+    }
+
+    private static void inBackground(Guarded state, String job, Runnable task) {
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        task.run();
+                    } catch (IllegalStateException e) {
+                        log.debug("A service was unregistered during its {}.", job, e);
+                    } finally {
+                        state.tasks.remove(Thread.currentThread());
+                    }
+                },
+                "systole-plugin-" + job);
+        thread.setDaemon(true);
+        state.tasks.put(thread, System.nanoTime());
+        thread.start();
+    }
+}
