@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -25,6 +27,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.controller.Event;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
+import org.systole.core.node.health.RecentReports.Report;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
@@ -42,6 +45,9 @@ public final class StatusExchange implements AutoCloseable {
     /** With the interval and the time for the log's answer, this stays within the watchdog's margin. */
     private static final Duration CONFIRM_WITHIN = Duration.ofMillis(800);
 
+    /** A node that lacks a member's report asks again this soon, so that a join does not degrade the status for long. */
+    private static final Duration RETRY_AFTER = Duration.ofMillis(400);
+
     private static final Logger log = LoggerFactory.getLogger(StatusExchange.class);
 
     private final Supplier<NodeSnapshot> now;
@@ -51,7 +57,7 @@ public final class StatusExchange implements AutoCloseable {
     private final Consumer<Event> controller;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-status"));
-    private final SortedMap<NodeId, List<String>> remoteProblems = new TreeMap<>();
+    private final RecentReports reports;
     private MemberProgress progress = new MemberProgress();
     private ReportAges ages = new ReportAges();
     private volatile CompletableFuture<?> lastAnswer = CompletableFuture.completedFuture(null);
@@ -71,6 +77,17 @@ public final class StatusExchange implements AutoCloseable {
             Supplier<List<String>> ownProblems,
             BiFunction<NodeId, byte[], CompletableFuture<byte[]>> ask,
             Consumer<Event> controller) {
+        this(now, appliedIndex, ownProblems, ask, controller, System::nanoTime);
+    }
+
+    StatusExchange(
+            Supplier<NodeSnapshot> now,
+            LongSupplier appliedIndex,
+            Supplier<List<String>> ownProblems,
+            BiFunction<NodeId, byte[], CompletableFuture<byte[]>> ask,
+            Consumer<Event> controller,
+            LongSupplier nanoTime) {
+        this.reports = new RecentReports(nanoTime);
         this.now = now;
         this.appliedIndex = appliedIndex;
         this.ownProblems = ownProblems;
@@ -90,6 +107,11 @@ public final class StatusExchange implements AutoCloseable {
     private void guardedRound() {
         try {
             timer.schedule(this::checkContact, CONFIRM_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+            if (lacksReports(now.get())) {
+                for (long retry = 1; retry < INTERVAL.dividedBy(RETRY_AFTER); retry++) {
+                    timer.schedule(this::retry, retry * RETRY_AFTER.toMillis(), TimeUnit.MILLISECONDS);
+                }
+            }
             round();
         } catch (RejectedExecutionException e) {
             log.debug("The status exchange is closed.");
@@ -105,11 +127,46 @@ public final class StatusExchange implements AutoCloseable {
         if (snapshot.leadership().self()) {
             checkMembers(snapshot).ifPresent(controller);
         } else {
-            snapshot.leadership()
-                    .leader()
-                    .filter(leader -> exchangesStatus(snapshot.state().node(leader)))
-                    .ifPresent(leader -> reportTo(leader, snapshot));
+            leaderToReportTo(snapshot).ifPresent(leader -> {
+                countUnanswered();
+                lastAnswer = reportTo(leader, snapshot);
+            });
         }
+    }
+
+    /** An additional exchange between two rounds. It does not count as a round, so its failure has no effect. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    void retry() {
+        NodeSnapshot snapshot = now.get();
+        if (!snapshot.leadership().self() && lacksReports(snapshot)) {
+            leaderToReportTo(snapshot).ifPresent(leader -> reportTo(leader, snapshot));
+        }
+    }
+
+    private static Optional<NodeId> leaderToReportTo(NodeSnapshot snapshot) {
+        return snapshot.leadership()
+                .leader()
+                .filter(leader -> exchangesStatus(snapshot.state().node(leader)));
+    }
+
+    private boolean lacksReports(NodeSnapshot snapshot) {
+        return !hasJoined(snapshot) || !withoutReport(snapshot).isEmpty();
+    }
+
+    /** The online members of which no recent report is known. Released versions neither send nor forward reports. */
+    private synchronized List<String> withoutReport(NodeSnapshot snapshot) {
+        Predicate<NodeId> released =
+                node -> !snapshot.state().node(node).agents().isEmpty()
+                        && !exchangesStatus(snapshot.state().node(node));
+        if (snapshot.leadership().leader().filter(released).isPresent()) {
+            return List.of();
+        }
+        Set<NodeId> reported = reports.all().keySet();
+        return snapshot.view().members().keySet().stream()
+                .filter(node -> !node.equals(snapshot.self()) && !reported.contains(node) && !released.test(node))
+                .filter(node -> snapshot.state().node(node).life() == Life.ONLINE)
+                .map(NodeId::value)
+                .toList();
     }
 
     /** Tells the controller of the members with which this round has not confirmed a contact. */
@@ -133,11 +190,11 @@ public final class StatusExchange implements AutoCloseable {
     private synchronized void follow(NodeSnapshot snapshot) {
         roundsWithoutStep = snapshot == previous ? roundsWithoutStep + 1 : 0;
         previous = snapshot;
+        reports.retain(snapshot.view().members().keySet());
         if (!snapshot.leadership().equals(leadership)) {
             leadership = snapshot.leadership();
             progress = new MemberProgress();
             ages = new ReportAges();
-            remoteProblems.clear();
             roundsWithoutAnswer = 0;
         }
     }
@@ -149,7 +206,6 @@ public final class StatusExchange implements AutoCloseable {
     private synchronized Optional<Event> checkMembers(NodeSnapshot snapshot) {
         SortedMap<NodeId, Incarnation> expected = new TreeMap<>(snapshot.view().members());
         expected.remove(snapshot.self());
-        remoteProblems.keySet().retainAll(expected.keySet());
         expected.keySet().removeIf(node -> !exchangesStatus(snapshot.state().node(node)));
         ages.nextRound(expected.keySet());
         SortedSet<NodeId> behind = progress.nextRound(expected);
@@ -158,19 +214,22 @@ public final class StatusExchange implements AutoCloseable {
         return news ? Optional.of(new Event.MembersBehind(behind)) : Optional.empty();
     }
 
-    private void reportTo(NodeId leader, NodeSnapshot snapshot) {
-        synchronized (this) {
-            roundsWithoutAnswer++;
-        }
-        StatusReport report = new StatusReport(appliedIndex.getAsLong(), problemsOfThisNode(snapshot));
-        lastAnswer = ask.apply(leader, report.encode())
+    private synchronized void countUnanswered() {
+        roundsWithoutAnswer++;
+    }
+
+    private CompletableFuture<Void> reportTo(NodeId leader, NodeSnapshot snapshot) {
+        StatusReport report =
+                new StatusReport(appliedIndex.getAsLong(), new TreeMap<>(Map.of(snapshot.self(), ownReport(snapshot))));
+        return ask.apply(leader, report.encode())
                 .thenAccept(answer -> answered(snapshot.leadership(), StatusReport.decode(answer)));
     }
 
-    private SortedMap<NodeId, List<String>> problemsOfThisNode(NodeSnapshot snapshot) {
-        List<String> all = Stream.concat(localProblems().stream(), snapshot.problems().stream())
-                .toList();
-        return new TreeMap<>(Map.of(snapshot.self(), all));
+    private Report ownReport(NodeSnapshot snapshot) {
+        return new Report(
+                Duration.ZERO,
+                Stream.concat(localProblems().stream(), snapshot.problems().stream())
+                        .toList());
     }
 
     private List<String> localProblems() {
@@ -184,9 +243,8 @@ public final class StatusExchange implements AutoCloseable {
     private synchronized void answered(Leadership asked, StatusReport answer) {
         if (asked.equals(leadership)) {
             roundsWithoutAnswer = 0;
-            remoteProblems.clear();
-            remoteProblems.putAll(answer.problems());
         }
+        answer.nodes().forEach(reports::add);
     }
 
     /** Takes a member's report and answers it. Refuses if this node does not lead, or cannot confirm the member. */
@@ -196,19 +254,20 @@ public final class StatusExchange implements AutoCloseable {
             return CompletableFuture.failedFuture(new IllegalStateException(snapshot.self() + " is not the leader"));
         }
         StatusReport report = StatusReport.decode(question);
-        SortedMap<NodeId, List<String>> all = problemsOfThisNode(snapshot);
+        SortedMap<NodeId, Report> all;
         long leaderIndex = appliedIndex.getAsLong();
         synchronized (this) {
             ages.reported(member);
             progress.reported(member, report.appliedIndex(), leaderIndex);
-            remoteProblems.put(member, report.problems().getOrDefault(member, List.of()));
-            all.putAll(remoteProblems);
+            Optional.ofNullable(report.nodes().get(member)).ifPresent(own -> reports.add(member, own));
+            all = reports.all();
         }
         if (snapshot.state().node(member).life() == Life.UNCLEAN || !hearsMajority(snapshot)) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException(snapshot.self() + " cannot confirm that " + member + " is a member"));
         }
         all.remove(member);
+        all.put(snapshot.self(), ownReport(snapshot));
         return CompletableFuture.completedFuture(new StatusReport(leaderIndex, all).encode());
     }
 
@@ -225,14 +284,11 @@ public final class StatusExchange implements AutoCloseable {
         }
         Map<String, List<String>> nodesByText = new LinkedHashMap<>();
         synchronized (this) {
-            if (!snapshot.leadership().equals(leadership)) {
-                return all;
-            }
-            if (roundsWithoutAnswer >= MemberProgress.MAX_ROUNDS) {
+            if (snapshot.leadership().equals(leadership) && roundsWithoutAnswer >= MemberProgress.MAX_ROUNDS) {
                 all.add("the coordinator " + leadership.leader().orElseThrow() + " does not respond to "
                         + snapshot.self() + ", so this status may be out of date");
             }
-            remoteProblems.forEach((node, texts) -> texts.stream()
+            reports.all().forEach((node, report) -> report.problems().stream()
                     .filter(text -> snapshot.view().members().containsKey(node))
                     .filter(text -> !all.contains(text) && !snapshot.problems().contains(text))
                     .forEach(text -> nodesByText
@@ -240,6 +296,14 @@ public final class StatusExchange implements AutoCloseable {
                             .add(node.value())));
         }
         nodesByText.forEach((text, nodes) -> all.add("reported by " + String.join(", ", nodes) + ": " + text));
+        // Any other problem already keeps the status from being healthy, and is more specific.
+        if (snapshot.quorate() && all.isEmpty() && snapshot.problems().isEmpty()) {
+            List<String> missing = withoutReport(snapshot);
+            if (!missing.isEmpty()) {
+                all.add(snapshot.self() + " has no recent status report of " + String.join(", ", missing)
+                        + ", so this status may be out of date");
+            }
+        }
         return all;
     }
 

@@ -1,6 +1,7 @@
 package org.systole.core.node.health;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -8,38 +9,57 @@ import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.core.node.health.RecentReports.Report;
 import org.systole.core.state.DiagnosticText;
 
 /**
  * What a member sends to the leader, and what the leader answers.
  *
  * @param appliedIndex the last log entry that the sender's controller has seen
- * @param problems by node: the sender's own, and in an answer also those of all members
+ * @param nodes the sender's own report, and in an answer also the recent reports of the other members
  */
-record StatusReport(long appliedIndex, SortedMap<NodeId, List<String>> problems) {
+record StatusReport(long appliedIndex, SortedMap<NodeId, Report> nodes) {
     private static final int MAX_PROBLEMS_PER_NODE = 20;
 
     byte[] encode() {
-        List<Element> lines = new ArrayList<>();
-        problems.forEach((node, texts) -> texts.stream()
-                .limit(MAX_PROBLEMS_PER_NODE)
-                .map(text -> Element.of("problem", "node", node.value(), "text", DiagnosticText.sanitize(text)))
-                .forEach(lines::add));
-        Element report =
-                Element.of("status", "applied", String.valueOf(appliedIndex)).withChildren(lines);
-        return Xml.compact(report).getBytes(StandardCharsets.UTF_8);
+        List<Element> children = new ArrayList<>();
+        nodes.forEach((node, report) -> children.add(Element.of(
+                        "node",
+                        "name",
+                        node.value(),
+                        "age-ms",
+                        String.valueOf(report.age().toMillis()))
+                .withChildren(truncate(node, report.problems()).stream()
+                        .map(text -> Element.of("problem", "text", DiagnosticText.sanitize(text)))
+                        .toList())));
+        Element status =
+                Element.of("status", "applied", String.valueOf(appliedIndex)).withChildren(children);
+        return Xml.compact(status).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static List<String> truncate(NodeId node, List<String> problems) {
+        if (problems.size() <= MAX_PROBLEMS_PER_NODE) {
+            return problems;
+        }
+        List<String> kept = new ArrayList<>(problems.subList(0, MAX_PROBLEMS_PER_NODE - 1));
+        kept.add((problems.size() - kept.size()) + " more problems; run 'systole status' on " + node);
+        return kept;
     }
 
     static StatusReport decode(byte[] bytes) {
         try {
-            Element report = Xml.parse("status report", new String(bytes, StandardCharsets.UTF_8));
-            SortedMap<NodeId, List<String>> problems = new TreeMap<>();
-            report.children("problem").forEach(line -> problems.computeIfAbsent(
-                            new NodeId(line.attribute("node", "")), node -> new ArrayList<>())
-                    .add(line.attribute("text", "")));
-            return new StatusReport(Long.parseLong(report.attribute("applied", "0")), problems);
+            Element status = Xml.parse("status report", new String(bytes, StandardCharsets.UTF_8));
+            SortedMap<NodeId, Report> nodes = new TreeMap<>();
+            status.children("node").forEach(node -> nodes.put(new NodeId(node.attribute("name", "")), report(node)));
+            return new StatusReport(Long.parseLong(status.attribute("applied", "0")), nodes);
         } catch (Xml.Malformed e) {
             throw new IllegalArgumentException("unreadable message: " + e.getMessage(), e);
         }
+    }
+
+    private static Report report(Element node) {
+        return new Report(
+                Duration.ofMillis(Long.parseLong(node.attribute("age-ms", "0"))),
+                node.children("problem").map(line -> line.attribute("text", "")).toList());
     }
 }

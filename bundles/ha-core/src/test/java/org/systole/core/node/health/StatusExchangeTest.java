@@ -38,6 +38,9 @@ class StatusExchangeTest {
     private final Node second = nodes.get(1);
     private final Node third = nodes.get(2);
     private ClusterState state = ClusterState.empty();
+    private Node elected = leader;
+    private long term = 1;
+    private long nanos;
 
     private final class Node {
         private final NodeId name;
@@ -49,7 +52,8 @@ class StatusExchangeTest {
 
         Node(NodeId name) {
             this.name = name;
-            this.exchange = new StatusExchange(this::snapshot, () -> 9, () -> problems, this::ask, events::add);
+            this.exchange =
+                    new StatusExchange(this::snapshot, () -> 9, () -> problems, this::ask, events::add, () -> nanos);
         }
 
         private CompletableFuture<byte[]> ask(NodeId to, byte[] report) {
@@ -63,7 +67,7 @@ class StatusExchangeTest {
             SortedMap<NodeId, Incarnation> members = new TreeMap<>();
             NAMES.forEach(member -> members.put(member, LIFE));
             members.put(name, incarnation);
-            Leadership leadership = new Leadership(1, Optional.of(leader.name), name.equals(leader.name));
+            Leadership leadership = new Leadership(term, Optional.of(elected.name), name.equals(elected.name));
             return new NodeSnapshot(
                     name,
                     state,
@@ -96,8 +100,14 @@ class StatusExchangeTest {
 
     private void rounds(int count) {
         for (int round = 0; round < count; round++) {
+            nanos += StatusExchange.INTERVAL.toNanos();
             nodes.forEach(node -> node.exchange.round());
         }
+    }
+
+    private void elect(Node node) {
+        elected = node;
+        term++;
     }
 
     @AfterEach
@@ -155,6 +165,8 @@ class StatusExchangeTest {
         rounds(2 * MemberProgress.MAX_ROUNDS);
 
         assertThat(events).isEmpty();
+        assertThat(leader.shown()).isEmpty();
+        assertThat(third.shown()).isEmpty();
     }
 
     @Test
@@ -176,7 +188,80 @@ class StatusExchangeTest {
         assertThat(second.shown()).singleElement().asString().startsWith("n2 has not joined the cluster yet");
         state = Applier.apply(state, new Position(1, 1), new Entry.Joined(1, second.name, second.incarnation, 100))
                 .state();
+        rounds(2);
         assertThat(second.shown()).isEmpty();
+    }
+
+    @Test
+    void noNodeIsHealthyBeforeEveryMemberHasReported() {
+        form(Map.of());
+        assertThat(leader.shown()).singleElement().asString().startsWith("n1 has no recent status report of n2, n3");
+        third.connected = false;
+
+        rounds(2);
+
+        assertThat(nodes).allSatisfy(node -> assertThat(node.shown()).hasSize(1));
+        assertThat(second.shown().get(0)).startsWith("n2 has no recent status report of n3");
+        third.connected = true;
+        rounds(2);
+        assertThat(nodes).allMatch(node -> node.shown().isEmpty());
+    }
+
+    @Test
+    void retriesFetchMissingReportsBetweenRounds() {
+        form(Map.of());
+        second.connected = false;
+        for (int attempt = 0; attempt < 2 * MemberProgress.MAX_ROUNDS; attempt++) {
+            second.exchange.retry();
+        }
+        assertThat(doubtsOf(second)).isEmpty();
+        assertThat(second.shown()).singleElement().asString().contains("no recent status report of n1, n3");
+
+        second.connected = true;
+        third.exchange.retry();
+        second.exchange.retry();
+        third.exchange.retry();
+
+        assertThat(nodes).allMatch(node -> node.shown().isEmpty());
+    }
+
+    @Test
+    void anElectionNeitherHidesAProblemNorCausesOne() {
+        form(Map.of());
+        third.problems.add("disk full");
+        rounds(2);
+
+        elect(second);
+
+        for (int round = 0; round < 3; round++) {
+            assertThat(leader.shown()).containsExactly("reported by n3: disk full");
+            assertThat(second.shown()).containsExactly("reported by n3: disk full");
+            rounds(1);
+        }
+    }
+
+    @Test
+    void aNodeThatWasPausedDoesNotTrustItsOldReports() {
+        form(Map.of());
+        rounds(2);
+
+        nanos += RecentReports.MAX_AGE.toNanos();
+
+        assertThat(second.shown()).singleElement().asString().contains("no recent status report of n1, n3");
+    }
+
+    @Test
+    void repeatedElectionsDoNotHideASilentMember() {
+        form(Map.of());
+        rounds(2);
+        third.connected = false;
+
+        for (int round = 0; round < MemberProgress.MAX_ROUNDS; round++) {
+            elect(nodes.get(round % 2));
+            rounds(1);
+        }
+
+        assertThat(nodes).allSatisfy(node -> assertThat(node.shown()).hasSize(1));
     }
 
     private List<Event> doubtsOf(Node node) {

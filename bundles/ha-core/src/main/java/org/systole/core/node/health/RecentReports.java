@@ -1,0 +1,52 @@
+package org.systole.core.node.health;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.systole.api.model.NodeId;
+
+/**
+ * The latest report of each member, received directly or through the leader. A report stays valid across elections and
+ * expires by its age alone, so an election neither hides a problem nor renews old evidence. Not thread-safe.
+ */
+final class RecentReports {
+    static final Duration MAX_AGE = Duration.ofSeconds(10);
+
+    /** The problems that a member had {@code age} ago. */
+    record Report(Duration age, List<String> problems) {}
+
+    private record Stored(long createdNanos, List<String> problems) {}
+
+    private final SortedMap<NodeId, Stored> reports = new TreeMap<>();
+    private final LongSupplier nanoTime;
+
+    RecentReports(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /** Drops the reports of all other nodes, so that a node that returns has to report again. */
+    void retain(Set<NodeId> members) {
+        reports.keySet().retainAll(members);
+    }
+
+    /** Stores the report, unless a more recent one of this member is known. */
+    void add(NodeId member, Report report) {
+        reports.merge(
+                member,
+                new Stored(nanoTime.getAsLong() - report.age().toNanos(), report.problems()),
+                (known, received) -> received.createdNanos() - known.createdNanos() >= 0 ? received : known);
+    }
+
+    /** The reports that have not expired, with their current age. */
+    SortedMap<NodeId, Report> all() {
+        long now = nanoTime.getAsLong();
+        SortedMap<NodeId, Report> valid = new TreeMap<>();
+        reports.forEach((node, stored) ->
+                valid.put(node, new Report(Duration.ofNanos(now - stored.createdNanos()), stored.problems())));
+        valid.values().removeIf(report -> report.age().compareTo(MAX_AGE) >= 0);
+        return valid;
+    }
+}

@@ -1,0 +1,41 @@
+package org.systole.core.node.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
+import org.systole.core.node.health.RecentReports.Report;
+
+class StatusReportTest {
+    private static final NodeId NODE = new NodeId("n2");
+
+    private static StatusReport of(Report report) {
+        return new StatusReport(7, new TreeMap<>(Map.of(NODE, report)));
+    }
+
+    @Test
+    void aNodeWithoutProblemsIsListedWithItsAge() {
+        StatusReport sent = of(new Report(Duration.ofSeconds(3), List.of()));
+
+        assertThat(StatusReport.decode(sent.encode())).isEqualTo(sent);
+    }
+
+    @Test
+    void omittedProblemsAreCountedAndTheCountSurvivesForwarding() {
+        List<String> problems =
+                IntStream.rangeClosed(1, 30).mapToObj(n -> "problem " + n).toList();
+
+        StatusReport received =
+                StatusReport.decode(of(new Report(Duration.ZERO, problems)).encode());
+
+        assertThat(received.nodes().get(NODE).problems())
+                .hasSize(20)
+                .endsWith("problem 19", "11 more problems; run 'systole status' on n2");
+        assertThat(StatusReport.decode(received.encode())).isEqualTo(received);
+    }
+}
