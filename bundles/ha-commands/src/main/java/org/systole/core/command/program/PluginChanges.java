@@ -95,7 +95,7 @@ final class PluginChanges {
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,
                     plugin.name() + " is not installed cluster-wide. To remove a local plug-in, delete its file from"
-                            + " deploy/ on each node.");
+                            + " deploy/ on each node. A plug-in that is shipped with Systole cannot be removed.");
         }
         List<String> dependents = plugin.dependents().all();
         session.println(
