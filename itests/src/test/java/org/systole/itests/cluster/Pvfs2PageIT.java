@@ -63,7 +63,7 @@ class Pvfs2PageIT {
             Pvfs2PageIT::awaitAllServers);
 
     /** Questions whose answer takes a while to become what the page says. */
-    private static final Pattern ASKED_AGAIN = Pattern.compile("crm_mon|pvfs2-check-server");
+    private static final Pattern ASKED_AGAIN = Pattern.compile("crm_mon|pvfs2-check-server|systole status");
 
     private final StringBuilder protocol = new StringBuilder();
 
