@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.systole.itests.browser.Browser;
 
 /**
@@ -173,15 +174,21 @@ final class OtherScreens {
     }
 
     void aTestMessageIsDelivered() throws IOException, InterruptedException {
-        cluster.ask(
-                "node1",
-                "printf '#!/bin/sh\\ncat >> /var/tmp/told\\n' > /etc/systole/tell; chmod 755 /etc/systole/tell");
+        // The coordinator delivers, and it can be any node.
+        List<String> nodes = cluster.bed().nodes();
+        nodes.forEach(node -> cluster.ask(
+                node,
+                "printf '#!/bin/sh\\ncat >> /var/tmp/told\\n' > /etc/systole/tell; chmod 755 /etc/systole/tell;"
+                        + " touch /var/tmp/told"));
         cluster.configure(
                 "alerts",
                 "<alert id='tell' path='command'><instance_attributes id='t'>"
                         + "<nvpair id='t-p' name='program' value='/etc/systole/tell'/></instance_attributes></alert>");
         press("test-message", "would be notified");
-        assertThat(cluster.ask("node1", "cat /var/tmp/told")).containsOnlyOnce("This is a test message");
+        assertThat(nodes.stream()
+                        .map(node -> cluster.ask(node, "cat /var/tmp/told"))
+                        .collect(Collectors.joining()))
+                .containsOnlyOnce("This is a test message");
         close();
     }
 
