@@ -45,7 +45,7 @@ public final class StatusExchange implements AutoCloseable {
     /** With the interval and the time for the log's answer, this stays within the watchdog's margin. */
     private static final Duration CONFIRM_WITHIN = Duration.ofMillis(800);
 
-    /** A node that lacks a member's report asks again this soon, so that a join does not degrade the status for long. */
+    /** A node that lacks a report asks again this soon, so that a join degrades the status only briefly. */
     private static final Duration RETRY_AFTER = Duration.ofMillis(400);
 
     private static final Logger log = LoggerFactory.getLogger(StatusExchange.class);
