@@ -2,11 +2,13 @@ package org.systole.core.node.health;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.systole.api.model.NodeId;
+import org.systole.core.model.Incarnation;
 
 /**
  * The latest report of each member, received directly or through the leader. A report stays valid across elections and
@@ -16,9 +18,13 @@ final class RecentReports {
     static final Duration MAX_AGE = Duration.ofSeconds(10);
 
     /** The problems that a member had {@code age} ago. */
-    record Report(Duration age, List<String> problems) {}
+    record Report(Duration age, List<String> problems) {
+        Report olderBy(Duration delay) {
+            return new Report(age.plus(delay), problems);
+        }
+    }
 
-    private record Stored(long createdNanos, List<String> problems) {}
+    private record Stored(Incarnation incarnation, long createdNanos, List<String> problems) {}
 
     private final SortedMap<NodeId, Stored> reports = new TreeMap<>();
     private final LongSupplier nanoTime;
@@ -33,19 +39,20 @@ final class RecentReports {
     }
 
     /** Stores the report, unless a more recent one of this member is known. */
-    void add(NodeId member, Report report) {
+    void add(NodeId member, Incarnation incarnation, Report report) {
         reports.merge(
                 member,
-                new Stored(nanoTime.getAsLong() - report.age().toNanos(), report.problems()),
+                new Stored(incarnation, nanoTime.getAsLong() - report.age().toNanos(), report.problems()),
                 (known, received) -> received.createdNanos() - known.createdNanos() >= 0 ? received : known);
     }
 
-    /** The reports that have not expired, with their current age. */
-    SortedMap<NodeId, Report> all() {
+    /** The reports of these incarnations that have not expired, with their current age. */
+    SortedMap<NodeId, Report> all(Map<NodeId, Incarnation> members) {
         long now = nanoTime.getAsLong();
         SortedMap<NodeId, Report> valid = new TreeMap<>();
         reports.forEach((node, stored) ->
                 valid.put(node, new Report(Duration.ofNanos(now - stored.createdNanos()), stored.problems())));
+        valid.keySet().removeIf(node -> !reports.get(node).incarnation().equals(members.get(node)));
         valid.values().removeIf(report -> report.age().compareTo(MAX_AGE) >= 0);
         return valid;
     }

@@ -58,6 +58,8 @@ public final class StatusExchange implements AutoCloseable {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-status"));
     private final RecentReports reports;
+    private final ReplicationLag lag = new ReplicationLag();
+    private final LongSupplier nanoTime;
     private MemberProgress progress = new MemberProgress();
     private ReportAges ages = new ReportAges();
     private volatile CompletableFuture<?> lastAnswer = CompletableFuture.completedFuture(null);
@@ -88,6 +90,7 @@ public final class StatusExchange implements AutoCloseable {
             Consumer<Event> controller,
             LongSupplier nanoTime) {
         this.reports = new RecentReports(nanoTime);
+        this.nanoTime = nanoTime;
         this.now = now;
         this.appliedIndex = appliedIndex;
         this.ownProblems = ownProblems;
@@ -161,7 +164,7 @@ public final class StatusExchange implements AutoCloseable {
         if (snapshot.leadership().leader().filter(released).isPresent()) {
             return List.of();
         }
-        Set<NodeId> reported = reports.all().keySet();
+        Set<NodeId> reported = reports.all(snapshot.view().members()).keySet();
         return snapshot.view().members().keySet().stream()
                 .filter(node -> !node.equals(snapshot.self()) && !reported.contains(node) && !released.test(node))
                 .filter(node -> snapshot.state().node(node).life() == Life.ONLINE)
@@ -221,30 +224,48 @@ public final class StatusExchange implements AutoCloseable {
     private CompletableFuture<Void> reportTo(NodeId leader, NodeSnapshot snapshot) {
         StatusReport report =
                 new StatusReport(appliedIndex.getAsLong(), new TreeMap<>(Map.of(snapshot.self(), ownReport(snapshot))));
+        long askedNanos = nanoTime.getAsLong();
         return ask.apply(leader, report.encode())
-                .thenAccept(answer -> answered(snapshot.leadership(), StatusReport.decode(answer)));
+                .thenAccept(answer -> answered(snapshot, askedNanos, StatusReport.decode(answer)));
     }
 
     private Report ownReport(NodeSnapshot snapshot) {
         return new Report(
                 Duration.ZERO,
-                Stream.concat(localProblems().stream(), snapshot.problems().stream())
+                Stream.concat(localProblems(snapshot).stream(), snapshot.problems().stream())
                         .toList());
     }
 
-    private List<String> localProblems() {
+    private List<String> localProblems(NodeSnapshot snapshot) {
         List<String> all = new ArrayList<>(ownProblems.get());
         if (roundsWithoutStep >= MemberProgress.MAX_ROUNDS) {
             all.add("the controller has been blocked for several seconds, so this node does nothing");
+        } else if (snapshot.quorate() && !snapshot.leadership().self() && isLagging()) {
+            all.add(snapshot.self() + " is more than " + ReplicationLag.LIMIT.toSeconds()
+                    + " s behind the coordinator in applying the Raft log; check its CPU load, disk and network");
         }
         return all;
     }
 
-    private synchronized void answered(Leadership asked, StatusReport answer) {
-        if (asked.equals(leadership)) {
+    private synchronized boolean isLagging() {
+        return lag.exceedsLimit(appliedIndex.getAsLong(), nanoTime.getAsLong());
+    }
+
+    private synchronized void answered(NodeSnapshot asked, long askedNanos, StatusReport answer) {
+        if (asked.leadership().equals(leadership)) {
             roundsWithoutAnswer = 0;
+            lag.leaderApplied(answer.appliedIndex(), nanoTime.getAsLong());
         }
-        answer.nodes().forEach(reports::add);
+        // The answer can have been on its way for the whole round trip, for example while this node was paused.
+        Duration roundTrip = Duration.ofNanos(nanoTime.getAsLong() - askedNanos);
+        answer.nodes().forEach((node, report) -> store(asked, node, report.olderBy(roundTrip)));
+    }
+
+    private synchronized void store(NodeSnapshot snapshot, NodeId node, Report report) {
+        Incarnation incarnation = snapshot.view().members().get(node);
+        if (incarnation != null) {
+            reports.add(node, incarnation, report);
+        }
     }
 
     /** Takes a member's report and answers it. Refuses if this node does not lead, or cannot confirm the member. */
@@ -259,8 +280,8 @@ public final class StatusExchange implements AutoCloseable {
         synchronized (this) {
             ages.reported(member);
             progress.reported(member, report.appliedIndex(), leaderIndex);
-            Optional.ofNullable(report.nodes().get(member)).ifPresent(own -> reports.add(member, own));
-            all = reports.all();
+            Optional.ofNullable(report.nodes().get(member)).ifPresent(own -> store(snapshot, member, own));
+            all = reports.all(snapshot.view().members());
         }
         if (snapshot.state().node(member).life() == Life.UNCLEAN || !hearsMajority(snapshot)) {
             return CompletableFuture.failedFuture(
@@ -278,7 +299,7 @@ public final class StatusExchange implements AutoCloseable {
 
     /** This node's own problems, followed by those of other nodes that it does not have itself. */
     public List<String> problems(NodeSnapshot snapshot) {
-        List<String> all = localProblems();
+        List<String> all = localProblems(snapshot);
         if (snapshot.quorate() && !hasJoined(snapshot)) {
             all.add(snapshot.self() + " has not joined the cluster yet, so this status may be out of date");
         }
@@ -288,8 +309,7 @@ public final class StatusExchange implements AutoCloseable {
                 all.add("the coordinator " + leadership.leader().orElseThrow() + " does not respond to "
                         + snapshot.self() + ", so this status may be out of date");
             }
-            reports.all().forEach((node, report) -> report.problems().stream()
-                    .filter(text -> snapshot.view().members().containsKey(node))
+            reports.all(snapshot.view().members()).forEach((node, report) -> report.problems().stream()
                     .filter(text -> !all.contains(text) && !snapshot.problems().contains(text))
                     .forEach(text -> nodesByText
                             .computeIfAbsent(text, key -> new ArrayList<>())

@@ -49,15 +49,22 @@ class StatusExchangeTest {
         private Incarnation incarnation = LIFE;
         private boolean connected = true;
         private NodeSnapshot frozen;
+        private long applied = 9;
+        private CompletableFuture<Void> delivery = CompletableFuture.completedFuture(null);
 
         Node(NodeId name) {
             this.name = name;
-            this.exchange =
-                    new StatusExchange(this::snapshot, () -> 9, () -> problems, this::ask, events::add, () -> nanos);
+            this.exchange = new StatusExchange(
+                    this::snapshot, () -> applied, () -> problems, this::ask, events::add, () -> nanos);
         }
 
         private CompletableFuture<byte[]> ask(NodeId to, byte[] report) {
-            return connected ? nodes.get(NAMES.indexOf(to)).exchange.answer(name, report) : new CompletableFuture<>();
+            return connected
+                    ? nodes.get(NAMES.indexOf(to))
+                            .exchange
+                            .answer(name, report)
+                            .thenCombine(delivery, (answer, unused) -> answer)
+                    : new CompletableFuture<>();
         }
 
         private NodeSnapshot snapshot() {
@@ -65,8 +72,7 @@ class StatusExchangeTest {
                 return frozen;
             }
             SortedMap<NodeId, Incarnation> members = new TreeMap<>();
-            NAMES.forEach(member -> members.put(member, LIFE));
-            members.put(name, incarnation);
+            nodes.forEach(member -> members.put(member.name, member.incarnation));
             Leadership leadership = new Leadership(term, Optional.of(elected.name), name.equals(elected.name));
             return new NodeSnapshot(
                     name,
@@ -262,6 +268,72 @@ class StatusExchangeTest {
         }
 
         assertThat(nodes).allSatisfy(node -> assertThat(node.shown()).hasSize(1));
+    }
+
+    @Test
+    void anAnswerThatWaitedDuringAPauseIsNoFreshEvidence() {
+        form(Map.of());
+        rounds(2);
+        second.delivery = new CompletableFuture<>();
+        rounds(1);
+
+        nanos += RecentReports.MAX_AGE.toNanos();
+        second.delivery.complete(null);
+
+        assertThat(second.shown()).singleElement().asString().contains("no recent status report of n1, n3");
+    }
+
+    @Test
+    void aMemberThatAdvancesButStaysFarBehindIsAProblemOnEveryNode() {
+        form(Map.of());
+        leader.applied = 1000;
+        second.applied = 1000;
+
+        for (int round = 0; round < MemberProgress.MAX_ROUNDS + 2; round++) {
+            third.applied++;
+            rounds(1);
+        }
+
+        assertThat(nodes)
+                .allSatisfy(node ->
+                        assertThat(node.shown()).singleElement().asString().contains("n3 is more than 10 s behind"));
+        assertThat(events).as("a slow member is not lost").isEmpty();
+        third.applied = 1000;
+        rounds(2);
+        assertThat(nodes).allMatch(node -> node.shown().isEmpty());
+    }
+
+    @Test
+    void repeatedElectionsDoNotHideAMemberThatDoesNotFollowTheLog() {
+        form(Map.of());
+        leader.applied = 1000;
+        second.applied = 1000;
+
+        for (int round = 0; round < MemberProgress.MAX_ROUNDS + 3; round++) {
+            elect(nodes.get(round % 2));
+            rounds(1);
+        }
+
+        assertThat(nodes)
+                .allSatisfy(node ->
+                        assertThat(node.shown()).singleElement().asString().contains("n3 is more than 10 s behind"));
+    }
+
+    @Test
+    void aReportOfAnEarlierIncarnationIsNoEvidence() {
+        form(Map.of());
+        rounds(2);
+
+        third.connected = false;
+        third.incarnation = new Incarnation("uuid", "boot", 2);
+
+        for (int round = 0; round < 2; round++) {
+            assertThat(List.of(leader, second)).allSatisfy(node -> assertThat(node.shown())
+                    .singleElement()
+                    .asString()
+                    .contains("no recent status report of n3"));
+            rounds(1);
+        }
     }
 
     private List<Event> doubtsOf(Node node) {
