@@ -5,12 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jgroups.Address;
-import org.jgroups.BytesMessage;
 import org.jgroups.Message;
-import org.jgroups.ObjectMessage;
 import org.jgroups.View;
 import org.jgroups.protocols.raft.AppendEntriesRequest;
-import org.jgroups.protocols.raft.InstallSnapshotRequest;
 import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.protocols.raft.RaftHeader;
 import org.jgroups.protocols.raft.Role;
@@ -77,7 +74,7 @@ final class GuardedRaft extends OneAtATimeRaft {
         this.store = store;
         this.machine = machine;
         this.events = events;
-        this.shipping = new Shipping(store, new Sending());
+        this.shipping = new Shipping(store, new FollowerSender(this));
         this.admissions = new Admissions(self, store, machine, name -> members().contains(name));
         this.voters = new Voters(nodes.stream().map(NodeId::value).toList(), store, machine);
         setId(RAFT_ID);
@@ -309,34 +306,6 @@ final class GuardedRaft extends OneAtATimeRaft {
         });
     }
 
-    /** What is sent to one follower. */
-    private final class Sending implements Shipping.Wire {
-        @Override
-        public void entries(Address to, long first, long last) {
-            resend(to, first, last);
-        }
-
-        @Override
-        public void snapshot(Address to, SnapshotFile.Snapshot snapshot) {
-            Position position = snapshot.position();
-            LOG.info(
-                    "{} is sending {} the snapshot at {} ({} bytes)",
-                    self,
-                    MemberAddress.nameOf(to),
-                    position,
-                    snapshot.data().length);
-            send(new BytesMessage(to, snapshot.data())
-                    .putHeader(
-                            id,
-                            new InstallSnapshotRequest(currentTerm(), local_addr, position.index(), position.term())));
-        }
-
-        @Override
-        public void committed(Address to) {
-            send(new ObjectMessage(to, null).putHeader(id, request(0, 0, currentTerm())));
-        }
-    }
-
     /** Whether the last message left something out that is to follow on its answer. */
     boolean wasClipped(Address member) {
         return shipping.wasClipped(member);
@@ -347,9 +316,12 @@ final class GuardedRaft extends OneAtATimeRaft {
         return new AppendEntriesRequest(local_addr, currentTerm(), previous, previousTerm, term, commit_index);
     }
 
-    /** A message that cannot be sent is lost like any other: it will be sent again. */
+    /**
+     * A message that cannot be sent is lost like any other: it will be sent again. It bypasses flow control, which
+     * would wait for the slowest member while the engine's lock is held.
+     */
     void send(Message message) {
-        send(this, message);
+        send(this, message.setFlag(Message.Flag.NO_FC));
     }
 
     /** The same for another protocol of the stack. */

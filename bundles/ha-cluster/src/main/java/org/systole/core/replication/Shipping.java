@@ -19,15 +19,27 @@ final class Shipping {
 
     private static final int MOST_DOUBLINGS = 5;
     private static final long SNAPSHOT_AFTER_NANOS = 2_000_000_000L;
-    private static final long MOST_BYTES = 1 << 20;
+
+    /** Small enough that a slow follower has received a batch before it requests parts of it again. */
+    private static final long MOST_BYTES = 128_000;
+
+    /** From this size on, a needless repetition costs more than a late one. */
+    private static final long BULK_BYTES = 32_000;
+
+    /** The time that a follower gets to store and apply a bulk transfer after it has arrived. */
+    private static final long BULK_APPLY_NANOS = 2_000_000_000L;
 
     private final LogStore store;
     private final Wire wire;
     private final Map<Address, Sent> sent = new HashMap<>();
     private final Set<Address> clipped = new HashSet<>();
+    private final Map<Address, BulkTransfer> transfers = new HashMap<>();
 
     /** @param again how often the same was sent before */
     private record Sent(long next, long nanos, int again) {}
+
+    /** The entries that a large message covers, and when it was last known to be in transit. */
+    private record BulkTransfer(long first, long last, long nanos) {}
 
     /** Sends one thing. */
     interface Wire {
@@ -37,6 +49,9 @@ final class Shipping {
         void snapshot(Address to, SnapshotFile.Snapshot snapshot);
 
         void committed(Address to);
+
+        /** Whether the transport is still delivering something that was sent to this member. */
+        boolean isInTransit(Address to);
     }
 
     Shipping(LogStore store, Wire wire) {
@@ -47,6 +62,7 @@ final class Shipping {
     void retainAll(Collection<Address> members) {
         sent.keySet().retainAll(members);
         clipped.retainAll(members);
+        transfers.keySet().retainAll(members);
     }
 
     /** As {@link #send}, but no entries to a member that gets on: new ones went to all, and are on their way to it. */
@@ -66,6 +82,9 @@ final class Shipping {
      * @param now nanoseconds that only grow
      */
     void send(Address member, CommitTable.Entry known, long committed, long now) {
+        if (awaitsBulkTransfer(member, known, now)) {
+            return;
+        }
         Sent before = sent.get(member);
         long pause = known.nextIndex() < store.first() ? SNAPSHOT_AFTER_NANOS : RESEND_AFTER_NANOS;
         boolean same = before != null && before.next == known.nextIndex();
@@ -75,24 +94,44 @@ final class Shipping {
         sent.put(member, new Sent(known.nextIndex(), now, same ? Math.min(MOST_DOUBLINGS, before.again + 1) : 0));
         long last = store.last();
         if (known.nextIndex() < store.first()) {
-            wire.snapshot(member, store.snapshot().orElseThrow());
+            SnapshotFile.Snapshot snapshot = store.snapshot().orElseThrow();
+            transfers.put(member, new BulkTransfer(0, snapshot.position().index(), now));
+            wire.snapshot(member, snapshot);
         } else if (last >= known.nextIndex()) {
-            entries(member, known.nextIndex(), known.sendSingleMessage() ? known.nextIndex() : last);
+            entries(member, known.nextIndex(), known.sendSingleMessage() ? known.nextIndex() : last, now);
         } else if (last > known.matchIndex() && last >= store.first()) {
-            wire.entries(member, last, last);
+            entries(member, last, last, now);
         } else if (committed > known.commitIndex()) {
             wire.committed(member);
         }
     }
 
-    /** Sends at most a megabyte at once; the answer brings the rest. */
-    void entries(Address member, long from, long to) {
-        long bytes = 0;
+    /** Whether the member may still be receiving or applying a bulk transfer that it has not answered. */
+    private boolean awaitsBulkTransfer(Address member, CommitTable.Entry known, long now) {
+        BulkTransfer transfer = transfers.get(member);
+        if (transfer != null && transfer.first <= known.nextIndex() && known.matchIndex() < transfer.last) {
+            if (wire.isInTransit(member)) {
+                transfers.put(member, new BulkTransfer(transfer.first, transfer.last, now));
+                return true;
+            }
+            if (now - transfer.nanos < BULK_APPLY_NANOS) {
+                return true;
+            }
+        }
+        transfers.remove(member);
+        return false;
+    }
+
+    /** Sends one batch; the answer brings the rest. */
+    private void entries(Address member, long from, long to, long now) {
+        long bytes = store.get(from).body().length;
         long until = from;
         while (until < to && bytes < MOST_BYTES) {
-            LogStore.Entry entry = store.get(until);
-            bytes += entry == null ? 0 : entry.body().length;
             until++;
+            bytes += store.get(until).body().length;
+        }
+        if (bytes >= BULK_BYTES) {
+            transfers.put(member, new BulkTransfer(from, until, now));
         }
         if (until < to) {
             clipped.add(member);

@@ -13,6 +13,7 @@ import org.jgroups.raft.util.CommitTable;
 import org.jgroups.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.core.model.Position;
 
 class ShippingTest {
     private static final Address FOLLOWER = new UUID(1, 2);
@@ -22,6 +23,7 @@ class ShippingTest {
 
     private final List<Long> sent = new ArrayList<>();
     private long millis;
+    private long inTransitUntil;
 
     /** What a follower without an answer is sent, each 50 ms a chance to. */
     private void ship(LogStore store, CommitTable.Entry known, long until) {
@@ -39,17 +41,24 @@ class ShippingTest {
             }
 
             @Override
-            public void snapshot(Address to, SnapshotFile.Snapshot snapshot) {}
+            public void snapshot(Address to, SnapshotFile.Snapshot snapshot) {
+                sent.add(millis);
+            }
 
             @Override
             public void committed(Address to) {}
+
+            @Override
+            public boolean isInTransit(Address to) {
+                return millis <= inTransitUntil;
+            }
         });
     }
 
     @Test
     void aFollowerThatIsTooBusyToAnswerIsNotBuriedUnderTheSameEntries() throws IOException {
         try (LogStore store = LogStore.open(directory, FileOperations.REAL, LogStore.Limits.NORMAL)) {
-            store.append(1, List.of(new LogStore.Entry(1, new byte[500_000])));
+            store.append(1, List.of(new LogStore.Entry(1, new byte[5_000])));
             ship(store, new CommitTable.Entry(1), 60_000);
         }
         assertThat(sent).startsWith(0L, 150L, 450L).hasSizeBetween(10, 20);
@@ -70,5 +79,44 @@ class ShippingTest {
             }
         }
         assertThat(sent).containsExactly(1200L);
+    }
+
+    @Test
+    void aLargeBatchIsRepeatedOnlyAfterItHasArrivedAndCouldBeApplied() throws IOException {
+        inTransitUntil = 20_000;
+        try (LogStore store = LogStore.open(directory, FileOperations.REAL, LogStore.Limits.NORMAL)) {
+            store.append(1, List.of(new LogStore.Entry(1, new byte[500_000])));
+            ship(store, new CommitTable.Entry(1), 23_000);
+        }
+        assertThat(sent).containsExactly(0L, 22_000L);
+    }
+
+    @Test
+    void aSnapshotIsNotRepeatedWhileItIsInTransit() throws IOException {
+        inTransitUntil = 20_000;
+        try (LogStore store = LogStore.open(directory, FileOperations.REAL, LogStore.Limits.NORMAL)) {
+            store.installSnapshot(new SnapshotFile.Snapshot(new Position(1, 9), new byte[500_000]));
+            ship(store, new CommitTable.Entry(1), 23_000);
+        }
+        assertThat(sent).containsExactly(0L, 22_000L);
+    }
+
+    @Test
+    void onlyAnAcknowledgementOrARejectionOfALargeBatchReleasesTheNextOne() throws IOException {
+        inTransitUntil = Long.MAX_VALUE;
+        try (LogStore store = LogStore.open(directory, FileOperations.REAL, LogStore.Limits.NORMAL)) {
+            store.append(1, Collections.nCopies(6, new LogStore.Entry(1, new byte[50_000])));
+            Shipping shipping = shipping(store);
+            shipping.send(FOLLOWER, new CommitTable.Entry(2), 0, 0);
+
+            shipping.send(FOLLOWER, new CommitTable.Entry(1), 0, 0);
+            assertThat(sent).as("entries 2 to 4 were rejected").hasSize(2);
+            shipping.send(FOLLOWER, new CommitTable.Entry(2).matchIndex(1), 0, 0);
+            assertThat(sent)
+                    .as("entry 1 arrived by multicast; 1 to 3 are in transit")
+                    .hasSize(2);
+            shipping.send(FOLLOWER, new CommitTable.Entry(4).matchIndex(3), 0, 0);
+            assertThat(sent).as("entries 1 to 3 were acknowledged").hasSize(3);
+        }
     }
 }
