@@ -67,6 +67,15 @@ final class ConnectionWatch extends FD_SOCK2 {
                 .toList());
     }
 
+    /**
+     * Ignores suspicions from outside the view. A node that resumes after its exclusion finds its connections closed,
+     * and a healthy member would have only a fraction of {@code deadtime} to disprove its report.
+     */
+    @Override
+    protected Object handle(FdHeader header, Address sender) {
+        return members.contains(sender) ? super.handle(header, sender) : null;
+    }
+
     @Override
     public void destroy() {
         connecting.shutdownNow();

@@ -15,10 +15,8 @@ import org.jgroups.protocols.MFC;
 import org.jgroups.protocols.PING;
 import org.jgroups.protocols.TP;
 import org.jgroups.protocols.UFC;
-import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.pbcast.GMS;
-import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.protocols.pbcast.STABLE;
 import org.jgroups.stack.DiagnosticsHandler;
 import org.jgroups.stack.Protocol;
@@ -46,6 +44,7 @@ final class StackDesign {
     private final SilenceWatch silence;
     private final MergeSearch merging;
     private final Relay relay;
+    private final GuardedGms gms;
     private final VERIFY_SUSPECT2 doubts = new VERIFY_SUSPECT2();
     private final InetAddress bind;
     private final Detours detours = new Detours();
@@ -57,6 +56,7 @@ final class StackDesign {
         this.silence = new SilenceWatch(timings);
         this.merging = new MergeSearch(settings.nodes().size());
         this.relay = new Relay(settings.self(), settings.nodes(), timings);
+        this.gms = new GuardedGms(settings.nodes().size(), timings);
         this.condemnation = new Condemnation(merging.leftBehind());
         this.bind = bindAddress(settings);
         waitForMerges(timings);
@@ -68,6 +68,7 @@ final class StackDesign {
         doubts.setTimeout(next.verify());
         silence.use(next);
         relay.use(next);
+        gms.use(next);
         waitForMerges(next);
     }
 
@@ -79,6 +80,7 @@ final class StackDesign {
     /** From now on the cluster has so many nodes. */
     void nodes(int now) {
         merging.nodes(now);
+        gms.nodes(now);
     }
 
     /** Who is told of members that are silent, or hold another view. */
@@ -129,8 +131,8 @@ final class StackDesign {
         // TCP seldom loses anything, and what is sent again to many busy members only makes them busier.
         long again = Math.round(SEND_AGAIN_MILLIS
                 * (multicast ? 1 : Timings.crowd(settings.nodes().size())));
-        stack.add(new NAKACK2().useMcastXmit(multicast).setXmitInterval(again));
-        stack.add(new UNICAST3().setXmitInterval(again));
+        stack.add(new LimitedMulticastRetransmission().setXmitInterval(again));
+        stack.add(new LimitedUnicastRetransmission().setXmitInterval(again));
         stack.add(new STABLE().setDesiredAverageGossip(20_000).setMaxBytes(FLOW_CREDITS));
         stack.add(admission);
         stack.add(views());
@@ -144,7 +146,7 @@ final class StackDesign {
     private GMS views() {
         int nodes = settings.nodes().size();
         double crowd = Timings.crowd(nodes);
-        return new GMS()
+        return gms
                 // Who gives up too soon founds a view of its own, and merging these costs more than waiting.
                 .setJoinTimeout(Math.round(timings.join() * Timings.pairs(nodes)))
                 .setLeaveTimeout(500)

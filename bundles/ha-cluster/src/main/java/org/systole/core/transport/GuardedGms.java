@@ -1,0 +1,111 @@
+package org.systole.core.transport;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jgroups.Address;
+import org.jgroups.EmptyMessage;
+import org.jgroups.Event;
+import org.jgroups.Message;
+import org.jgroups.View;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.pbcast.GMS;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * JGroups' membership protocol, with merges that keep the majority together. JGroups leaves a member out of a merged
+ * view if it does not respond within half the merge timeout. A returning node could so get healthy members fenced,
+ * regardless of {@code deadtime}. Here the node that leads such a merge cancels it, and the next round retries it.
+ */
+final class GuardedGms extends GMS {
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedGms.class);
+
+    private final MergeRetries retries = new MergeRetries();
+    private volatile List<View> reportedViews = List.of();
+    private volatile int nodes;
+    private volatile long silenceMillis;
+
+    GuardedGms(int nodes, Timings timings) {
+        setId(ClassConfigurator.getProtocolId(GMS.class)); // the wire format is unchanged
+        nodes(nodes);
+        use(timings);
+    }
+
+    void nodes(int count) {
+        nodes = count;
+    }
+
+    void use(Timings timings) {
+        silenceMillis = timings.silence();
+    }
+
+    @Override
+    public Object up(Event event) {
+        if (event.getType() == Event.MERGE && !merger.isMergeTaskRunning()) {
+            Map<Address, View> views = event.getArg();
+            reportedViews = views.values().stream().toList();
+        }
+        return super.up(event);
+    }
+
+    /**
+     * JGroups announces the end of a failed merge only to coordinators. Their members would ignore the next merge for
+     * seconds, and be left out of it.
+     */
+    @Override
+    protected Object handle(GmsHeader header, Message message) {
+        View current = view();
+        if (header.getType() == GmsHeader.GET_DIGEST_REQ
+                && current != null
+                && current.getCoord().equals(message.getSrc())
+                && !merger.matchMergeId(header.getMergeId())) {
+            cancelMerge();
+        }
+        return super.handle(header, message);
+    }
+
+    /** Called on the node that leads a merge, with the members that responded. An empty result cancels the merge. */
+    @Override
+    protected List<Address> computeNewMembership(Collection<Collection<Address>> subviews) {
+        List<Address> merged = super.computeNewMembership(subviews);
+        List<Address> majority = newestMajority();
+        if (majority.stream().noneMatch(merged::contains)) {
+            return merged;
+        }
+        List<Address> missing = majority.stream()
+                .filter(member -> !merged.contains(member) && !suspected_mbrs.contains(member))
+                .toList();
+        List<Address> awaited = retries.record(missing, 1 + silenceMillis / (getMergeTimeout() / 2));
+        if (awaited.isEmpty()) {
+            return merged;
+        }
+        LOG.info(
+                "{} retries a merge of views, because {} did not respond in time",
+                MemberAddress.nameOf(local_addr),
+                awaited.stream().map(MemberAddress::nameOf).toList());
+        majority.stream().filter(member -> !member.equals(local_addr)).forEach(this::sendCancellation);
+        return new ArrayList<>(); // JGroups modifies it
+    }
+
+    /** The members of the newest known view that has more than half of the nodes; empty if there is none. */
+    private List<Address> newestMajority() {
+        return Stream.concat(Stream.of(view()), reportedViews.stream())
+                .filter(Objects::nonNull)
+                .filter(candidate -> 2 * candidate.size() > nodes)
+                .max(Comparator.comparingLong(candidate -> candidate.getViewId().getId()))
+                .map(View::getMembers)
+                .orElse(List.of());
+    }
+
+    /** Without this, a member of a released version would ignore the retry. */
+    private void sendCancellation(Address member) {
+        down_prot.down(new EmptyMessage(member)
+                .setFlag(Message.Flag.OOB)
+                .putHeader(id, new GmsHeader(GmsHeader.CANCEL_MERGE).mergeId(merger.getMergeId())));
+    }
+}
