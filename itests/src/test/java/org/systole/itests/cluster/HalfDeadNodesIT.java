@@ -152,8 +152,8 @@ class HalfDeadNodesIT {
             await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.status("node1"))
                     .contains("OFFLINE: [ node2 ]", "Started node1", "Started node3")
                     .doesNotContain("Stopped", "Starting"));
-            assertThat(status(bed, "node1")).contains("nowhere (no quorum)");
-            assertThat(cluster.ask("node1", "systole drain node3 --dry-run")).contains("would have no quorum");
+            String nextIfLost = status(bed, "node1");
+            String dryRun = cluster.ask("node1", "systole drain node3 --dry-run");
             bed.powerCut("node3");
 
             await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.status("node1"))
@@ -164,6 +164,8 @@ class HalfDeadNodesIT {
                     .contains("NO QUORUM   online 1/3", "coordinator none")
                     .containsPattern("r\\d +unknown +node3")
                     .doesNotContain("running");
+            assertThat(nextIfLost).contains("nowhere (no quorum)");
+            assertThat(dryRun).contains("would have no quorum");
         }
     }
 }
