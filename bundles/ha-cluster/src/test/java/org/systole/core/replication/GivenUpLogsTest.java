@@ -48,7 +48,10 @@ class GivenUpLogsTest {
 
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(givenUp).allSatisfy(member -> assertThat(member.failures)
-                            .anyMatch(reason -> reason.startsWith("n1 has continued without"))));
+                            .anyMatch(reason -> reason.contains(" has continued without"))));
+            // The second node can learn it from the first.
+            assertThat(givenUp.stream().flatMap(member -> member.failures.stream()))
+                    .anyMatch(reason -> reason.startsWith("n1 has continued without"));
             cluster.stop(2);
             cluster.stop(3);
             cluster.write("in the new cluster");
