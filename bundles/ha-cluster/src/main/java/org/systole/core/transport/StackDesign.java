@@ -45,7 +45,7 @@ final class StackDesign {
     private final MergeSearch merging;
     private final Relay relay;
     private final GuardedGms gms;
-    private final VERIFY_SUSPECT2 doubts = new VERIFY_SUSPECT2();
+    private final VERIFY_SUSPECT2 doubts = new SuspectVerification(System::nanoTime);
     private final InetAddress bind;
     private final Detours detours = new Detours();
     private final Condemnation condemnation;

@@ -1,0 +1,97 @@
+package org.systole.core.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jgroups.Address;
+import org.jgroups.Event;
+import org.jgroups.View;
+import org.jgroups.protocols.VERIFY_SUSPECT2;
+import org.jgroups.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SuspectVerificationTest {
+    private final Address first = UUID.randomUUID();
+    private final Address second = UUID.randomUUID();
+    private long now = Long.MAX_VALUE - 1;
+    private final VERIFY_SUSPECT2 verification = new SuspectVerification(() -> now).setTimeout(250);
+    private final SuspicionRecorder recorder = new SuspicionRecorder(verification);
+
+    private void suspectBoth() {
+        verification.up(new Event(Event.SUSPECT, List.of(first, second)));
+    }
+
+    private List<Address> confirmedAfter(long millis) {
+        now += TimeUnit.MILLISECONDS.toNanos(millis);
+        verification.run();
+        return recorder.confirmed();
+    }
+
+    @Test
+    void confirmsOnceWhenTheFirstSuspicionTimesOut() {
+        suspectBoth();
+        assertThat(confirmedAfter(249)).isEmpty();
+        suspectBoth();
+
+        assertThat(confirmedAfter(1)).containsExactly(first, second);
+        assertThat(confirmedAfter(1000)).containsExactly(first, second);
+    }
+
+    @Test
+    void dropsAMemberThatResponds() {
+        suspectBoth();
+        verification.unsuspect(first);
+
+        assertThat(confirmedAfter(250)).containsExactly(second);
+    }
+
+    @Test
+    void dropsAMemberThatLeavesTheView() {
+        suspectBoth();
+        verification.down(new Event(Event.VIEW_CHANGE, View.create(first, 2, first)));
+
+        assertThat(confirmedAfter(250)).containsExactly(first);
+    }
+
+    @Test
+    void usesTheProtocolIdOfEarlierReleases() {
+        assertThat(verification.getId()).isEqualTo(new VERIFY_SUSPECT2().getId());
+    }
+
+    @Test
+    void theStackConfirmsASuspicionAfterTheSystemClockIsSetBack(@TempDir Path directory)
+            throws IOException, InterruptedException {
+        Path offset = Files.writeString(directory.resolve("offset"), "+0\n");
+        Path output = directory.resolve("output");
+        ProcessBuilder child = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                        ClockStepChild.class.getName())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        child.environment()
+                .putAll(Map.of(
+                        "LD_PRELOAD", "/usr/$LIB/faketime/libfaketimeMT.so.1",
+                        "FAKETIME_TIMESTAMP_FILE", offset.toString(),
+                        "FAKETIME_CACHE_DURATION", "1",
+                        "FAKETIME_DONT_FAKE_MONOTONIC", "1",
+                        "NO_FAKE_STAT", "1",
+                        "FAKETIME_FORCE_MONOTONIC_FIX", "0"));
+        Process process = child.start();
+        try {
+            assertThat(process.waitFor(90, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}
