@@ -133,7 +133,7 @@ class RecoveryIT {
         type("node3", "systole join " + token.group(1));
         bed.startNode("node3");
         await().atMost(SOON).until(() -> cluster.online("node1").equals(Set.of("node1", "node3")));
-        awaitSaid("node2", "node1 has continued without node2");
+        awaitSaid("node2", " reports that the cluster has continued without node2");
         await().atMost(SOON).until(() -> !bed.nodeProcess("node2").orElseThrow().isAlive());
         NodeProcess again = bed.startNode("node2");
         await().atMost(SOON).until(() -> !again.isAlive());

@@ -104,13 +104,13 @@ public final class ClusterNode implements AutoCloseable {
         LogStore store = store(settings, directory, files, limits);
         if (givenUp.ids().contains(store.disk().toString())) {
             store.close();
-            throw new IOException("the cluster" + givenUpRemedy(settings));
+            throw new IOException(givenUpRemedy(settings));
         }
         return new ClusterNode(settings, incarnation, store, givenUp);
     }
 
     private static String givenUpRemedy(NodeSettings settings) {
-        return " has continued without " + settings.self()
+        return "the cluster has continued without " + settings.self()
                 + " ('systole give-up'), so its Raft log is outdated. Remove " + settings.base()
                 + ", then add the machine as a new node with 'systole invite' and 'systole join'";
     }
@@ -222,11 +222,11 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /** Another node shows which logs it has given up. */
-    private void heardOfGivenUp(String survivor, List<String> logs) {
+    private void heardOfGivenUp(String sender, List<String> logs) {
         if (!logs.contains(store.disk().toString()) || !toldOfGivingUp.compareAndSet(false, true)) {
             return;
         }
-        String reason = survivor + givenUpRemedy(settings);
+        String reason = sender + " reports that " + givenUpRemedy(settings);
         try {
             givenUp.add(logs);
         } catch (IOException e) {

@@ -48,10 +48,10 @@ class GivenUpLogsTest {
 
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(givenUp).allSatisfy(member -> assertThat(member.failures)
-                            .anyMatch(reason -> reason.contains(" has continued without"))));
+                            .anyMatch(reason -> reason.contains(" reports that the cluster has continued"))));
             // The second node can learn it from the first.
             assertThat(givenUp.stream().flatMap(member -> member.failures.stream()))
-                    .anyMatch(reason -> reason.startsWith("n1 has continued without"));
+                    .anyMatch(reason -> reason.startsWith("n1 reports"));
             cluster.stop(2);
             cluster.stop(3);
             cluster.write("in the new cluster");
