@@ -25,8 +25,8 @@ class ClusterNodeTest {
             }
             for (TestCluster.Member member : cluster.members()) {
                 await().atMost(Duration.ofSeconds(10))
-                        .until(() -> member.machine.entries().size() >= 50);
-                assertThat(member.machine.entries()).isEqualTo(written);
+                        .until(() -> cluster.entriesWithoutRetries(member).size() >= 50);
+                assertThat(cluster.entriesWithoutRetries(member)).isEqualTo(written);
                 assertThat(member.node.membership().view().members()).hasSize(3);
             }
         }

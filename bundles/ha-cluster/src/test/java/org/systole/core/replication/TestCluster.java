@@ -35,6 +35,7 @@ final class TestCluster implements AutoCloseable {
     private final List<String> addresses = new ArrayList<>();
     private final int port = TestPorts.next();
     private final Map<NodeId, Member> members = new TreeMap<>();
+    private final List<String> uncertain = new CopyOnWriteArrayList<>();
     private final LogStore.Limits limits;
     private Function<NodeId, Optional<Incarnation>> recorded = node -> Optional.empty();
     private Optional<Passport> passport = Optional.empty();
@@ -187,11 +188,25 @@ final class TestCluster implements AutoCloseable {
                             .get(5, TimeUnit.SECONDS);
                     return true;
                 } catch (ExecutionException | TimeoutException e) {
+                    if (!(e.getCause() instanceof ReplicatedLog.NotAccepted)) {
+                        uncertain.add(text);
+                    }
                     return false;
                 }
             }
         }
         return false;
+    }
+
+    /** A member's entries, less one copy for each proposal that failed and may still have been committed. */
+    List<String> entriesWithoutRetries(Member member) {
+        List<String> entries = new ArrayList<>(member.machine.entries());
+        for (String text : uncertain) {
+            if (entries.indexOf(text) != entries.lastIndexOf(text)) {
+                entries.remove(text);
+            }
+        }
+        return entries;
     }
 
     @Override

@@ -61,7 +61,9 @@ class VotersTest {
             cluster.write("after all were away");
             for (TestCluster.Member member : cluster.members()) {
                 awaitEntry(member, "after all were away");
-                assertThat(member.machine.entries()).contains("two of three").doesNotHaveDuplicates();
+                assertThat(cluster.entriesWithoutRetries(member))
+                        .contains("two of three")
+                        .doesNotHaveDuplicates();
             }
             cluster.stop(2);
             assertThat(cluster.tryWrite("one voter and one that is none")).isFalse();
@@ -122,7 +124,7 @@ class VotersTest {
             cluster.write("voters n1");
             cluster.stop(2);
             cluster.write("the next list counts again");
-            assertThat(cluster.member(1).machine.entries())
+            assertThat(cluster.entriesWithoutRetries(cluster.member(1)))
                     .contains("all are here", "two that are left")
                     .doesNotHaveDuplicates();
         }
