@@ -123,7 +123,7 @@ final class DeviceCalls implements AutoCloseable {
                 free.release();
             }
         } catch (CancellationException e) {
-            log.info("The device check of {} was cancelled: the device is needed to fence a node.", call.device());
+            log.debug("The device check of {} was cancelled: the device is needed to fence a node.", call.device());
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
