@@ -318,13 +318,21 @@ public final class StatusExchange implements AutoCloseable {
         nodesByText.forEach((text, nodes) -> all.add("reported by " + String.join(", ", nodes) + ": " + text));
         // Any other problem already keeps the status from being healthy, and is more specific.
         if (snapshot.quorate() && all.isEmpty() && snapshot.problems().isEmpty()) {
-            List<String> missing = withoutReport(snapshot);
+            List<String> missing = Stream.concat(withoutReport(snapshot).stream(), absentMembers(snapshot))
+                    .toList();
             if (!missing.isEmpty()) {
                 all.add(snapshot.self() + " has no recent status report of " + String.join(", ", missing)
                         + ", so this status may be out of date");
             }
         }
         return all;
+    }
+
+    /** The coordinator declares these lost only after an election, or at the end of a cold start. */
+    private static Stream<String> absentMembers(NodeSnapshot snapshot) {
+        return snapshot.state().nodes().values().stream()
+                .filter(node -> node.online() && !snapshot.view().members().containsKey(node.node()))
+                .map(node -> node.node().value());
     }
 
     /** Until then the state can be the one that the node had on its disk when it started. */

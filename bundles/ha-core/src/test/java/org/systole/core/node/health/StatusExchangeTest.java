@@ -48,6 +48,7 @@ class StatusExchangeTest {
         private final StatusExchange exchange;
         private Incarnation incarnation = LIFE;
         private boolean connected = true;
+        private boolean inView = true;
         private NodeSnapshot frozen;
         private long applied = 9;
         private CompletableFuture<Void> delivery = CompletableFuture.completedFuture(null);
@@ -72,7 +73,9 @@ class StatusExchangeTest {
                 return frozen;
             }
             SortedMap<NodeId, Incarnation> members = new TreeMap<>();
-            nodes.forEach(member -> members.put(member.name, member.incarnation));
+            nodes.stream()
+                    .filter(member -> member.inView)
+                    .forEach(member -> members.put(member.name, member.incarnation));
             Leadership leadership = new Leadership(term, Optional.of(elected.name), name.equals(elected.name));
             return new NodeSnapshot(
                     name,
@@ -136,6 +139,17 @@ class StatusExchangeTest {
         rounds(2);
         assertThat(nodes).allMatch(node -> node.shown().isEmpty());
         assertThat(events).isEmpty();
+    }
+
+    @Test
+    void aMemberThatHasLeftTheViewIsAProblemBeforeItIsDeclaredLost() {
+        form(Map.of());
+        rounds(2);
+
+        third.inView = false;
+
+        assertThat(leader.shown()).singleElement().asString().contains("no recent status report of n3");
+        assertThat(second.shown()).singleElement().asString().contains("no recent status report of n3");
     }
 
     @Test
