@@ -18,7 +18,12 @@ SEED_PROPERTIES = ("simulation.random", "policy.random", "operator.seed", "fault
 ENDURANCE_LENGTHS = ("-Dlog.kills=20", "-Dfaults.rounds=2", "-Dquiet.minutes=2")
 
 # The start of the fixed ranges that --full simulates.
-SHORT_SEED_RANGES = ("-Dsimulation.seeds=60", "-Dsimulation.watchdogs=12", "-Dsimulation.fabrics=4")
+SHORT_SEED_RANGES = (
+    "-Dsimulation.seeds=60",
+    "-Dsimulation.watchdogs=12",
+    "-Dsimulation.fabrics=4",
+    "-Dsimulation.pairs=8",
+)
 
 
 def command(selection: Selection) -> list[str]:

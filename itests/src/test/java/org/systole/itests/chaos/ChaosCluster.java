@@ -75,7 +75,7 @@ final class ChaosCluster implements AutoCloseable {
                     .replace(";node%1$d:%1$d".formatted(absent), "")
                     .replace("value=\"node" + absent + "\"", "value=\"node1\"");
         }
-        String options = option("cluster-delay", "30s");
+        String options = option("cluster-delay", "30s") + (settings.nodes() == 2 ? option("two-node", "true") : "");
         if (settings.fencing() == Fencing.WATCHDOG) {
             cib = cib.replaceFirst("(?s)<primitive id=\"power_strip\".*?</primitive>", "");
             options += option("stonith-watchdog-timeout", "-1");

@@ -25,6 +25,7 @@ final class RoundPlanner {
         this.nodes = nodes;
         this.enabled = enabled.stream()
                 .filter(kind -> kind != FaultKind.RING || nodes > 3)
+                .filter(kind -> nodes > 2 || (kind.scope() != Scope.LINKS && kind != FaultKind.LARGE_PACKET_LOSS))
                 .sorted()
                 .toList();
         this.random = new Random(seed);
@@ -51,7 +52,8 @@ final class RoundPlanner {
     }
 
     private Fault fault(FaultKind kind, boolean main) {
-        int node = 1 + random.nextInt(nodes);
+        // Isolating either of two nodes breaks the same link, and the first node must win.
+        int node = nodes == 2 && kind == FaultKind.ISOLATION ? 2 : 1 + random.nextInt(nodes);
         int peer = 1 + (node + random.nextInt(nodes - 1)) % nodes;
         Optional<Duration> brief = Optional.of(Duration.ofMillis(300 + random.nextInt(9000)));
         Optional<Duration> length =
@@ -77,7 +79,7 @@ final class RoundPlanner {
                 .count();
         return faults.stream().noneMatch(fault -> fault.kind().scope() == Scope.CLUSTER)
                 && Set.copyOf(victims).size() + others == faults.size()
-                && 2 * victims.size() < nodes
+                && 2 * victims.size() < Math.max(3, nodes)
                 && areConnected(
                         IntStream.rangeClosed(1, nodes)
                                 .filter(node -> !victims.contains(node))

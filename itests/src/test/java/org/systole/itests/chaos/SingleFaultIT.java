@@ -3,6 +3,7 @@ package org.systole.itests.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -80,6 +81,18 @@ class SingleFaultIT {
             run.begin();
             run.play(List.of(new Fault(FaultKind.BRIDGE, 1, 2, Optional.empty())));
             run.play(List.of(new Fault(FaultKind.RING, 1, 2, Optional.empty())));
+            run.finish();
+        }
+    }
+
+    @Test
+    void oneOfTwoNodesTakesOverFromAHalfDeadPeer() throws Exception {
+        try (ChaosCluster cluster = ChaosCluster.start("pair", new ChaosSettings(2, Fencing.POWER, Network.UCAST));
+                ChaosRun run = new ChaosRun(cluster, 1)) {
+            run.begin();
+            run.play(List.of(new Fault(FaultKind.PAUSE, 1, 2, Optional.empty())));
+            run.play(List.of(new Fault(FaultKind.DISK_HANG, 2, 1, Optional.empty())));
+            run.play(List.of(new Fault(FaultKind.RESTORE, 1, 2, Optional.of(Duration.ofSeconds(1)))));
             run.finish();
         }
     }

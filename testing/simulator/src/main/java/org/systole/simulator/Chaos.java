@@ -68,7 +68,8 @@ final class Chaos {
                             : new Verb.CleanUp(
                                     new org.systole.api.model.ResourceId("g0a"), Optional.empty(), "simulator"));
         }
-        agenda.within(100, 1200, this::strike);
+        // Two nodes survive only one fault at a time.
+        agenda.within(100, simulation.options.nodes() == 2 ? 9000 : 1200, this::strike);
     }
 
     /** What only matters to watchdogs; often nothing more happens for as long as the others wait for one. */

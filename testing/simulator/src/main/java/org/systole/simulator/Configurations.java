@@ -171,6 +171,9 @@ final class Configurations {
     private static void options(StringBuilder text, Options options) {
         option(text, "stonith-enabled", "true");
         option(text, "no-quorum-policy", options.noQuorumPolicy());
+        if (options.nodes() == 2) {
+            option(text, "two-node", "true");
+        }
         if (options.supply() == Options.Supply.WATCHDOG) {
             text.append(watchdogTimeout(true));
         }

@@ -10,6 +10,7 @@ public final class Coverage {
     int starts;
     int elections;
     int brakes;
+    int takeovers;
     int reloads;
     int notices;
     int migrations;

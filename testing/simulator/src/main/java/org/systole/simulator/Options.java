@@ -168,6 +168,12 @@ public record Options(
                 seed, nodes, services, 3000, 2 * quietMillis, bugs, noQuorumPolicy, Supply.WATCHDOG, habits, looks);
     }
 
+    /** The same in two-node mode, for as long as several takeovers need. */
+    public Options onTwoNodes() {
+        Set<Habit> fewer = Set.of(Habit.STANDBY, Habit.MAINTENANCE, Habit.CLOCK);
+        return new Options(seed, 2, services, 2500, quietMillis, bugs, noQuorumPolicy, supply, fewer, checks);
+    }
+
     /** The same with a fabric device in place of the power switches. */
     public Options byFabric() {
         return new Options(

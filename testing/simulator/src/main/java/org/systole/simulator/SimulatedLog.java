@@ -24,6 +24,7 @@ import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.StateCodec;
+import org.systole.core.state.TwoNodeMode;
 
 /**
  * A log with the promises of the real port and its unpleasantness: a leader that does not know yet that it is none,
@@ -252,6 +253,17 @@ final class SimulatedLog {
         return applied;
     }
 
+    /** One of two nodes makes itself the only voter. Only a voter is certain to have every committed entry. */
+    void takeOver(Entry.Voters entry) {
+        if (!voters.containsAll(entry.voters())) {
+            world.violation("S18 " + entry.voters() + " took over although the voters were " + voters);
+        }
+        leader = Optional.empty();
+        limbo.clear();
+        append(++term, EntryCodec.encode(entry));
+        connectivityChanged();
+    }
+
     private void noteCopy(Intent intent) {
         Optional<ResourceRecord.Pending> pending = Optional.ofNullable(
                         committed.node(intent.node()).resources().get(intent.resource()))
@@ -303,6 +315,10 @@ final class SimulatedLog {
             agenda.after(500, () -> then.accept(new Submission(How.UNKNOWN, "leadership lost")));
             return;
         }
+        if (EntryCodec.votersAfter(entry).filter(this::takesUnreleasedVote).isPresent()) {
+            then.accept(new Submission(How.REFUSED, "a voter has not released its vote"));
+            return;
+        }
         var verdict = append(term, entry).verdict();
         if (agenda.chance(0.02)) {
             agenda.after(500, () -> then.accept(new Submission(How.UNKNOWN, "answer lost")));
@@ -312,5 +328,9 @@ final class SimulatedLog {
                     10,
                     () -> then.accept(new Submission(verdict.accepted() ? How.ACCEPTED : How.REFUSED, verdict.text())));
         }
+    }
+
+    private boolean takesUnreleasedVote(List<NodeId> next) {
+        return voters.stream().anyMatch(voter -> !next.contains(voter) && !TwoNodeMode.mayLoseVote(committed, voter));
     }
 }

@@ -39,6 +39,7 @@ final class SimulatedNode implements Effect.Visitor<Void> {
     private final Answers answers;
     private final SimulatedAgents agents;
     private final Given.Reader reader = new Given.Reader();
+    private final SimulatedTakeover takeover;
     private final NodeController controller;
     private final PlanMaker planner;
     private final SortedMap<MonitorKey, Boolean> monitors = new TreeMap<>();
@@ -59,6 +60,7 @@ final class SimulatedNode implements Effect.Visitor<Void> {
         this.node = node;
         this.began = simulation.agenda.now();
         this.agents = new SimulatedAgents(simulation, node);
+        this.takeover = new SimulatedTakeover(simulation, this);
         this.incarnation = incarnation;
         this.planner = new PlanMaker(simulation.brain.get());
         this.controller = new NodeController(settings, simulation.brain.get(), incarnation);
@@ -271,6 +273,12 @@ final class SimulatedNode implements Effect.Visitor<Void> {
     public Void fence(Effect.Fence effect) {
         simulation.watchdogs.ifPresentOrElse(
                 dogs -> dogs.await(this, effect.attempt()), () -> simulation.switchPower(this, effect.attempt()));
+        return null;
+    }
+
+    @Override
+    public Void takeOver(Effect.TakeOver effect) {
+        takeover.execute(effect.step(), s -> tell(new Event.Submitted(effect.ticket(), s)));
         return null;
     }
 

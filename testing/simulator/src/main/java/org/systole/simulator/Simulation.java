@@ -290,7 +290,7 @@ public final class Simulation {
     }
 
     /** One device of an attempt. */
-    private Fencing.Outcome drive(Fencing attempt, String device) {
+    Fencing.Outcome drive(Fencing attempt, String device) {
         boolean broken = options.supply() == Options.Supply.LEVELS && device.equals("power-a");
         double luck = !troubled ? 99 : broken ? agenda.pick(30) : agenda.pick(100);
         if (luck < 10) {
@@ -311,7 +311,8 @@ public final class Simulation {
         world.machine(target).withheld.add(device);
         boolean twoFeeds = options.supply() == Options.Supply.TWO_FEEDS;
         if (!twoFeeds || world.machine(target).withheld.size() == 2) {
-            invariants.fenced(target, leftCleanly.contains(target));
+            // One of two nodes is fenced if its handover was interrupted, or if the last voter restarts.
+            invariants.fenced(target, leftCleanly.contains(target) && options.nodes() > 2);
             powerCut(target);
             agenda.within(300, 5000, () -> boot(target));
         }

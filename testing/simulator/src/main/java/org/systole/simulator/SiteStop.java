@@ -46,7 +46,8 @@ final class SiteStop {
                 .processes()
                 .values()
                 .forEach(p -> agenda.within(0, WITHIN_MILLIS, () -> p.tell(new Event.DrainSelf())));
-        if (agenda.chance(0.3)) {
+        // One of two nodes does not take over while it shuts down, so that would be a loss of the majority.
+        if (agenda.chance(0.3) && simulation.options.nodes() > 2) {
             lost = Optional.of(
                     simulation.names().get(agenda.pick(simulation.names().size())));
             agenda.within(0, 2 * WITHIN_MILLIS, () -> {

@@ -222,7 +222,11 @@ public interface ClusterAccess {
 
         /** Whether a majority would be left if this node were lost. */
         public boolean keepsQuorumWithout(String node) {
-            return votes.margin() >= (present.contains(new NodeId(node)) ? 1 : 0);
+            NodeId lost = new NodeId(node);
+            return votes.margin() >= (present.contains(lost) ? 1 : 0)
+                    || votes.twoNode()
+                            .filter(nodes -> nodes.onFailure().contains(lost))
+                            .isPresent();
         }
 
         /** The same with this plan. */

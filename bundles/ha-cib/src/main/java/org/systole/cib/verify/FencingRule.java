@@ -58,8 +58,11 @@ final class FencingRule implements Rule {
                 .toList();
     }
 
-    /** An option for partitions without a majority, where those fence nobody. */
+    /** An option for partitions without a majority, which fence only in two-node mode. */
     private static void pointless(Document document, Report report) {
+        if (document.options().twoNode()) {
+            return;
+        }
         document.all("nvpair")
                 .filter(n -> n.parentName().equals("cluster_property_set"))
                 .filter(n -> n.element().attribute("name", "").equals("priority-fencing-delay"))
@@ -67,9 +70,9 @@ final class FencingRule implements Rule {
                 .forEach(n -> report.info(
                         "priority-fencing-delay",
                         n,
-                        "priority-fencing-delay never applies: it is meant for partitions without quorum,"
-                                + " which never fence in Systole",
-                        "remove it; pcmk_delay_base of a device always applies"));
+                        "priority-fencing-delay applies only with two-node=true: otherwise partitions without"
+                                + " quorum never fence",
+                        "remove it, or set two-node=true if the cluster has two nodes"));
     }
 
     private static void disabled(Document document, Report report) {

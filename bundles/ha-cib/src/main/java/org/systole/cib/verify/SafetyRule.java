@@ -32,7 +32,7 @@ final class SafetyRule implements Rule {
                         n,
                         "no-quorum-policy=ignore is treated as freeze, because no change can be committed"
                                 + " without quorum: running resources keep running, and nothing new starts",
-                        "set freeze or stop; for two nodes add a witness as the third voter"));
+                        "set freeze or stop; for two nodes set two-node=true, or add a witness as the third voter"));
     }
 
     private static void secret(Occurrence nvpair, Report report) {

@@ -101,6 +101,14 @@ public final class ClusterOptions {
         return action.equals("poweroff") ? "off" : action;
     }
 
+    public boolean twoNode() {
+        return truth("two-node", false);
+    }
+
+    public Duration priorityFencingDelay() {
+        return duration("priority-fencing-delay");
+    }
+
     public boolean startupFencing() {
         return truth("startup-fencing", true);
     }

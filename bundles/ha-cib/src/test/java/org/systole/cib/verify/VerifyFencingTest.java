@@ -105,6 +105,9 @@ class VerifyFencingTest {
                 .satisfies(f -> assertThat(f.severity()).isEqualTo(Severity.INFO));
         assertThat(verify("<nvpair id='n' name='priority-fencing-delay' value='0s'/>", "", dummy("a"), ""))
                 .noneMatch(f -> f.code().equals("priority-fencing-delay"));
+        String twoNode = "<nvpair id='t' name='two-node' value='true'/>";
+        assertThat(verify(twoNode + "<nvpair id='n' name='priority-fencing-delay' value='15s'/>", "", dummy("a"), ""))
+                .noneMatch(f -> f.code().equals("priority-fencing-delay"));
     }
 
     @Test

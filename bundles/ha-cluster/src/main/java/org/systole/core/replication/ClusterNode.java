@@ -111,8 +111,11 @@ public final class ClusterNode implements AutoCloseable {
 
     private static String givenUpRemedy(NodeSettings settings) {
         return "the cluster has continued without " + settings.self()
-                + " ('systole give-up'), so its Raft log is outdated. Remove " + settings.base()
-                + ", then add the machine as a new node with 'systole invite' and 'systole join'";
+                + ", so its Raft log is outdated. After 'systole give-up', remove " + settings.base()
+                + ", then add the machine as a new node with 'systole invite' and 'systole join'. After"
+                + " 'stonith_admin --confirm' in two-node mode, only move "
+                + settings.base().resolve("var/raft")
+                + " away and start the node again";
     }
 
     private static LogStore store(NodeSettings settings, Path directory, FileOperations files, LogStore.Limits limits)
@@ -221,6 +224,21 @@ public final class ClusterNode implements AutoCloseable {
         replicated.outlive(names);
     }
 
+    /**
+     * Makes this node the only one of two voters. Returns why not, or empty when the entry is on disk.
+     *
+     * @param entry names this node as the only voter
+     * @param view the number of the view in which the other node was found to be off
+     * @param giveUpPeerLog whether the other node's log may hold later changes, and must never be used again
+     */
+    public Optional<String> takeOver(byte[] entry, long view, boolean giveUpPeerLog) {
+        return replicated.takeOver(entry, () -> membership.view().number() == view, () -> {
+            if (giveUpPeerLog) {
+                givenUp.add(replicated.logsOfOthers(List.of(settings.self().value())));
+            }
+        });
+    }
+
     /** Another node shows which logs it has given up. */
     private void heardOfGivenUp(String sender, List<String> logs) {
         if (!logs.contains(store.disk().toString()) || !toldOfGivingUp.compareAndSet(false, true)) {
@@ -232,7 +250,7 @@ public final class ClusterNode implements AutoCloseable {
         } catch (IOException e) {
             reason += ". Do not start it before that, because this could not be recorded: " + e.getMessage();
         }
-        replicated.failed(reason);
+        replicated.abandon(reason);
     }
 
     /** Whether the node is in a view, if only its own. */

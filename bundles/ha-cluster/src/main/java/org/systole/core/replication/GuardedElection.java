@@ -203,7 +203,11 @@ final class GuardedElection extends BaseElection {
     private boolean hasEligibleLeader() {
         Address leader = engine.leader();
         View present = view;
-        return leader != null && (present == null || stalls.eligible(present).contains(leader));
+        if (leader == null || present == null) {
+            return leader != null;
+        }
+        // A leader loses its majority without a view change if it adds a voter that has just left.
+        return stalls.eligible(present).contains(leader) && (!leader.equals(local_addr) || majorityOfNames(present));
     }
 
     /** Somebody leads, and nobody doubts it: as nearly always. */

@@ -69,6 +69,14 @@ final class LogMachine {
                 .map(voters -> voters.stream().map(NodeId::value).toList());
     }
 
+    boolean mayLoseVote(String voter) {
+        return user.mayLoseVote(new NodeId(voter));
+    }
+
+    boolean allowsTakeover() {
+        return user.allowsTakeover();
+    }
+
     synchronized byte[] apply(Position at, byte[] body) {
         if (at.index() != position.index() + 1 || at.term() < position.term()) {
             throw new IllegalStateException("entry " + at + " cannot follow " + position);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jgroups.View;
 import org.jgroups.stack.Protocol;
@@ -227,6 +228,23 @@ final class RaftLog implements ReplicatedLog {
             throw new IOException(e.getMessage(), e);
         }
         raft.hear(left, true);
+    }
+
+    /** See {@link SoleVoterEntry#append}. */
+    Optional<String> takeOver(byte[] entry, BooleanSupplier viewUnchanged, SoleVoterEntry.Preparation preparation) {
+        GuardedRaft raft = engine;
+        GuardedElection election = currentElection;
+        if (raft == null || election.currentView() == null) {
+            return Optional.of(self + " is still looking for the other node");
+        }
+        return new SoleVoterEntry(raft)
+                .append(entry, () -> election.currentView().size() == 1 && viewUnchanged.getAsBoolean(), preparation);
+    }
+
+    /** Like {@link #failed}, for an engine that still runs: it neither votes nor leads while the node leaves. */
+    void abandon(String reason) {
+        engine.haltQuietly();
+        failed(reason);
     }
 
     /** The IDs of the logs of all voters but these, as far as this node knows them. */

@@ -64,6 +64,16 @@ public interface ReplicatedLog extends AutoCloseable {
             return Optional.empty();
         }
 
+        /** Whether the leader may append a list of voters without this node, judged by the entries applied so far. */
+        default boolean mayLoseVote(NodeId voter) {
+            return true;
+        }
+
+        /** Whether one of two voters may continue alone once the other is off. Called on any thread; never waits. */
+        default boolean allowsTakeover() {
+            return false;
+        }
+
         /** The whole state, for a snapshot; called between two applies. */
         byte[] snapshot();
 

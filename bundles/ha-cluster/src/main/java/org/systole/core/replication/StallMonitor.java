@@ -106,11 +106,18 @@ final class StallMonitor {
             return;
         }
         announce();
-        // While a majority is stalled, as on shared storage, nobody could take over.
-        if (!left && blocked.compareTo(LEAVE_AFTER) >= 0 && !eligible(view).contains(election.getAddress())) {
+        if (!left && blocked.compareTo(LEAVE_AFTER) >= 0 && othersCanContinue(view)) {
             left = true;
             leave.run();
         }
+    }
+
+    /** While a majority is stalled, as on shared storage, nobody could take over. */
+    private boolean othersCanContinue(View view) {
+        return !eligible(view).contains(election.getAddress())
+                || (engine.machine().allowsTakeover()
+                        && engine.members().size() == 2
+                        && !stalledMembers.current(System.nanoTime()).containsAll(view.getMembers()));
     }
 
     /** Whether this node leads and has uncommitted entries, and the others could do without it. */

@@ -89,7 +89,11 @@ final class Voters {
         return newcomers.stream()
                 .filter(name -> machine.admitted(name).isEmpty())
                 .findFirst()
-                .map(name -> "the Raft log on " + name + " is not admitted yet");
+                .map(name -> "the Raft log on " + name + " is not admitted yet")
+                .or(() -> logged().names().stream()
+                        .filter(name -> !next.contains(name) && !machine.mayLoseVote(name))
+                        .findFirst()
+                        .map(name -> name + " has not released its vote"));
     }
 
     /**

@@ -34,6 +34,17 @@ final class ListMachine implements ReplicatedLog.StateMachine {
                 : Optional.empty();
     }
 
+    /** After the entry {@code two-node}, a voter must have written {@code NAME releases}. */
+    @Override
+    public synchronized boolean mayLoseVote(NodeId voter) {
+        return !allowsTakeover() || entries.contains(voter + " releases");
+    }
+
+    @Override
+    public synchronized boolean allowsTakeover() {
+        return entries.contains("two-node");
+    }
+
     @Override
     public synchronized byte[] snapshot() {
         return String.join("\n", entries).getBytes(StandardCharsets.UTF_8);

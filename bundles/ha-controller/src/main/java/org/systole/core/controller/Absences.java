@@ -46,9 +46,7 @@ final class Absences {
 
     /** Whether it said that it leaves only to begin a new life, and has not taken too long yet. */
     boolean isBetweenLives(NodeRecord record) {
-        boolean said = record.incarnation()
-                .filter(life -> life.toString().equals(record.attributes().get(NodeRecord.ENDING_LIFE)))
-                .isPresent();
+        boolean said = record.announcedNewIncarnation();
         long away = known.nowMillis - since.getOrDefault(record.node(), known.nowMillis);
         return record.life() == Life.ONLINE && said && !isPresent(record.node()) && away < BETWEEN_LIVES.toMillis();
     }

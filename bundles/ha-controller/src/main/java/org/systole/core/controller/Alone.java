@@ -43,6 +43,7 @@ final class Alone {
     private boolean drain;
     private boolean newLifeAsked;
     private boolean resetAsked;
+    private boolean keepsResources;
 
     /** Readers recognize an unchanged state by its identity, so the result is kept. */
     private record Displayed(ClusterState committed, ClusterState fork, ClusterState result) {}
@@ -70,6 +71,19 @@ final class Alone {
     /** Whether this node is to leave, because its process was told so or, in this life, the cluster. */
     private boolean leaves() {
         return drain || known.me().isLiving(known.incarnation) && known.me().draining();
+    }
+
+    /** Whether this node shuts down, or leaves the view for a new incarnation. */
+    boolean isLeavingView() {
+        return leaves() || away || newLifeAsked;
+    }
+
+    /** Overrides {@code no-quorum-policy} with {@code freeze}, while this node may take over from its only peer. */
+    void keepResources(boolean now) {
+        if (now != keepsResources) {
+            keepsResources = now;
+            planned = null;
+        }
     }
 
     /** @return whether the operation was one of ours */
@@ -221,7 +235,8 @@ final class Alone {
         String why = known.logUsable
                 ? known.present() + " of " + known.voters() + " are present"
                 : "this node cannot write the Raft log";
-        known.warn("SY-1014 no quorum: " + why + "; no-quorum-policy=" + policy());
+        known.warn("SY-1014 no quorum: " + why
+                + (keepsResources ? "; resources keep running in two-node mode" : "; no-quorum-policy=" + policy()));
     }
 
     /**
@@ -243,6 +258,13 @@ final class Alone {
         return suicide || leaves();
     }
 
+    private Manner manner() {
+        if (keepsResources) {
+            return Manner.ALONE_AND_FROZEN;
+        }
+        return endsItself() ? Manner.ALONE_AND_ENDING : Manner.ALONE;
+    }
+
     private String policy() {
         return fork.options().value("no-quorum-policy");
     }
@@ -250,12 +272,8 @@ final class Alone {
     /** Asks for a plan of the fork as it is, beside the controller; one at a time. */
     private void ask() {
         planned = fork;
-        underWay = Optional.of(new PlanRequest(
-                ++number,
-                endsItself() ? Manner.ALONE_AND_ENDING : Manner.ALONE,
-                fork,
-                new TreeSet<>(List.of(known.self())),
-                known.at()));
+        underWay = Optional.of(
+                new PlanRequest(++number, manner(), fork, new TreeSet<>(List.of(known.self())), known.at()));
         known.effect(new Effect.MakePlan(underWay.get()));
     }
 

@@ -294,7 +294,7 @@ final class Coordinator {
      */
     private boolean mayFollow() {
         // Beyond five nodes the pieces look for each other less often.
-        return known.nowMillis < regained + known.stretched(VIEWS_APART_MILLIS);
+        return known.voters().size() > 1 && known.nowMillis < regained + known.stretched(VIEWS_APART_MILLIS);
     }
 
     /**

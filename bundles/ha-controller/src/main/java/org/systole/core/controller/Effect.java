@@ -30,6 +30,8 @@ public sealed interface Effect {
 
         R fence(Fence effect);
 
+        R takeOver(TakeOver effect);
+
         R proveDevice(ProveDevice effect);
 
         R feedWatchdog(FeedWatchdog effect);
@@ -96,6 +98,14 @@ public sealed interface Effect {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.fence(this);
+        }
+    }
+
+    /** Executes a step of a two-node takeover. {@link Event.Submitted} reports its result. */
+    record TakeOver(long ticket, TakeoverStep step) implements Effect {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.takeOver(this);
         }
     }
 

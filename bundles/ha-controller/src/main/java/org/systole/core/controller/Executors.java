@@ -46,7 +46,7 @@ final class Executors {
                 .anyMatch(n -> n.agents().contains(NodeRecord.ON_TARGET + device.type()));
     }
 
-    private static boolean drives(NodeRecord node, Device device) {
+    static boolean drives(NodeRecord node, Device device) {
         return node.agents().contains("stonith:" + device.type())
                 && !device.banned().contains(node.node());
     }

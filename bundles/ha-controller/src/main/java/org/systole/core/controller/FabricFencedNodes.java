@@ -8,6 +8,8 @@ import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.FencingEffect;
+import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 
 /**
@@ -32,6 +34,9 @@ final class FabricFencedNodes {
 
     /** Whether nothing shows that the fenced boot has ended. */
     boolean mayStillRun(NodeRecord node) {
+        if (node.life() == Life.UNSEEN) { // in two-node mode, a fenced node can be awaited again
+            return node.fencingEffect() == FencingEffect.ACCESS_CUT;
+        }
         return node.fenced()
                 && switch (node.fencingEffect()) {
                     case POWER_CUT -> false;

@@ -17,6 +17,7 @@ import org.systole.core.model.Votes;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.TwoNodeMode;
 
 /**
  * What the controller has been told so far, and the effects it has decided on in the present step. Owned by the
@@ -149,6 +150,21 @@ final class Knowledge {
         long ticket = ++lastTicket;
         tickets.put(ticket, holder);
         effects.add(new Effect.Submit(ticket, entry));
+    }
+
+    void execute(TakeoverStep step, TicketHolder holder) {
+        long ticket = ++lastTicket;
+        tickets.put(ticket, holder);
+        effects.add(new Effect.TakeOver(ticket, step));
+    }
+
+    /** The other node of a cluster of two. */
+    NodeRecord peer() {
+        return TwoNodeMode.peerOf(state, self());
+    }
+
+    boolean seesPeer() {
+        return view.members().containsKey(peer().node());
     }
 
     void settled(long ticket, Event.Submission submission) {

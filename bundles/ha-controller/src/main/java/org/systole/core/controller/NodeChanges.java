@@ -1,9 +1,9 @@
 package org.systole.core.controller;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange;
@@ -21,6 +21,7 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
+import org.systole.core.state.TwoNodeMode;
 
 /**
  * Nodes that come and go. The state says at once which nodes there are; whose votes count follows here, one node at a
@@ -173,13 +174,16 @@ final class NodeChanges {
 
     /** Has those vote that belong to the cluster. */
     void decide() {
-        SortedSet<NodeId> voters = known.state.roll().voters();
+        Collection<NodeId> voters = TwoNodeMode.isActive(known.state)
+                ? known.voters()
+                : known.state.roll().voters();
         if (!known.coordinating() || voters.isEmpty() || changesIn == known.leadership.term()) {
             return;
         }
         TreeSet<NodeId> next = new TreeSet<>(voters);
-        Optional<NodeId> gone =
-                voters.stream().filter(n -> !known.state.nodes().containsKey(n)).findFirst();
+        Optional<NodeId> gone = voters.stream()
+                .filter(n -> !known.state.nodes().containsKey(n) || handsOver(n))
+                .findFirst();
         Optional<NodeId> come = known.state.nodes().values().stream()
                 .filter(n -> !voters.contains(n.node()) && isThere(n))
                 .map(NodeRecord::node)
@@ -198,9 +202,19 @@ final class NodeChanges {
         });
     }
 
+    /** Whether one of two voters shuts down while the other stays. */
+    private boolean handsOver(NodeId voter) {
+        if (!TwoNodeMode.isActive(known.state) || !TwoNodeMode.hasReleasedVote(known.state.node(voter))) {
+            return false;
+        }
+        NodeRecord peer = TwoNodeMode.peerOf(known.state, voter);
+        return known.voters().contains(peer.node()) && isThere(peer);
+    }
+
     private boolean isThere(NodeRecord node) {
         return known.view.members().containsKey(node.node())
                 && node.online()
+                && !TwoNodeMode.hasReleasedVote(node)
                 && !node.agents().isEmpty();
     }
 }

@@ -28,6 +28,7 @@ public final class NodeController {
     private final Alone alone;
     private final Requests requests;
     private final SelfFencing selfFencing;
+    private final TwoNodeQuorum twoNodes;
     private final SettingProblems settingProblems = new SettingProblems();
     private boolean leaving;
 
@@ -38,6 +39,7 @@ public final class NodeController {
         alone = new Alone(known, participant);
         requests = new Requests(known);
         selfFencing = new SelfFencing(known, participant);
+        twoNodes = new TwoNodeQuorum(known);
     }
 
     /**
@@ -57,6 +59,8 @@ public final class NodeController {
                 selfFencing.tick();
             }
             participant.decide();
+            twoNodes.decide(alone.isLeavingView(), participant.isProved());
+            alone.keepResources(twoNodes.keepsResources());
             alone.decide();
             coordinator.decide();
             requests.decide();
@@ -102,11 +106,12 @@ public final class NodeController {
         } else if (event instanceof Event.AgentsChanged e) {
             participant.offered(e.offered());
         } else if (event instanceof Event.Asked e) {
-            requests.asked(e.ticket(), e.verb());
+            asked(e);
         } else if (event instanceof Event.SeedFound e) {
             coordinator.seedFound(e.cib(), e.clusterId());
         } else if (event instanceof Event.Paused e) {
             participant.paused(e.millis());
+            twoNodes.paused();
         } else if (event instanceof Event.WasAway) {
             alone.wasAway();
         } else if (event instanceof Event.LifeBegan e) {
@@ -125,9 +130,15 @@ public final class NodeController {
         }
     }
 
+    private void asked(Event.Asked request) {
+        if (!twoNodes.handle(request.ticket(), request.verb())) {
+            requests.asked(request.ticket(), request.verb());
+        }
+    }
+
     private void leaveIfDrained() {
         Optional<String> why = participant.mayLeave().or(alone::mayLeave);
-        if (why.isPresent()) {
+        if (why.isPresent() && twoNodes.handOver()) {
             leaving = true;
             known.effect(new Effect.Leave(why.get()));
         }
@@ -166,7 +177,7 @@ public final class NodeController {
 
     /** As the log counts them. */
     public Votes votes() {
-        return known.votes();
+        return twoNodes.votes();
     }
 
     public boolean coordinating() {
@@ -181,6 +192,7 @@ public final class NodeController {
     /** What keeps the cluster from doing what it should, in sentences. */
     public List<String> problems() {
         List<String> all = new ArrayList<>(known.coordinating() ? coordinator.problems() : held());
+        twoNodes.problem().ifPresent(all::add);
         all.addAll(participant.problems());
         all.addAll(known.clock.problems());
         all.addAll(settingProblems.of(known.state));

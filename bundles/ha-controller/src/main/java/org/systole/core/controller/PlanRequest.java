@@ -44,7 +44,9 @@ public record PlanRequest(
         /** A node's that is without a majority, for itself. */
         ALONE,
         /** The same, and whatever the configuration says, everything on it has to stop. */
-        ALONE_AND_ENDING
+        ALONE_AND_ENDING,
+        /** Without a majority, and with {@code no-quorum-policy=freeze} whatever the configuration says. */
+        ALONE_AND_FROZEN
     }
 
     public PlanRequest {
@@ -71,7 +73,12 @@ public record PlanRequest(
     SnapshotInput input(Element cib) {
         Element seen =
                 quorate() ? cib : cib.mapChildren(s -> s.name().equals("status") ? s.mapChildren(this::seen) : s);
-        Element document = manner == Manner.ALONE_AND_ENDING ? stopping(seen) : seen;
+        Element document =
+                switch (manner) {
+                    case ALONE_AND_ENDING -> withPolicy(seen, "stop");
+                    case ALONE_AND_FROZEN -> withPolicy(seen.mapChildren(PlanRequest::withPolicyOption), "freeze");
+                    case TOGETHER, ALONE -> seen;
+                };
         RuleZone zone = ClusterZone.of(state).map(RuleZone::of).orElse(RuleZone.UTC);
         return new SnapshotInput(document, quorate(), Instant.ofEpochSecond(at), zone, returning);
     }
@@ -84,11 +91,19 @@ public record PlanRequest(
                 : state.with("in_ccm", "false").with("crmd", "offline").with("join", "down");
     }
 
-    private static Element stopping(Element cib) {
+    /** Makes sure that the configuration has a {@code no-quorum-policy} to override. */
+    private static Element withPolicyOption(Element section) {
+        Element set = Element.of("cluster_property_set")
+                .with("id", "systole-frozen")
+                .and(Element.of("nvpair").with("id", "systole-frozen-policy").with("name", "no-quorum-policy"));
+        return section.mapChildren(part -> part.name().equals("crm_config") ? part.and(set) : part);
+    }
+
+    private static Element withPolicy(Element cib, String value) {
         boolean policy = cib.name().equals("nvpair")
                 && cib.attribute("name", "").replace('_', '-').equals("no-quorum-policy");
-        Element same = policy ? cib.without("id-ref").with("value", "stop") : cib;
+        Element same = policy ? cib.without("id-ref").with("value", value) : cib;
         return same.withChildren(
-                same.children().stream().map(PlanRequest::stopping).toList());
+                same.children().stream().map(child -> withPolicy(child, value)).toList());
     }
 }

@@ -122,6 +122,11 @@ public final class FencingWorker implements AutoCloseable {
         });
     }
 
+    /** Only the first half of {@link #fence}, without a delay: the target stays off even if the job is a reboot. */
+    public void powerOff(Job job, BiConsumer<Fencing.Outcome, String> then) {
+        attempts.execute(() -> all(job, Kind.OFF, PowerState.OFF, then));
+    }
+
     /**
      * Waits until the target's own watchdog has certainly reset it; returns at once. The order says how long that is.
      * Whether this node could have heard of the target all the while is asked again at the end.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -106,6 +107,11 @@ final class JGroupsLink implements ClusterLink {
     @Override
     public void outlive(Collection<NodeId> left) throws IOException {
         node.outlive(left);
+    }
+
+    @Override
+    public Optional<String> takeOver(byte[] entry, long view, boolean giveUpPeerLog) {
+        return node.takeOver(entry, view, giveUpPeerLog);
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
 import org.systole.core.state.StateCodec;
+import org.systole.core.state.TwoNodeMode;
 import org.systole.core.state.Verdict;
 
 /** Applies the log to the cluster's state and hands each new state on. Called on the log's thread. */
@@ -21,7 +22,7 @@ public final class LogMachine implements StateMachine {
 
     private final BiConsumer<Position, ClusterState> listener;
     private Steps steps = (position, time, before, after) -> {};
-    private ClusterState state = ClusterState.empty();
+    private volatile ClusterState state = ClusterState.empty();
 
     /** @param listener told each new state with its position; must only queue */
     public LogMachine(BiConsumer<Position, ClusterState> listener) {
@@ -63,6 +64,16 @@ public final class LogMachine implements StateMachine {
     @Override
     public Optional<List<NodeId>> votersAfter(byte[] entry) {
         return EntryCodec.votersAfter(entry);
+    }
+
+    @Override
+    public boolean mayLoseVote(NodeId voter) {
+        return TwoNodeMode.mayLoseVote(state, voter);
+    }
+
+    @Override
+    public boolean allowsTakeover() {
+        return TwoNodeMode.isActive(state);
     }
 
     @Override

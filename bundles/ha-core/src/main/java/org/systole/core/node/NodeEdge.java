@@ -41,6 +41,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.TwoNodeMode;
 import org.systole.core.thread.EssentialThread;
 
 /** Carries the controller's effects out. Called on the controller's thread; whatever takes time goes elsewhere. */
@@ -52,6 +53,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
             Dispatch dispatch,
             LocalOperations operations,
             FencingWorker fencing,
+            TakeoverExecutor takeover,
             MachineReset reset,
             Optional<Watchdog> watchdog,
             AlertWorker alerts,
@@ -196,13 +198,22 @@ final class NodeEdge implements Effect.Visitor<Void> {
         return null;
     }
 
+    @Override
+    public Void takeOver(Effect.TakeOver effect) {
+        parts.takeover().execute(effect.step()).thenAccept(s -> parts.tell()
+                .accept(new Event.Submitted(effect.ticket(), s)));
+        return null;
+    }
+
     private BiConsumer<Fencing.Outcome, String> told(Fencing attempt) {
         return (outcome, said) -> parts.tell().accept(new Event.FencingEnded(attempt, outcome, said));
     }
 
     private Duration delay(Fencing attempt, List<FencingDevices.Device> devices) {
         var demand = parts.now().get().state().fencing().demand(attempt.target());
-        return FencingDelay.of(attempt, demand, devices, ThreadLocalRandom.current()::nextLong);
+        // The devices' delays decide a fence race. The only voter of two has already won it.
+        boolean won = TwoNodeMode.isActive(state()) && TwoNodeMode.isSoleVoter(state(), attempt.executor());
+        return FencingDelay.of(attempt, demand, won ? List.of() : devices, ThreadLocalRandom.current()::nextLong);
     }
 
     /** Read off the newest state each time. */

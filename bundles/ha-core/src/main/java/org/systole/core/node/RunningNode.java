@@ -173,19 +173,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.now = NodeSnapshot.of(settings.self(), controller);
         this.machineWatchdog = settings.watchdog().map(dog -> new Watchdog(dog, this::offer));
         this.signs = new SignsOfLife(plugIns.ledger(), resource -> RunningNode.this.edge.look(resource));
-        this.edge = new NodeEdge(new NodeEdge.Parts(
-                dispatch,
-                new LocalOperations(settings.self(), plugIns.runner(), plugIns.fencing(), signs, () -> now.state()),
-                plugIns.fencing(),
-                MachineReset.local(),
-                machineWatchdog,
-                plugIns.alerts(),
-                () -> now,
-                new Planner(new PolicyBrain(), this::tell, plans::made),
-                this::tell,
-                this::newLife,
-                () -> CompletableFuture.runAsync(seedSearch::begin),
-                exit::leave));
+        this.edge = new NodeEdge(edgeParts());
         this.localCheck = new LocalCheck(
                         settings.self(), plugIns.runner(), plugIns::isProgram, plugIns.fencing()::metadata)
                 .revealing(() -> now.state().secrets());
@@ -214,6 +202,23 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 () -> TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
                 settings.deadtime(),
                 watchdog);
+    }
+
+    private NodeEdge.Parts edgeParts() {
+        return new NodeEdge.Parts(
+                dispatch,
+                new LocalOperations(settings.self(), plugIns.runner(), plugIns.fencing(), signs, () -> now.state()),
+                plugIns.fencing(),
+                new TakeoverExecutor(plugIns.fencing(), link, this::now),
+                MachineReset.local(),
+                machineWatchdog,
+                plugIns.alerts(),
+                () -> now,
+                new Planner(new PolicyBrain(), this::tell, plans::made),
+                this::tell,
+                this::newLife,
+                () -> CompletableFuture.runAsync(seedSearch::begin),
+                exit::leave);
     }
 
     private void carryOut(Effect effect) {

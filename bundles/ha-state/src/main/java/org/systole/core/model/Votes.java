@@ -1,12 +1,24 @@
 package org.systole.core.model;
 
+import java.util.List;
+import java.util.Optional;
+import org.systole.api.model.NodeId;
+
 /**
  * How many votes there are, as the log counts them: a node that was added has one when it is there.
  *
  * @param present of nodes that hear each other
  * @param expected of all nodes, present or not
+ * @param twoNode in two-node mode, the nodes that the other one can do without
  */
-public record Votes(int present, int expected) {
+public record Votes(int present, int expected, Optional<Dispensable> twoNode) {
+    /** The nodes after whose failure, or clean shutdown, the other one of two has quorum. */
+    public record Dispensable(List<NodeId> onFailure, List<NodeId> onShutdown) {}
+
+    public Votes(int present, int expected) {
+        this(present, expected, Optional.empty());
+    }
+
     /** How many make a majority. */
     public int needed() {
         return expected / 2 + 1;

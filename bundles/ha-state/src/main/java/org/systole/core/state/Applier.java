@@ -92,7 +92,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
     public Applied lost(Entry.Lost entry) {
         return stale(entry.term()).orElseGet(() -> {
             NodeRecord node = state.node(entry.node());
-            boolean unseen = node.life() == Life.UNSEEN && entry.incarnation().isEmpty();
+            boolean unseen = node.life() == Life.UNSEEN && entry.incarnation().equals(node.incarnation());
             if (!unseen && !entry.incarnation().map(node::isLiving).orElse(false)) {
                 return refused(entry.node() + " is not a member in that incarnation");
             }

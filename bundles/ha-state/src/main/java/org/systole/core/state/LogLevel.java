@@ -96,6 +96,9 @@ public final class LogLevel {
     /** An absent member is also taken back after fencing attempts that certainly had no effect. */
     public static final int RETURNS_AFTER_FAILED_FENCING = 4;
 
+    /** One of two nodes can be the only voter. */
+    public static final int TWO_NODES = 4;
+
     /** What this version knows. */
     public static final int NEWEST = 4;
 
@@ -124,6 +127,9 @@ public final class LogLevel {
         }
         if (state.plugins().inUse()) {
             uses.add(new Use(PLUGINS, "cluster-wide plug-ins"));
+        }
+        if (TwoNodeMode.isActive(state)) {
+            uses.add(new Use(TWO_NODES, "two-node mode"));
         }
         uses.removeIf(use -> use.level() > state.level());
         return uses;

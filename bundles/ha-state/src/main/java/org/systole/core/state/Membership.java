@@ -28,6 +28,9 @@ final class Membership {
         after = after.withResources(sameBoot ? perhapsStillActive(before) : perhapsBrought(before));
         after = after.withAttribute(NodeRecord.SHUTDOWN, Optional.empty());
         ClusterState next = withoutExecutor(state.withNode(after), entry.node(), entry.at());
+        if (!sameBoot || !before.announcedNewIncarnation()) {
+            next = TwoNodeMode.afterStartOf(next, entry.node());
+        }
         return Optional.of(sameBoot ? next : withoutTarget(next, entry.node(), entry.at()));
     }
 

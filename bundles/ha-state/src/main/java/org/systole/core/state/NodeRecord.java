@@ -225,6 +225,13 @@ public record NodeRecord(
         return life == Life.DOWN && why.startsWith(FENCED);
     }
 
+    /** Whether its process has said that it leaves the view only to rejoin as a new incarnation. */
+    public boolean announcedNewIncarnation() {
+        return incarnation
+                .filter(life -> life.toString().equals(attributes.get(ENDING_LIFE)))
+                .isPresent();
+    }
+
     public boolean draining() {
         return attributes.containsKey(SHUTDOWN) && !attributes.get(SHUTDOWN).equals("0");
     }

@@ -58,6 +58,7 @@ public final class PlanForecast implements Session.Forecast {
         if (now.quorate()
                 && change.leaving()
                         .filter(node -> !now.keepsQuorumWithout(node.value()))
+                        .filter(node -> !handsOverVote(now, verb, node))
                         .isPresent()) {
             return "Dry run, nothing was changed.\n" + change.sentence()
                     + "\nThe remaining nodes would have no quorum: they would start nothing, and handle their resources"
@@ -85,6 +86,14 @@ public final class PlanForecast implements Session.Forecast {
                         .append('\n'));
         moved(before, after).forEach(l -> out.append(l).append('\n'));
         return out.toString();
+    }
+
+    private static boolean handsOverVote(Snapshot now, Verb verb, NodeId node) {
+        return (verb instanceof Verb.OnBehalf other ? other.verb() : verb) instanceof Verb.Drain
+                && now.votes()
+                        .twoNode()
+                        .filter(nodes -> nodes.onShutdown().contains(node))
+                        .isPresent();
     }
 
     /** What follows is not known before the probes have answered, so no plan is shown. */

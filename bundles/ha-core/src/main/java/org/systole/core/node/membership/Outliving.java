@@ -166,6 +166,10 @@ public final class Outliving implements LostMajority {
         if (present.isPresent()) {
             return Optional.of(present.get() + " is still reachable");
         }
+        if (voters().stream().noneMatch(here::contains)) {
+            return Optional.of("none of " + here + " has a vote. In two-node mode, run 'stonith_admin --confirm' and"
+                    + " then 'systole remove' for the lost node");
+        }
         if (seen.votes().margin() >= 0) {
             return Optional.of(
                     "the cluster has quorum with " + here + ", so remove nodes one at a time: systole remove");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.Membership;
@@ -40,6 +41,11 @@ public interface ClusterLink extends AutoCloseable {
     /** Has only these vote until the log says who does: what is left after a majority was lost for ever. */
     default void outlive(Collection<NodeId> left) throws IOException {
         throw new IOException("this link has no voters");
+    }
+
+    /** See {@link org.systole.core.replication.ClusterNode#takeOver}. */
+    default Optional<String> takeOver(byte[] entry, long view, boolean giveUpPeerLog) {
+        return Optional.of("this link has no voters");
     }
 
     /** What is wrong with the ways to the others, in sentences for an operator. */

@@ -13,6 +13,7 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.TwoNodeMode;
 import org.systole.core.transport.Messenger;
 import org.systole.core.transport.TimeLimit;
 
@@ -62,6 +63,15 @@ public final class LeaderRequests {
                 && now.get().state().level() < LogLevel.INCREMENTS;
     }
 
+    /** One of two nodes takes the confirmation that the other one is off. */
+    private Optional<NodeId> handlerWithoutQuorum(Verb verb) {
+        Verb asked = verb instanceof Verb.OnBehalf other ? other.verb() : verb;
+        return asked instanceof Verb.ConfirmDown
+                        && TwoNodeMode.isActive(now.get().state())
+                ? Optional.of(self)
+                : Optional.empty();
+    }
+
     private static Answer warned(Answer answer) {
         if (!(answer instanceof Answer.Done done)) {
             return answer;
@@ -88,7 +98,7 @@ public final class LeaderRequests {
         }
 
         void attempt() {
-            Optional<NodeId> leader = now.get().leadership().leader();
+            Optional<NodeId> leader = now.get().leadership().leader().or(() -> handlerWithoutQuorum(verb));
             if (leader.isEmpty()) {
                 later("the cluster has no leader");
             } else if (begin()) {

@@ -1,0 +1,81 @@
+package org.systole.core.controller;
+
+import java.util.Optional;
+import org.systole.core.model.Incarnation;
+import org.systole.core.state.Entry;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.TwoNodeMode;
+
+/** This node's vote in two-node mode: whether the node may take over, and the handover when it shuts down. */
+final class OwnVote {
+    static final long HANDOVER_MILLIS = 10_000;
+    private static final long RETRY_MILLIS = 500;
+
+    private final Knowledge known;
+    private Optional<Incarnation> entitled = Optional.empty();
+    private boolean released;
+    private long handoverEnds;
+    private long notBefore = Long.MIN_VALUE;
+
+    OwnVote(Knowledge known) {
+        this.known = known;
+    }
+
+    /** Whether this process has been a working voter, so that its log has every acknowledged change. */
+    boolean mayTakeOver() {
+        return entitled.filter(known.incarnation::equals).isPresent();
+    }
+
+    /** The node may take over again only after it has had quorum again. */
+    void revoke() {
+        entitled = Optional.empty();
+    }
+
+    /**
+     * Follows the state. The attribute is written after this incarnation has joined, and so after any removal of its
+     * vote that an earlier incarnation allowed: a node that sees the attribute has also seen that removal.
+     *
+     * @param confirmed whether the cluster has confirmed this node's membership since it was last paused
+     */
+    void update(boolean confirmed) {
+        NodeRecord me = known.me();
+        if (released || !me.mayFence(known.incarnation) || !known.voters().contains(known.self())) {
+            revoke();
+        } else if (!TwoNodeMode.holdsVote(me)) {
+            publish(TwoNodeMode.held(known.incarnation));
+        } else if (confirmed && known.quorate()) {
+            entitled = Optional.of(known.incarnation);
+        }
+    }
+
+    /** Releases the vote of a node that is about to exit. Returns false while it must wait for the handover. */
+    boolean handOver() {
+        revoke();
+        if (!released) {
+            released = true;
+            handoverEnds = known.nowMillis + HANDOVER_MILLIS;
+        }
+        boolean peerStays = known.seesPeer() && known.peer().online() && !TwoNodeMode.hasReleasedVote(known.peer());
+        boolean recorded = TwoNodeMode.hasReleasedVote(known.me());
+        if (!peerStays || (recorded && !known.voters().contains(known.self()))) {
+            return true;
+        }
+        if (known.nowMillis >= handoverEnds) {
+            known.warn("SY-1141 this node exits although " + known.peer().node() + " has not taken over its vote");
+            return true;
+        }
+        if (!recorded) {
+            publish(TwoNodeMode.released(known.incarnation));
+        }
+        return false;
+    }
+
+    private void publish(String value) {
+        if (known.quorate() && known.nowMillis >= notBefore) {
+            notBefore = Long.MAX_VALUE;
+            known.submit(
+                    new Entry.SetAttribute(known.self(), TwoNodeMode.VOTE, Optional.of(value), known.at()),
+                    result -> notBefore = known.nowMillis + RETRY_MILLIS);
+        }
+    }
+}

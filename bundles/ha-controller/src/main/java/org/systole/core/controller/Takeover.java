@@ -1,0 +1,123 @@
+package org.systole.core.controller;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.systole.core.controller.Event.Submission;
+import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.state.Entry;
+import org.systole.core.state.FencingOrder;
+import org.systole.core.state.Life;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.TwoNodeMode;
+
+/**
+ * One attempt to continue without the peer, valid in one view: wait, switch the peer off, become the only voter. The
+ * coordinator then fences the peer as any lost node, which records the fencing and switches the peer on again.
+ */
+final class Takeover {
+    /** For an election that is due, and for a peer that has announced a new incarnation. */
+    static final long GRACE_MILLIS = 15_000;
+
+    /** A device that responds again suggests a repaired network, so the nodes get time to find each other. */
+    static final long MERGE_MILLIS = 5000;
+
+    private final Knowledge known;
+    private final TakeoverFencing fencing;
+    private final long view;
+    private long notBefore;
+    private int failures;
+    private String lastFailure = "";
+    private boolean checked;
+    private boolean busy;
+    private boolean cancelled;
+
+    Takeover(Knowledge known, TakeoverFencing fencing) {
+        this.known = known;
+        this.fencing = fencing;
+        this.view = known.view.number();
+        this.notBefore = known.nowMillis + fencing.delay().toMillis() + (expectsQuorum() ? GRACE_MILLIS : 0);
+    }
+
+    static TakeoverStep becomeSoleVoter(Knowledge known, boolean giveUpPeerLog) {
+        Entry.Voters entry =
+                new Entry.Voters(known.leadership.term(), new TreeSet<>(List.of(known.self())), known.at());
+        return new TakeoverStep.BecomeSoleVoter(entry, known.view.number(), giveUpPeerLog);
+    }
+
+    private boolean expectsQuorum() {
+        NodeRecord peer = known.peer();
+        return peer.announcedNewIncarnation()
+                || known.inMajority()
+                || peer.life() == Life.DOWN
+                || TwoNodeMode.hasReleasedVote(peer);
+    }
+
+    boolean isCurrent() {
+        return view == known.view.number();
+    }
+
+    void cancel() {
+        cancelled = true;
+        if (busy) {
+            known.execute(new TakeoverStep.Cancel(), result -> {});
+        }
+    }
+
+    /** What the devices reported when the latest step failed. */
+    Optional<String> failure() {
+        return Optional.of(lastFailure).filter(text -> failures > 0);
+    }
+
+    void decide() {
+        if (busy || known.nowMillis < notBefore) {
+            return;
+        }
+        List<FencingOrder> orders = fencing.orders();
+        FencingOrder order = orders.get(failures % orders.size());
+        if (failures >= orders.size() && !checked) {
+            // Both nodes may be retrying. The delay counts from when the device responds, or they would race.
+            execute(new TakeoverStep.CheckDevices(order), orders.size(), () -> {
+                checked = true;
+                notBefore = known.nowMillis + MERGE_MILLIS + fencing.delay().toMillis();
+            });
+            return;
+        }
+        known.warn("SY-1142 " + order.target() + " is unreachable; switching it off with " + order.device()
+                + " in order to continue alone");
+        execute(
+                new TakeoverStep.PowerOff(order),
+                orders.size(),
+                () -> execute(becomeSoleVoter(known, false), 1, () -> {
+                    notBefore = Long.MAX_VALUE;
+                    known.info("SY-1143 " + order.target() + " is off; this node is now the only voter");
+                }));
+    }
+
+    private void execute(TakeoverStep step, int levels, Runnable onSuccess) {
+        busy = true;
+        known.execute(step, result -> {
+            if (cancelled) {
+                return;
+            }
+            busy = false;
+            if (result.how() == How.ACCEPTED) {
+                onSuccess.run();
+            } else {
+                failed(result, levels);
+            }
+        });
+    }
+
+    private void failed(Submission result, int levels) {
+        if (!result.text().equals(lastFailure)) {
+            known.warn("SY-1144 cannot take over from " + known.peer().node() + ": " + result.text() + "; retrying");
+        }
+        lastFailure = result.text();
+        checked = false;
+        failures++;
+        if (failures % levels == 0) {
+            notBefore = known.nowMillis + known.settings.fencingRetry().toMillis();
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package org.systole.core.controller;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.systole.api.fencing.FencingDriver.Kind;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Resource;
+import org.systole.core.fencing.config.FencingDeviceCache;
+import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.fencing.config.FencingRound;
+import org.systole.core.fencing.config.FencingTimes;
+import org.systole.core.fencing.config.FencingTopology;
+import org.systole.core.fencing.config.FencingTopology.Level;
+import org.systole.core.state.FencingEffect;
+import org.systole.core.state.FencingOrder;
+import org.systole.core.state.Known;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.TwoNodeMode;
+
+/** Which devices one of two nodes may use to fence the other without quorum, and which node fences first. */
+final class TakeoverFencing {
+    /** Longer than the preferred node needs to detect the loss and to switch a common power device. */
+    static final Duration DEFAULT_DELAY = Duration.ofSeconds(10);
+
+    private final Knowledge known;
+    private final UnfencingDevices traits;
+    private final FencingDeviceCache devices = new FencingDeviceCache();
+
+    TakeoverFencing(Knowledge known) {
+        this.known = known;
+        this.traits = new UnfencingDevices(known);
+    }
+
+    /** Why this node could not fence its peer without quorum, with the remedy. */
+    Optional<String> obstacle(NodeRecord survivor) {
+        if (!known.state.fencingEnabled()) {
+            return Optional.of("fencing is disabled. Set stonith-enabled=true");
+        }
+        return levels(survivor).isEmpty()
+                ? Optional.of("it can operate no device that cuts the other node's power. With only fabric devices or"
+                        + " watchdogs, both nodes could continue. Add a power device or a witness")
+                : Optional.empty();
+    }
+
+    /** Each level without its fabric devices: the regular fencing operates those once there is quorum. */
+    private List<Level> levels(NodeRecord survivor) {
+        NodeRecord target = TwoNodeMode.peerOf(known.state, survivor.node());
+        return FencingTopology.of(devices.of(known.state), known.state.fencing().reports())
+                .of(target.node())
+                .levels()
+                .stream()
+                .filter(level -> level.devices().stream().allMatch(device -> Executors.drives(survivor, device)))
+                .map(level -> new Level(
+                        level.devices().stream().filter(this::cutsPower).toList()))
+                .filter(level -> !level.devices().isEmpty())
+                .toList();
+    }
+
+    private boolean cutsPower(Device device) {
+        return traits.cutsPower(device)
+                && !device.id().equals(NodeRecord.WATCHDOG_DEVICE)
+                && !device.type().equals("fence_watchdog");
+    }
+
+    /** One order for each level that this node can use, in the order of the topology. */
+    List<FencingOrder> orders() {
+        String action = known.state.options().fencingAction();
+        List<Level> levels = levels(known.me()).stream()
+                .map(level -> action.equals(FencingOrder.OFF) ? level : level.forReboot())
+                .toList();
+        Duration budget = FencingTimes.limited(known.state.options().fencingTimeout());
+        return FencingRound.of(levels, level -> List.of(known.self()), Kind.OFF, budget).tries().stream()
+                .map(attempt -> new FencingOrder(
+                        known.peer().node(),
+                        known.peer().incarnation(),
+                        action,
+                        attempt.level().devices().stream().map(Device::id).toList(),
+                        known.self(),
+                        known.incarnation,
+                        attempt.timeout().toMillis(),
+                        "two-node takeover",
+                        known.self().value(),
+                        known.at(),
+                        FencingEffect.POWER_CUT))
+                .toList();
+    }
+
+    /** How long this node lets its peer fence first. From the same state, exactly one of the two gets zero. */
+    Duration delay() {
+        Duration configured = known.state.options().priorityFencingDelay();
+        Comparator<NodeRecord> rank = Comparator.comparing((NodeRecord node) -> node.online() && !node.draining())
+                .thenComparingLong(node -> configured.isZero() ? 0 : priority(node))
+                .thenComparing(NodeRecord::node, Comparator.reverseOrder());
+        if (rank.compare(known.me(), known.peer()) > 0) {
+            return Duration.ZERO;
+        }
+        return configured.isZero() ? DEFAULT_DELAY : configured;
+    }
+
+    private long priority(NodeRecord node) {
+        return node.resources().entrySet().stream()
+                .mapToLong(entry -> priority(entry.getKey(), entry.getValue().known()))
+                .sum();
+    }
+
+    /** As in Pacemaker, a promoted instance counts one more than its priority, unless that is 0. */
+    private long priority(ResourceId instance, Known role) {
+        if (role != Known.STARTED && role != Known.PROMOTED) {
+            return 0;
+        }
+        ResourceId id = new ResourceId(instance.value().replaceFirst(":\\d+$", ""));
+        int priority = known.state.view().resource(id).map(Resource::priority).orElse(0);
+        return priority != 0 && role == Known.PROMOTED ? priority + 1L : priority;
+    }
+}

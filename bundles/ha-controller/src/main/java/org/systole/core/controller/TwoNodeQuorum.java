@@ -1,0 +1,179 @@
+package org.systole.core.controller;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.Votes;
+import org.systole.core.request.Verb;
+import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.TwoNodeMode;
+
+/** Lets one of two nodes continue alone, and says why it does not; see decision 0039. */
+final class TwoNodeQuorum {
+    private final Knowledge known;
+    private final OwnVote vote;
+    private final TakeoverFencing fencing;
+    private final PeerConfirmation confirmation;
+    private Optional<Takeover> takeover = Optional.empty();
+    private boolean warned;
+
+    TwoNodeQuorum(Knowledge known) {
+        this.known = known;
+        this.vote = new OwnVote(known);
+        this.fencing = new TakeoverFencing(known);
+        this.confirmation = new PeerConfirmation(known, vote);
+    }
+
+    private boolean isActive() {
+        return TwoNodeMode.isActive(known.state)
+                && known.state.nodes().containsKey(known.self())
+                && known.state.nodes().keySet().containsAll(known.voters());
+    }
+
+    void paused() {
+        vote.revoke();
+    }
+
+    /** Returns false if the request is for the coordinator. */
+    boolean handle(long ticket, Verb verb) {
+        return confirmation.handle(ticket, verb);
+    }
+
+    /** Returns false while a node that is about to exit must wait for its peer to take its vote. */
+    boolean handOver() {
+        return !isActive() || vote.handOver();
+    }
+
+    /**
+     * Runs after each event.
+     *
+     * @param leaving whether this node shuts down, or leaves the view for a new incarnation
+     * @param confirmed whether the cluster has confirmed this node's membership since it was last paused
+     */
+    void decide(boolean leaving, boolean confirmed) {
+        if (isActive() && known.logUsable && !leaving) {
+            vote.update(confirmed);
+        } else {
+            vote.revoke();
+        }
+        boolean due = vote.mayTakeOver() && isWithoutPeer() && obstacle().isEmpty();
+        if (takeover.isPresent() && !(due && takeover.get().isCurrent())) {
+            takeover.get().cancel();
+            takeover = Optional.empty();
+        }
+        if (due && takeover.isEmpty()) {
+            takeover = Optional.of(new Takeover(known, fencing));
+        }
+        takeover.ifPresent(Takeover::decide);
+        confirmation.decide();
+        warnIfDisabled();
+    }
+
+    /** Raft already counts a returning peer's vote while the state still shows this node as the only voter. */
+    private boolean isWithoutPeer() {
+        return !known.seesPeer() && !(known.inMajority() && known.leadership.self());
+    }
+
+    private Optional<String> obstacle() {
+        if (known.inMaintenance()) {
+            return Optional.of("the cluster is in maintenance mode");
+        }
+        return fencing.obstacle(known.me()).or(() -> known.state
+                .fencing()
+                .held(known.peer().node(), known.state.nodes().values(), known.at())
+                .map(reason -> "the fencing circuit breaker has tripped, and resets within ten minutes"));
+    }
+
+    /** Whether the resources keep running without quorum. The peer starts them only after it has fenced this node. */
+    boolean keepsResources() {
+        return vote.mayTakeOver()
+                && !known.inMajority()
+                && (TwoNodeMode.hasReleasedVote(known.peer())
+                        || fencing.obstacle(known.me()).isEmpty());
+    }
+
+    private void warnIfDisabled() {
+        if (!warned
+                && known.state.nodes().size() == 2
+                && known.quorate()
+                && !known.state.options().twoNode()) {
+            warned = true;
+            known.warn("SY-1140 this cluster has two nodes and loses quorum when either one stops. Add a witness, or"
+                    + " run: crm_attribute -n two-node -v true");
+        }
+    }
+
+    Votes votes() {
+        Votes votes = known.votes();
+        if (!isActive() || !known.quorate() || !known.seesPeer()) {
+            return votes;
+        }
+        List<NodeRecord> online =
+                known.state.nodes().values().stream().filter(NodeRecord::online).toList();
+        Stream<NodeRecord> survivors = online.stream()
+                .filter(node -> TwoNodeMode.isSoleVoter(known.state, node.node())
+                        || (TwoNodeMode.holdsVote(node)
+                                && !known.inMaintenance()
+                                && fencing.obstacle(node).isEmpty()));
+        return new Votes(
+                votes.present(),
+                votes.expected(),
+                Optional.of(new Votes.Dispensable(peersOf(survivors), peersOf(online.stream()))));
+    }
+
+    private List<NodeId> peersOf(Stream<NodeRecord> nodes) {
+        return nodes.map(node -> TwoNodeMode.peerOf(known.state, node.node()).node())
+                .toList();
+    }
+
+    Optional<String> problem() {
+        if (!isActive()) {
+            boolean tooOld = known.state.nodes().size() == 2
+                    && known.state.options().twoNode()
+                    && known.state.level() < LogLevel.TWO_NODES;
+            return tooOld
+                    ? Optional.of(
+                            "two-node=true takes effect when both nodes have joined with a version that supports it")
+                    : Optional.empty();
+        }
+        NodeId peer = known.peer().node();
+        if (isWithoutPeer()) {
+            return Optional.of(peer + " is unreachable. " + situation() + ". " + confirmAdvice());
+        }
+        if (known.peer().life() == Life.UNSEEN && !known.seesPeer()) {
+            return Optional.of(known.self() + " was the last voter. It starts resources when " + peer
+                    + " has joined or, after initdead, has been fenced. " + confirmAdvice());
+        }
+        if (!known.me().isLiving(known.incarnation) || known.me().draining()) {
+            return Optional.empty();
+        }
+        return (vote.mayTakeOver() ? fencing.obstacle(known.me()) : Optional.of("it is still waiting for its vote"))
+                .map(reason -> known.self() + " could not take over if " + peer + " failed: " + reason);
+    }
+
+    private String confirmAdvice() {
+        return "If you are sure that it is off, run: stonith_admin --confirm "
+                + known.peer().node();
+    }
+
+    private String situation() {
+        if (!known.voters().contains(known.self())) {
+            return "It was the last voter, so this node waits for it. Continuing without it loses its later changes";
+        }
+        if (!vote.mayTakeOver()) {
+            return "This node waits and fences nothing: it has restarted, was paused or is shutting down, so the other"
+                    + " node may have continued alone. Start that node, or repair the network";
+        }
+        return obstacle()
+                .map(reason -> "This node does not fence it, because " + reason)
+                .or(() -> takeover.flatMap(Takeover::failure)
+                        .map(reason -> "This node cannot switch it off, and keeps retrying: " + reason))
+                .orElseGet(() -> "This node is about to switch it off and continue alone"
+                        + (fencing.delay().isZero()
+                                ? ""
+                                : ", after a delay of " + fencing.delay().toSeconds() + " s"));
+    }
+}

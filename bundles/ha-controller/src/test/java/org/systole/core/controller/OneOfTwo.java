@@ -1,0 +1,208 @@
+package org.systole.core.controller;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.controller.Event.Submission;
+import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.Position;
+import org.systole.core.model.View;
+import org.systole.core.request.Answer;
+import org.systole.core.state.Applier;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.Intent;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.TwoNodeMode;
+
+/** The real controller of one of two nodes, which leads. Operations succeed at once; the test ends takeover steps. */
+final class OneOfTwo {
+    static final NodeId NODE1 = Members.NODE1;
+    static final NodeId NODE2 = Members.NODE2;
+    static final String ON = "two-node=true";
+
+    /** Runs on node2, with priority 5. */
+    private static final String WEB = "<primitive id='web' class='ocf' provider='x' type='Y'><meta_attributes id='m'>"
+            + "<nvpair id='p' name='priority' value='5'/></meta_attributes></primitive>";
+
+    final NodeId self;
+    final NodeId peer;
+    final List<TakeoverStep> steps = new ArrayList<>();
+    final List<String> operations = new ArrayList<>();
+    final List<Answer> answers = new ArrayList<>();
+    NodeController controller;
+    ClusterState state = ClusterState.empty();
+    boolean exited;
+
+    private final Deque<Event> events = new ArrayDeque<>();
+    private Incarnation incarnation;
+    private boolean leads;
+    private long term;
+    private long index;
+    private long views;
+    private long millis;
+    private long stepTicket;
+
+    OneOfTwo(NodeId self, String... options) {
+        this.self = self;
+        this.peer = self.equals(NODE1) ? NODE2 : NODE1;
+        start(Members.life(self));
+        String cib = "<cib epoch='1'><configuration>" + CoordinatedCluster.options(options) + "<resources>"
+                + CoordinatedCluster.DEVICE + WEB + "</resources><constraints>"
+                + "<rsc_location id='l' rsc='web' node='node2' score='9'/></constraints></configuration></cib>";
+        commit(new Entry.Seed("id", Members.xml(cib), List.of(NODE1, NODE2), 100));
+        see(true).elect();
+        commit(new Entry.Agents(peer, Members.life(peer), agents(), 100));
+        peerSets(TwoNodeMode.VOTE, TwoNodeMode.held(Members.life(peer))).after(5);
+        operations.clear();
+    }
+
+    static SortedSet<String> agents(String... more) {
+        SortedSet<String> all =
+                new TreeSet<>(List.of("ocf:x:Y", "stonith:z", "systole:node", LogLevel.WORD + LogLevel.NEWEST));
+        all.addAll(List.of(more));
+        return all;
+    }
+
+    private void start(Incarnation next) {
+        incarnation = next;
+        controller = new NodeController(
+                ControllerSettings.of(self, List.of(NODE1, NODE2), Duration.ofSeconds(20)), new PolicyBrain(), next);
+        tell(new Event.AgentsChanged(agents()));
+    }
+
+    /** The machine reboots, and does not find its peer. */
+    OneOfTwo reboot() {
+        return restartIn("next-boot");
+    }
+
+    OneOfTwo restartIn(String boot) {
+        start(new Incarnation(incarnation.uuid(), boot, 2));
+        return losePeer().tell(new Event.StateAdvanced(new Position(term, index), state));
+    }
+
+    OneOfTwo losePeer() {
+        leads = false;
+        return tell(new Event.LeadershipChanged(new Leadership(term, Optional.empty(), false)))
+                .see(false);
+    }
+
+    OneOfTwo see(boolean withPeer) {
+        TreeMap<NodeId, Incarnation> members = new TreeMap<>();
+        members.put(self, incarnation);
+        if (withPeer) {
+            members.put(peer, Members.life(peer));
+        }
+        return tell(new Event.ViewChanged(new View(++views, members)));
+    }
+
+    OneOfTwo elect() {
+        leads = true;
+        return tell(new Event.LeadershipChanged(new Leadership(++term, Optional.of(self), true)));
+    }
+
+    OneOfTwo peerSets(String name, String value) {
+        commit(new Entry.SetAttribute(peer, name, Optional.of(value), 100));
+        return tell(new Event.Tick());
+    }
+
+    OneOfTwo after(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            millis += 1000;
+            tell(new Event.Tick());
+        }
+        return this;
+    }
+
+    /** Ends the latest step that is not a cancellation. */
+    OneOfTwo endStep(How how) {
+        TakeoverStep step = steps.get(steps.size() - 1);
+        tell(new Event.Submitted(stepTicket, new Submission(how, "no response")));
+        if (how == How.ACCEPTED && step instanceof TakeoverStep.BecomeSoleVoter sole) {
+            commit(sole.entry());
+            elect();
+        }
+        return this;
+    }
+
+    List<String> stepNames() {
+        return steps.stream().map(step -> step.getClass().getSimpleName()).toList();
+    }
+
+    String problems() {
+        return String.join("\n", controller.problems());
+    }
+
+    OneOfTwo tell(Event event) {
+        events.add(event);
+        while (!events.isEmpty()) {
+            controller.handle(events.remove(), millis, 100 + millis / 1000).forEach(this::execute);
+            if (leads && state.seeded()) {
+                state.node(peer).resources().forEach(this::answerForPeer);
+            }
+        }
+        return this;
+    }
+
+    private void answerForPeer(ResourceId id, ResourceRecord record) {
+        record.pending().ifPresent(pending -> {
+            Intent intent = pending.intent();
+            Entry.Result result = new Entry.Result(
+                    id,
+                    intent.operation(),
+                    0,
+                    pending.id(),
+                    false,
+                    Ended.DONE,
+                    exitCode(intent),
+                    "",
+                    intent.digest(),
+                    1);
+            commit(new Entry.Results(peer, Members.life(peer), List.of(result), 100));
+        });
+    }
+
+    private static int exitCode(Intent intent) {
+        return intent.isProbe() ? 7 : 0;
+    }
+
+    private boolean commit(Entry entry) {
+        Position position = new Position(term, ++index);
+        Applier.Applied applied = Applier.apply(state, position, entry);
+        state = applied.state();
+        events.add(new Event.StateAdvanced(position, state));
+        return applied.verdict().accepted();
+    }
+
+    private void execute(Effect effect) {
+        if (effect instanceof Effect.Submit submit && leads) {
+            How how = commit(submit.entry()) ? How.ACCEPTED : How.REFUSED;
+            events.add(new Event.Submitted(submit.ticket(), new Submission(how, "")));
+        } else if (effect instanceof Effect.MakePlan make) {
+            events.add(new Event.Planned(
+                    make.request(), Optional.of(new PlanMaker(new PolicyBrain()).make(make.request())), ""));
+        } else if (effect instanceof Effect.Operate operate) {
+            operations.add(operate.intent().operation() + " " + operate.intent().resource());
+            events.add(new Event.OperationEnded(
+                    operate.id(), new Event.Execution(false, Ended.DONE, exitCode(operate.intent()), "", 1)));
+        } else if (effect instanceof Effect.TakeOver takeOver) {
+            steps.add(takeOver.step());
+            stepTicket = takeOver.step() instanceof TakeoverStep.Cancel ? stepTicket : takeOver.ticket();
+        } else if (effect instanceof Effect.Reply reply) {
+            answers.add(reply.answer());
+        }
+        exited |= effect instanceof Effect.Leave;
+    }
+}

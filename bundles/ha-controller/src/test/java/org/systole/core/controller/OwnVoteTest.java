@@ -1,0 +1,94 @@
+package org.systole.core.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.systole.core.controller.OneOfTwo.NODE1;
+import static org.systole.core.controller.OneOfTwo.NODE2;
+import static org.systole.core.controller.OneOfTwo.ON;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.core.state.Fencing;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.TwoNodeMode;
+
+class OwnVoteTest {
+    static Stream<Event> doubts() {
+        return Stream.of(
+                new Event.Paused(5000), new Event.LogUsable(false), new Event.WasAway(), new Event.DrainSelf());
+    }
+
+    @ParameterizedTest
+    @MethodSource("doubts")
+    void aNodeWithAFaultOfItsOwnFencesNothing(Event event) {
+        assertThat(new OneOfTwo(NODE2, ON).losePeer().tell(event).after(60).steps)
+                .isEmpty();
+    }
+
+    @Test
+    void aPausedNodeMayTakeOverAgainOnceItHasHadQuorum() {
+        assertThat(new OneOfTwo(NODE1, ON).tell(new Event.Paused(5000)).losePeer().steps)
+                .hasSize(1);
+    }
+
+    @Test
+    void aNodeThatBootsAloneFencesNothingAndStartsNothing() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON).reboot().after(120);
+
+        assertThat(node.steps).isEmpty();
+        assertThat(node.operations).isEmpty();
+        assertThat(node.problems()).contains("waits and fences nothing", "stonith_admin --confirm node2");
+    }
+
+    @Test
+    void aShutdownHandsOverTheVote() {
+        OneOfTwo node = new OneOfTwo(NODE2, ON).tell(new Event.DrainSelf()).after(5);
+
+        assertThat(node.exited).isTrue();
+        assertThat(node.state.roll().voters()).containsExactly(NODE1);
+        assertThat(node.reboot().problems()).contains("It was the last voter");
+    }
+
+    @Test
+    void soDoesAShutdownInMaintenanceMode() {
+        OneOfTwo node = new OneOfTwo(NODE2, ON, "maintenance-mode=true").tell(new Event.DrainSelf());
+
+        assertThat(node.exited).isTrue();
+        assertThat(node.state.roll().voters()).containsExactly(NODE1);
+    }
+
+    @Test
+    void aDrainedPeerKeepsItsVoteUntilItHasReleasedIt() {
+        OneOfTwo node =
+                new OneOfTwo(NODE1, ON).peerSets(NodeRecord.SHUTDOWN, "1").after(5);
+        assertThat(node.state.node(NODE2).drained(Members.life(NODE2))).isTrue();
+        assertThat(TwoNodeMode.mayLoseVote(node.state, NODE2)).isFalse();
+        assertThat(node.controller.votes().expected()).isEqualTo(2);
+
+        node.peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(NODE2)));
+
+        assertThat(node.see(false).after(60).controller.quorate()).isTrue();
+        assertThat(node.steps).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"boot", "next-boot"})
+    void theLastVoterFencesItsAbsentPeerAfterARestartBeforeItStartsAnything(String boot) {
+        OneOfTwo node = new OneOfTwo(NODE1, ON)
+                .peerSets(NodeRecord.SHUTDOWN, "1")
+                .after(5)
+                .peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(NODE2)));
+        node.operations.clear();
+
+        node.restartIn(boot).elect().after(19);
+        assertThat(node.problems()).contains("node1 was the last voter");
+        assertThat(node.state.fencings()).isEmpty();
+        assertThat(node.after(2).operations).doesNotContain("start web");
+
+        node.tell(new Event.FencingEnded(node.state.fencings().get(NODE2), Fencing.Outcome.CONFIRMED, ""))
+                .after(1);
+        assertThat(node.operations).contains("start web");
+    }
+}

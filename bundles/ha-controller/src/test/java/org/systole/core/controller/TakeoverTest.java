@@ -1,0 +1,119 @@
+package org.systole.core.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.systole.core.controller.OneOfTwo.NODE1;
+import static org.systole.core.controller.OneOfTwo.NODE2;
+import static org.systole.core.controller.OneOfTwo.ON;
+
+import org.junit.jupiter.api.Test;
+import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.request.Verb;
+import org.systole.core.state.Fencing;
+import org.systole.core.state.NodeRecord;
+
+class TakeoverTest {
+    @Test
+    void resourcesStartOnlyAfterThePeerIsOffTheVoteIsRecordedAndTheFencingIsCommitted() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON).losePeer();
+        assertThat(node.stepNames()).containsExactly("PowerOff");
+
+        node.endStep(How.ACCEPTED).endStep(How.ACCEPTED);
+        assertThat(node.stepNames()).containsExactly("PowerOff", "BecomeSoleVoter");
+        assertThat(node.operations).doesNotContain("start web");
+
+        node.tell(new Event.FencingEnded(node.state.fencings().get(NODE2), Fencing.Outcome.CONFIRMED, ""))
+                .after(1);
+        assertThat(node.operations).contains("start web");
+    }
+
+    @Test
+    void nothingIsFencedWithoutTheOption() {
+        OneOfTwo node = new OneOfTwo(NODE2).losePeer().after(60);
+
+        assertThat(node.steps).isEmpty();
+        assertThat(node.operations).contains("stop web");
+    }
+
+    @Test
+    void theSecondNodeWaitsAndKeepsItsResources() {
+        OneOfTwo node = new OneOfTwo(NODE2, ON).losePeer().after(9);
+        assertThat(node.steps).isEmpty();
+        assertThat(node.problems()).contains("after a delay of 10 s");
+
+        assertThat(node.after(1).stepNames()).containsExactly("PowerOff");
+        assertThat(node.operations).isEmpty();
+    }
+
+    @Test
+    void theNodeWithTheMoreImportantResourcesFencesFirst() {
+        assertThat(new OneOfTwo(NODE2, ON, "priority-fencing-delay=30s").losePeer().steps)
+                .hasSize(1);
+
+        OneOfTwo other = new OneOfTwo(NODE1, ON, "priority-fencing-delay=30s").losePeer();
+        assertThat(other.after(29).steps).isEmpty();
+        assertThat(other.after(1).steps).hasSize(1);
+    }
+
+    @Test
+    void aPeerThatIsToBeFencedGetsNoHeadStart() {
+        OneOfTwo node =
+                new OneOfTwo(NODE2, ON).tell(new Event.Asked(1, new Verb.Fence(NODE1, "reboot", "test", "root")));
+
+        assertThat(node.losePeer().stepNames()).containsExactly("PowerOff");
+    }
+
+    @Test
+    void aConfirmationIsVoidIfThePeerWasSeenMeanwhile() {
+        OneOfTwo node = new OneOfTwo(NODE2, ON).losePeer().after(10);
+
+        node.see(true).see(false).endStep(How.ACCEPTED);
+
+        assertThat(node.stepNames()).containsExactly("PowerOff", "Cancel");
+    }
+
+    @Test
+    void afterAFailureTheDelayCountsFromWhenTheDeviceRespondsAgain() {
+        OneOfTwo node = new OneOfTwo(NODE2, ON)
+                .losePeer()
+                .after(10)
+                .endStep(How.REFUSED)
+                .after(60);
+        assertThat(node.problems()).contains("keeps retrying: no response", "stonith_admin --confirm node1");
+
+        assertThat(node.endStep(How.ACCEPTED).after(14).stepNames()).containsExactly("PowerOff", "CheckDevices");
+        assertThat(node.after(1).stepNames()).endsWith("PowerOff");
+        assertThat(node.operations).isEmpty();
+    }
+
+    @Test
+    void aPeerThatAnnouncedANewIncarnationGetsTimeToReturn() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON)
+                .peerSets(NodeRecord.ENDING_LIFE, Members.life(NODE2).toString())
+                .losePeer();
+
+        assertThat(node.after(14).steps).isEmpty();
+        assertThat(node.after(1).steps).hasSize(1);
+    }
+
+    @Test
+    void aFabricDeviceIsRefusedWithTheReason() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON);
+        assertThat(node.problems()).isEmpty();
+        assertThat(node.controller.votes().twoNode().orElseThrow().onFailure()).contains(NODE1, NODE2);
+
+        node.tell(new Event.AgentsChanged(OneOfTwo.agents(NodeRecord.OFF_ONLY + "z")))
+                .after(1);
+
+        assertThat(node.problems()).contains("node1 could not take over if node2 failed", "both nodes could continue");
+        assertThat(node.controller.votes().twoNode().orElseThrow().onFailure()).isEmpty();
+        assertThat(node.losePeer().after(60).steps).isEmpty();
+    }
+
+    @Test
+    void nothingIsFencedInMaintenanceModeOrWithFencingDisabled() {
+        assertThat(new OneOfTwo(NODE1, ON, "maintenance-mode=true").losePeer().after(60).steps)
+                .isEmpty();
+        assertThat(new OneOfTwo(NODE1, ON, "stonith-enabled=false").losePeer().after(60).steps)
+                .isEmpty();
+    }
+}

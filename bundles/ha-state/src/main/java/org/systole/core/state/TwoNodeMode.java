@@ -1,0 +1,72 @@
+package org.systole.core.state;
+
+import java.util.Optional;
+import java.util.Set;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.Incarnation;
+
+/** What the replicated state says about the votes in a cluster of two nodes; see decision 0039. */
+public final class TwoNodeMode {
+    /** A transient attribute that only the node itself writes: {@link #held} or {@link #released}. */
+    public static final String VOTE = "#two-node-vote";
+
+    private TwoNodeMode() {}
+
+    public static boolean isActive(ClusterState state) {
+        return isPossible(state) && state.options().twoNode();
+    }
+
+    private static boolean isPossible(ClusterState state) {
+        return state.nodes().size() == 2 && state.level() >= LogLevel.TWO_NODES;
+    }
+
+    /** The other one of two nodes. */
+    public static NodeRecord peerOf(ClusterState state, NodeId node) {
+        NodeId first = state.nodes().firstKey();
+        return state.node(first.equals(node) ? state.nodes().lastKey() : first);
+    }
+
+    /** Says that this incarnation may take over if it loses its peer. */
+    public static String held(Incarnation incarnation) {
+        return "held by " + incarnation;
+    }
+
+    /** Says that this incarnation will never take over, so the peer may remove its vote. */
+    public static String released(Incarnation incarnation) {
+        return "released by " + incarnation;
+    }
+
+    public static boolean holdsVote(NodeRecord node) {
+        return hasVoteAttribute(node, node.incarnation().map(TwoNodeMode::held));
+    }
+
+    public static boolean hasReleasedVote(NodeRecord node) {
+        return hasVoteAttribute(node, node.incarnation().map(TwoNodeMode::released));
+    }
+
+    private static boolean hasVoteAttribute(NodeRecord node, Optional<String> value) {
+        return value.isPresent() && value.get().equals(node.attributes().get(VOTE));
+    }
+
+    /** A node that lost its vote without knowing it could take over with an outdated log. */
+    public static boolean mayLoseVote(ClusterState state, NodeId voter) {
+        return !state.nodes().containsKey(voter) || hasReleasedVote(state.node(voter));
+    }
+
+    public static boolean isSoleVoter(ClusterState state, NodeId node) {
+        return state.roll().voters().equals(Set.of(node));
+    }
+
+    /**
+     * When the only voter starts, its peer must join or be fenced before any resource starts. The peer may be active
+     * although this log has it down: on an operator's confirmation, or because this log was restored from a backup.
+     */
+    static ClusterState afterStartOf(ClusterState state, NodeId started) {
+        // The option does not matter: the peer does not know if it was removed meanwhile.
+        if (!isPossible(state) || !isSoleVoter(state, started) || !state.fencingEnabled()) {
+            return state;
+        }
+        NodeRecord peer = peerOf(state, started);
+        return peer.life() == Life.DOWN ? state.withNode(peer.withLife(Life.UNSEEN, "")) : state;
+    }
+}

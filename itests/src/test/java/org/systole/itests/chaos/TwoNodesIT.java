@@ -1,0 +1,291 @@
+package org.systole.itests.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.systole.itests.chaos.ChaosSettings.Fencing;
+import org.systole.itests.chaos.ChaosSettings.Network;
+import org.systole.itests.page.Page;
+import org.systole.testbed.Bed;
+import org.systole.testbed.NodeProcess;
+import org.systole.testbed.Programs;
+import org.systole.testbed.story.StoryCluster;
+
+/** Two-node mode on real nodes with a power strip, judged by the kernel and a client. */
+@Tag("cluster")
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
+class TwoNodesIT {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final int LINK_BREAKS = Integer.getInteger("two.link.breaks", 2);
+
+    /** Longer than the delay of a takeover. */
+    private static final Duration NO_FENCING = Duration.ofSeconds(14);
+
+    private ChaosCluster cluster;
+    private StoryCluster story;
+    private Bed bed;
+
+    @BeforeEach
+    void start(TestInfo test) throws IOException {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        cluster = ChaosCluster.start(
+                test.getTestMethod().orElseThrow().getName(), new ChaosSettings(2, Fencing.POWER, Network.MCAST));
+        story = cluster.story();
+        bed = cluster.bed();
+        awaitHealthy();
+    }
+
+    @AfterEach
+    void nothingRanTwice() {
+        if (cluster != null) {
+            cluster.close();
+            assertThat(story.doublings()).isEmpty();
+        }
+    }
+
+    private static String peerOf(String node) {
+        return node.equals("node1") ? "node2" : "node1";
+    }
+
+    private String run(String node, String command) {
+        Programs.Ended ended = cluster.command(node, command);
+        assertThat(ended.exit()).as(ended.text()).isZero();
+        return ended.text();
+    }
+
+    private void awaitStatus(String node, String text) {
+        await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(cluster.status(node))
+                .contains(text));
+    }
+
+    private void awaitHealthy() {
+        await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
+            assertThat(bed.nodes().stream().map(cluster::status)).allMatch(StatusMonitor::isHealthy);
+            assertThat(story.served()).hasSize(story.groups());
+        });
+        run("node1", "stonith_admin --release-brake --reason test");
+    }
+
+    private void awaitAllOn(String node) {
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(story.served().values())
+                .hasSize(story.groups())
+                .containsOnly(node));
+    }
+
+    private void write(String node, String value) {
+        run(node, "crm_attribute -N node1 -n mark -v " + value);
+    }
+
+    private void assertRead(String node, String value) {
+        assertThat(run(node, "crm_attribute -N node1 -n mark -G -q")).isEqualToIgnoringWhitespace(value);
+    }
+
+    private long reboots(String node) {
+        return bed.powerEvents().stream()
+                .filter(event -> event.on() && event.node().equals(node))
+                .count();
+    }
+
+    private void terminate(String node) {
+        bed.processesOf(node).stream()
+                .filter(one -> one.info().command().orElse("").endsWith("/java"))
+                .forEach(ProcessHandle::destroy);
+    }
+
+    private void shutDown(String node) {
+        NodeProcess process = bed.nodeProcess(node).orElseThrow();
+        terminate(node);
+        await().atMost(LIMIT).until(() -> !process.isAlive());
+    }
+
+    private void assertWaits(String node) {
+        awaitStatus(node, "stonith_admin --confirm " + peerOf(node));
+        int orders = story.power().journal().size();
+        await().during(NO_FENCING).atMost(LIMIT).until(() -> !story.served().containsValue(node));
+        assertThat(story.power().journal().stream().skip(orders))
+                .noneMatch(entry -> entry.text().startsWith("set "));
+    }
+
+    @Test
+    void eachNodeShutsDownAndReturnsWithoutFencing() {
+        assertThat(cluster.status("node1")).doesNotContain("no quorum");
+        assertThat(run("node1", "systole drain node2 --dry-run")).doesNotContain("no quorum");
+        for (String node : List.of("node2", "node1", "node1")) {
+            shutDown(node);
+            awaitAllOn(peerOf(node));
+            write(peerOf(node), "without-" + node);
+
+            cluster.machine(node).ensureRunning();
+            awaitHealthy();
+            assertRead(node, "without-" + node);
+        }
+        assertThat(bed.powerEvents()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "node2, stopped on node2",
+        "node2, is down: drained",
+        "node2, uses the voter set",
+        "node1, is down: drained",
+        "node1, uses the voter set"
+    })
+    void powerFailsWhileNode2HandsOver(String victim, String step) {
+        write("node2", "before");
+        NodeProcess leaving = bed.nodeProcess("node2").orElseThrow();
+        Path log = bed.nodeProcess(story.coordinator("node1").orElseThrow())
+                .orElseThrow()
+                .console();
+        terminate("node2");
+        await().atMost(LIMIT).pollInterval(Duration.ofMillis(2)).until(() -> Files.readString(log)
+                .contains(step));
+        cluster.machine(victim).powerCut(false);
+
+        await().atMost(LIMIT).until(() -> !leaving.isAlive());
+        if (victim.equals("node2")) {
+            awaitAllOn("node1");
+        }
+        bed.nodes().forEach(node -> cluster.machine(node).ensureRunning());
+        awaitHealthy();
+        assertRead("node1", "before");
+    }
+
+    @Test
+    void theManualEnablesTheModeAndPriorityChoosesTheSurvivor() {
+        run("node1", "crm_attribute -n two-node -D");
+        awaitStatus("node1", "nowhere (no quorum)");
+        Page.of("two-nodes.md").commands().get(0).lines().forEach(line -> run("node1", line));
+        run("node1", "crm_attribute -n priority-fencing-delay -v 20s");
+        run("node1", "crm_resource -r server1 --meta -p priority -v 10");
+        awaitHealthy();
+
+        new NetworkFaults(bed).add(new Fault(FaultKind.LINK, 1, 2, Optional.empty()));
+
+        awaitAllOn("node2");
+        assertThat(cluster.fencings("node2")).isZero();
+    }
+
+    @Test
+    void eachNodeLosesPower() {
+        for (String node : bed.nodes()) {
+            write(node, "through-" + node);
+            cluster.machine(node).powerCut(false);
+
+            awaitAllOn(peerOf(node));
+            assertRead(peerOf(node), "through-" + node);
+            awaitHealthy();
+        }
+        assertThat(bed.nodes()).allMatch(node -> reboots(node) == 1);
+    }
+
+    @Test
+    void aBrokenLinkLeavesOneSurvivorAndNoFenceLoop() {
+        NetworkFaults network = new NetworkFaults(bed);
+        Fault link = new Fault(FaultKind.LINK, 1, 2, Optional.empty());
+        for (int round = 1; round <= LINK_BREAKS; round++) {
+            network.add(link);
+            awaitAllOn("node1");
+            awaitStatus("node2", "waits and fences nothing");
+            if (round == 1) {
+                assertWaits("node2");
+            }
+            network.remove(link);
+            awaitHealthy();
+            assertThat(reboots("node1")).isZero();
+            assertThat(reboots("node2")).isEqualTo(round);
+        }
+    }
+
+    @Test
+    void afterBothLosePowerTheFirstToBootWaitsForTheOther() {
+        for (String first : bed.nodes()) {
+            write(first, "before-" + first);
+            bed.nodes().forEach(node -> cluster.machine(node).powerCut(false));
+
+            cluster.machine(first).ensureRunning();
+            assertWaits(first);
+            cluster.machine(peerOf(first)).ensureRunning();
+
+            awaitHealthy();
+            assertRead(first, "before-" + first);
+        }
+    }
+
+    @Test
+    void anOperatorConfirmsWhatAnUnreachableDeviceCannot() {
+        List<Integer> own = story.served().keySet().stream()
+                .filter(group -> story.serving(group).equals(Optional.of("node2")))
+                .toList();
+        story.power().order("dead");
+        cluster.machine("node1").powerCut(false);
+        awaitStatus("node2", "cannot switch it off");
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(story.served()).isNotEmpty().containsOnlyKeys(own));
+
+        assertThat(run("node2", Page.of("two-nodes.md").commands().get(1).strip()))
+                .doesNotContain("var/raft");
+
+        awaitAllOn("node2");
+        story.power().order("alive");
+        cluster.machine("node1").ensureRunning();
+        awaitStatus("node1", "online 2/");
+    }
+
+    @Test
+    void anOperatorFencesOneOfTheTwo() {
+        run("node2", "stonith_admin --reboot node1");
+
+        awaitAllOn("node2");
+        awaitHealthy();
+        assertThat(reboots("node1")).isOne();
+        assertThat(reboots("node2")).isZero();
+    }
+
+    @Test
+    void anOutdatedNodeContinuesOnAnOperatorsWordAndTheLastVoterDoesNotRunBesideIt() {
+        shutDown("node2");
+        awaitAllOn("node1");
+        write("node1", "lost");
+        cluster.machine("node1").powerCut(false);
+        cluster.machine("node2").ensureRunning();
+        assertWaits("node2");
+
+        assertThat(run("node2", "stonith_admin --confirm node1")).contains("Move var/raft away on node1");
+        awaitAllOn("node2");
+        write("node2", "kept");
+
+        NetworkFaults network = new NetworkFaults(bed);
+        Fault link = new Fault(FaultKind.LINK, 1, 2, Optional.empty());
+        story.power().order("dead");
+        network.add(link);
+        cluster.machine("node1").ensureRunning();
+        awaitStatus("node1", "node1 was the last voter");
+        network.remove(link);
+        await().atMost(LIMIT)
+                .until(() -> !bed.nodeProcess("node1").orElseThrow().isAlive());
+        story.power().order("alive");
+
+        assertThat(bed.exec("node1", "sh", "-c", "rm -r /var/lib/systole/var/raft/*")
+                        .exit())
+                .isZero();
+        cluster.machine("node1").ensureRunning();
+        awaitStatus("node1", "online 2/");
+        assertRead("node1", "kept");
+    }
+}

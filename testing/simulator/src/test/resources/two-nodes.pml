@@ -1,0 +1,216 @@
+/*
+ * The two-node protocol of docs/decisions/0039, on top of Raft. TwoNodeModelTest checks it, and checks that each
+ * planted error gives a counterexample. The search is exhaustive within the bounds below.
+ *
+ * Any enabled step can be delayed indefinitely, which covers broken links, lost messages and late fencing results.
+ * The controllers are arbitrary: a leader may propose any voter change at any time, and a node that may take over may
+ * do so although its peer is healthy. An operator's confirmation and restored disks are not modelled.
+ */
+#define LENGTH 5
+#define ELECTIONS 2
+#ifndef BOOTS
+#define BOOTS 1
+#endif
+
+#define WRITE 1
+#define JOINED 2
+#define HELD 3
+#define RELEASED 4
+#define VOTERS 5
+/* The argument is an incarnation, or for VOTERS a bit set of nodes. */
+#define ENTRY(kind, argument) ((kind) * 16 + (argument))
+#define BOTH 3
+#define ONLY(n) (1 << (n))
+#define INCARNATION(n) (2 * node[n].boot + (n))
+
+typedef Node {
+    byte entry[LENGTH + 1]; /* the log, from index 1 */
+    byte entryTerm[LENGTH + 1];
+    byte last;
+    byte votersAt; /* the index of the newest VOTERS entry */
+    byte commit;
+    byte term = 1;
+    byte boot;
+    byte sent = HELD; /* the latest of JOINED, HELD and RELEASED that this incarnation has submitted */
+    bool up = true;
+    bool leads;
+    bool mayTakeOver = true;
+    bool peerIsOff; /* confirmed by a device, and the peer has not been heard since */
+};
+
+Node node[2];
+byte elections;
+byte acknowledged[LENGTH + 1];
+byte acknowledgedTerm[LENGTH + 1];
+hidden byte k, found, voters;
+
+#define me node[self]
+#define peer node[1 - self]
+#define VOTERS_OF(n) (n.votersAt -> n.entry[n.votersAt] % 16 : BOTH)
+#define LAST_TERM(n) n.entryTerm[n.last]
+#define CAN_APPEND (me.leads && me.last < LENGTH)
+#define CAN_CHANGE_VOTERS (CAN_APPEND && me.entryTerm[me.commit] == me.term && me.votersAt <= me.commit)
+#define IF(condition, action) if :: (condition) -> action :: else fi
+
+inline append(value, inTerm) {
+    me.last++;
+    me.entry[me.last] = value;
+    me.entryTerm[me.last] = inTerm;
+    IF((value) / 16 == VOTERS, me.votersAt = me.last);
+    /* Never two active sides. */
+    assert(!(VOTERS_OF(node[0]) == ONLY(0) && VOTERS_OF(node[1]) == ONLY(1)))
+}
+
+/* No acknowledged change is lost. */
+inline checkComplete() {
+    for (k : 1 .. LENGTH) {
+        assert(!acknowledged[k] || acknowledged[k] == me.entry[k] && acknowledgedTerm[k] == me.entryTerm[k])
+    }
+    skip
+}
+
+inline lead() {
+    elections++; me.leads = true; checkComplete()
+}
+
+inline commitTo(index) {
+    checkComplete();
+    me.commit = index;
+    for (k : 1 .. index) {
+        acknowledged[k] = me.entry[k];
+        acknowledgedTerm[k] = me.entryTerm[k]
+    }
+    skip
+}
+
+inline powerOff(n) {
+    n.up = false; n.leads = false; n.mayTakeOver = false; n.peerIsOff = false; n.sent = 0
+}
+
+inline meet() {
+#ifndef STALE_CONFIRMATION
+    me.peerIsOff = false; peer.peerIsOff = false;
+#endif
+    peer.term = me.term; peer.leads = false
+}
+
+/* Sends the first entry that the peer lacks, if any. Leaves the index up to which both logs match in `found`. */
+inline replicate() {
+    meet();
+    found = 0;
+    do
+    :: found < me.last && peer.entryTerm[found + 1] == me.entryTerm[found + 1] -> found++
+    :: else -> break
+    od;
+    if
+    :: found < me.last ->
+        found++;
+        peer.last = found;
+        peer.votersAt = 0;
+        for (k : 1 .. LENGTH) {
+            peer.entry[k] = (k <= found -> me.entry[k] : 0);
+            peer.entryTerm[k] = (k <= found -> me.entryTerm[k] : 0);
+            IF(peer.entry[k] / 16 == VOTERS, peer.votersAt = k)
+        }
+    :: else
+    fi;
+    k = (me.commit < found -> me.commit : found);
+    IF(k > peer.commit, peer.commit = k)
+}
+
+/* What n has applied: the latest entry about a node in `found`, and the voters in `voters`. */
+inline readState(n, about) {
+    found = 0;
+    voters = BOTH;
+    for (k : 1 .. n.commit) {
+        if
+        :: n.entry[k] / 16 == VOTERS -> voters = n.entry[k] % 16
+        :: n.entry[k] / 16 >= JOINED && n.entry[k] / 16 <= RELEASED && n.entry[k] % 2 == about -> found = n.entry[k]
+        :: else
+        fi
+    }
+    skip
+}
+
+/* The leader admits a new incarnation, which publishes that it holds its vote once it has seen that. */
+inline admit(who) {
+    readState(node[who], who);
+    IF(!node[who].sent || found == ENTRY(JOINED, INCARNATION(who)),
+        node[who].sent = (node[who].sent -> HELD : JOINED); append(ENTRY(node[who].sent, INCARNATION(who)), me.term))
+}
+
+inline release(who) {
+#ifndef TAKEOVER_AFTER_RELEASE
+    node[who].mayTakeOver = false; node[who].peerIsOff = false;
+#endif
+    node[who].sent = RELEASED;
+    append(ENTRY(RELEASED, INCARNATION(who)), me.term)
+}
+
+inline removeVoter(who) {
+    readState(me, who);
+#ifdef REMOVAL_WITHOUT_RELEASE
+    found = ENTRY(RELEASED, 0);
+#endif
+    IF(found / 16 == RELEASED, append(ENTRY(VOTERS, ONLY(1 - who)), me.term))
+}
+
+#ifdef TAKEOVER_AFTER_JOINING
+#define PROOF JOINED
+#else
+#define PROOF HELD
+#endif
+
+proctype member(bit self) {
+end:
+    do
+    :: d_step { me.up -> powerOff(me) }
+    :: d_step { !me.up && me.boot + peer.boot < BOOTS ->
+        me.up = true;
+#ifdef TAKEOVER_AFTER_BOOT
+        me.mayTakeOver = true;
+#endif
+        me.boot++ }
+
+    /* Raft: elections, and replication with and without its acknowledgement. */
+    :: d_step { me.up && !me.leads && elections < ELECTIONS && VOTERS_OF(me) == ONLY(self) ->
+        me.term++; lead() }
+    :: d_step { me.up && peer.up && !me.leads && elections < ELECTIONS &&
+            (LAST_TERM(me) > LAST_TERM(peer) || LAST_TERM(me) == LAST_TERM(peer) && me.last >= peer.last) ->
+        me.term = 1 + (me.term > peer.term -> me.term : peer.term); meet(); lead() }
+    :: d_step { me.leads && peer.up && peer.term <= me.term -> replicate() }
+    :: d_step { me.leads && peer.up && peer.term <= me.term ->
+        replicate(); IF(found > me.commit && me.entryTerm[found] == me.term, commitTo(found)) }
+    :: d_step { me.leads && VOTERS_OF(me) == ONLY(self) && LAST_TERM(me) == me.term -> commitTo(me.last) }
+    :: d_step { CAN_APPEND && LAST_TERM(me) != me.term -> append(ENTRY(WRITE, 0), me.term) }
+
+    /* Joining and leaving. */
+    :: d_step { CAN_APPEND && me.sent < HELD -> admit(self) }
+    :: d_step { CAN_APPEND && peer.up && peer.sent < HELD -> admit((1 - self)) }
+    :: d_step { CAN_APPEND && me.sent == HELD -> release(self) }
+    :: d_step { CAN_APPEND && peer.sent == HELD -> release((1 - self)) }
+    :: d_step { CAN_CHANGE_VOTERS && VOTERS_OF(me) == BOTH -> removeVoter(self) }
+    :: d_step { CAN_CHANGE_VOTERS && VOTERS_OF(me) == BOTH -> removeVoter((1 - self)) }
+    :: d_step { CAN_CHANGE_VOTERS && VOTERS_OF(me) != BOTH -> append(ENTRY(VOTERS, BOTH), me.term) }
+    :: d_step { me.sent == PROOF && !me.mayTakeOver ->
+        readState(me, self);
+#ifdef TAKEOVER_WITHOUT_VOTE
+        voters = BOTH;
+#endif
+        me.mayTakeOver = found == ENTRY(PROOF, INCARNATION(self)) && (voters & ONLY(self)) }
+
+    /* The takeover. An order without a confirmation is the same as a power failure. */
+    :: d_step { me.mayTakeOver ->
+#ifndef FABRIC_FENCING
+        powerOff(peer);
+#endif
+        me.peerIsOff = true }
+    :: d_step { me.mayTakeOver && me.peerIsOff && VOTERS_OF(me) != ONLY(self) && me.last < LENGTH ->
+        append(ENTRY(VOTERS, ONLY(self)), me.term + 1);
+        me.term = me.term + 2; me.leads = false; me.peerIsOff = false; checkComplete() }
+    od
+}
+
+init {
+    atomic { node[0].leads = true; run member(0); run member(1) }
+}
