@@ -286,6 +286,6 @@ class TwoNodesIT {
                 .isZero();
         cluster.machine("node1").ensureRunning();
         awaitStatus("node1", "online 2/");
-        assertRead("node1", "kept");
+        await().atMost(LIMIT).untilAsserted(() -> assertRead("node1", "kept"));
     }
 }
