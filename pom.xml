@@ -41,6 +41,7 @@
     <module>bundles/stonith-apc</module>
     <module>bundles/stonith-baytech</module>
     <module>bundles/stonith-external</module>
+    <module>bundles/stonith-sbd</module>
     <module>bundles/notify-email</module>
     <module>bundles/notify-webhook</module>
     <module>bundles/notify-snmp</module>
@@ -115,6 +116,7 @@
       <dependency><groupId>org.systole</groupId><artifactId>stonith-apc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>stonith-baytech</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>stonith-external</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>stonith-sbd</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>notify-email</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>notify-webhook</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>notify-snmp</artifactId><version>${project.version}</version></dependency>

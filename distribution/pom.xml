@@ -47,6 +47,7 @@
     <dependency><groupId>org.systole</groupId><artifactId>stonith-apc</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-baytech</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-external</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>stonith-sbd</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>notify-email</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>notify-webhook</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>notify-snmp</artifactId></dependency>

@@ -1,5 +1,8 @@
 package org.systole.itests.chaos;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +11,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.awaitility.core.ThrowingRunnable;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.ChaosSettings.Network;
 import org.systole.testbed.Bed;
@@ -25,6 +29,7 @@ final class ChaosCluster implements AutoCloseable {
     private final Bed bed;
     private final LogDisks disks;
     private final FlagResource flag;
+    private final SbdDisks sbd;
     private final SortedMap<String, NodeMachine> machines = new TreeMap<>();
     private final BackgroundTasks tasks = new BackgroundTasks();
     private int journalRead;
@@ -35,6 +40,7 @@ final class ChaosCluster implements AutoCloseable {
         this.bed = story.bed();
         this.disks = new LogDisks(bed);
         this.flag = new FlagResource(bed);
+        this.sbd = bed.adopt(new SbdDisks(bed));
     }
 
     /** Returns while the nodes start. */
@@ -42,7 +48,7 @@ final class ChaosCluster implements AutoCloseable {
         List<String> watchdog =
                 List.of("watchdog " + NodeMachine.WATCHDOG + " " + NodeMachine.WATCHDOG_TIMEOUT.toSeconds());
         StoryCluster story = StoryCluster.create(
-                name + "-" + settings, settings.nodes(), settings.fencing() == Fencing.WATCHDOG ? watchdog : List.of());
+                name + "-" + settings, settings.nodes(), settings.fencing() == Fencing.POWER ? List.of() : watchdog);
         try {
             ChaosCluster cluster = new ChaosCluster(settings, story);
             cluster.boot();
@@ -55,6 +61,9 @@ final class ChaosCluster implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // the tasks end with the cluster
     private void boot() throws IOException {
+        if (settings.fencing() == Fencing.SBD) {
+            sbd.create();
+        }
         for (String node : bed.nodes()) {
             Path cib = bed.inside(node, "/var/lib/systole/cib.xml");
             Files.writeString(cib, configuration(Files.readString(cib)));
@@ -79,6 +88,9 @@ final class ChaosCluster implements AutoCloseable {
         if (settings.fencing() == Fencing.WATCHDOG) {
             cib = cib.replaceFirst("(?s)<primitive id=\"power_strip\".*?</primitive>", "");
             options += option("stonith-watchdog-timeout", "-1");
+        }
+        if (settings.fencing() == Fencing.SBD) {
+            cib = cib.replaceFirst("(?s)<primitive id=\"power_strip\".*?</primitive>", SbdDisks.XML);
         }
         String attributes = "<instance_attributes id=\"a\">" + RegisterClients.ATTRIBUTE + "</instance_attributes>";
         return cib.replace("</cluster_property_set>", options + "</cluster_property_set>")
@@ -123,6 +135,10 @@ final class ChaosCluster implements AutoCloseable {
         return disks;
     }
 
+    SbdDisks sbd() {
+        return sbd;
+    }
+
     FlagResource flag() {
         return flag;
     }
@@ -142,6 +158,37 @@ final class ChaosCluster implements AutoCloseable {
 
     String status(String node) {
         return command(node, "systole status").text();
+    }
+
+    /** Runs a command that must succeed, and returns its output. */
+    String succeed(String node, String line) {
+        Programs.Ended ended = command(node, line);
+        assertThat(ended.exit()).as(ended.text()).isZero();
+        return ended.text();
+    }
+
+    void awaitStatus(String node, String text) {
+        eventually(() -> assertThat(status(node)).contains(text));
+    }
+
+    /** Also releases the circuit breaker, so that the next fault starts afresh. */
+    void awaitHealthy() {
+        eventually(() -> {
+            assertThat(bed.nodes().stream().map(this::status)).allMatch(StatusMonitor::isHealthy);
+            assertThat(story.served()).hasSize(story.groups());
+        });
+        succeed("node1", "stonith_admin --release-brake --reason test");
+    }
+
+    void awaitServedBy(String... nodes) {
+        eventually(() ->
+                assertThat(story.served().values()).hasSize(story.groups()).isSubsetOf(nodes));
+    }
+
+    static void eventually(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(300))
+                .untilAsserted(assertion);
     }
 
     /** The status on every node, for a failure message. */

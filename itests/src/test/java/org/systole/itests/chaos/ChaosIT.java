@@ -38,7 +38,6 @@ class ChaosIT {
                 .flatMap(nodes -> words("chaos.fencing", "power").flatMap(fencing -> words("chaos.network", "mcast")
                         .map(network -> new ChaosSettings(
                                 Integer.parseInt(nodes), Fencing.valueOf(fencing), Network.valueOf(network)))))
-                .filter(settings -> settings.nodes() > 2 || settings.fencing() == Fencing.POWER)
                 .toList();
     }
 

@@ -71,7 +71,7 @@ final class ChaosRound {
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         return BOUND.plus(detection)
-                .plus(cluster.settings().fencing() == Fencing.WATCHDOG ? WATCHDOG_ALLOWANCE : Duration.ZERO)
+                .plus(cluster.settings().fencing() != Fencing.POWER ? WATCHDOG_ALLOWANCE : Duration.ZERO)
                 .plus(losesQuorum() ? BOOT_ALLOWANCE : Duration.ZERO);
     }
 

@@ -7,7 +7,8 @@ record ChaosSettings(int nodes, Fencing fencing, Network network) {
     /** The only kind of fencing that the cluster has. */
     enum Fencing {
         POWER,
-        WATCHDOG
+        WATCHDOG,
+        SBD
     }
 
     enum Network {

@@ -37,6 +37,7 @@ final class NodeMachine implements AutoCloseable {
     private final AtomicInteger resets = new AtomicInteger();
     private OptionalLong initialized = OptionalLong.empty();
     private boolean restoreAtBoot;
+    private boolean bootsAfterReset = true;
 
     NodeMachine(Bed bed, String name, LogDisks disks) throws IOException {
         this.bed = bed;
@@ -90,7 +91,14 @@ final class NodeMachine implements AutoCloseable {
     private synchronized void reset() {
         resets.incrementAndGet();
         powerCut(false);
-        bed.boot(name);
+        if (bootsAfterReset) {
+            bed.boot(name);
+        }
+    }
+
+    /** A machine that stays off cannot end its fencing by rejoining. */
+    synchronized void stayOffAfterReset() {
+        bootsAfterReset = false;
     }
 
     /** How often the watchdog has reset the machine. */

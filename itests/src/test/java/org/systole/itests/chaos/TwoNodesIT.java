@@ -24,7 +24,6 @@ import org.systole.itests.chaos.ChaosSettings.Network;
 import org.systole.itests.page.Page;
 import org.systole.testbed.Bed;
 import org.systole.testbed.NodeProcess;
-import org.systole.testbed.Programs;
 import org.systole.testbed.story.StoryCluster;
 
 /** Two-node mode on real nodes with a power strip, judged by the kernel and a client. */
@@ -48,7 +47,7 @@ class TwoNodesIT {
                 test.getTestMethod().orElseThrow().getName(), new ChaosSettings(2, Fencing.POWER, Network.MCAST));
         story = cluster.story();
         bed = cluster.bed();
-        awaitHealthy();
+        cluster.awaitHealthy();
     }
 
     @AfterEach
@@ -63,37 +62,13 @@ class TwoNodesIT {
         return node.equals("node1") ? "node2" : "node1";
     }
 
-    private String run(String node, String command) {
-        Programs.Ended ended = cluster.command(node, command);
-        assertThat(ended.exit()).as(ended.text()).isZero();
-        return ended.text();
-    }
-
-    private void awaitStatus(String node, String text) {
-        await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(cluster.status(node))
-                .contains(text));
-    }
-
-    private void awaitHealthy() {
-        await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
-            assertThat(bed.nodes().stream().map(cluster::status)).allMatch(StatusMonitor::isHealthy);
-            assertThat(story.served()).hasSize(story.groups());
-        });
-        run("node1", "stonith_admin --release-brake --reason test");
-    }
-
-    private void awaitAllOn(String node) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(story.served().values())
-                .hasSize(story.groups())
-                .containsOnly(node));
-    }
-
     private void write(String node, String value) {
-        run(node, "crm_attribute -N node1 -n mark -v " + value);
+        cluster.succeed(node, "crm_attribute -N node1 -n mark -v " + value);
     }
 
     private void assertRead(String node, String value) {
-        assertThat(run(node, "crm_attribute -N node1 -n mark -G -q")).isEqualToIgnoringWhitespace(value);
+        assertThat(cluster.succeed(node, "crm_attribute -N node1 -n mark -G -q"))
+                .isEqualToIgnoringWhitespace(value);
     }
 
     private long reboots(String node) {
@@ -115,7 +90,7 @@ class TwoNodesIT {
     }
 
     private void assertWaits(String node) {
-        awaitStatus(node, "stonith_admin --confirm " + peerOf(node));
+        cluster.awaitStatus(node, "stonith_admin --confirm " + peerOf(node));
         int orders = story.power().journal().size();
         await().during(NO_FENCING).atMost(LIMIT).until(() -> !story.served().containsValue(node));
         assertThat(story.power().journal().stream().skip(orders))
@@ -125,14 +100,14 @@ class TwoNodesIT {
     @Test
     void eachNodeShutsDownAndReturnsWithoutFencing() {
         assertThat(cluster.status("node1")).doesNotContain("no quorum");
-        assertThat(run("node1", "systole drain node2 --dry-run")).doesNotContain("no quorum");
+        assertThat(cluster.succeed("node1", "systole drain node2 --dry-run")).doesNotContain("no quorum");
         for (String node : List.of("node2", "node1", "node1")) {
             shutDown(node);
-            awaitAllOn(peerOf(node));
+            cluster.awaitServedBy(peerOf(node));
             write(peerOf(node), "without-" + node);
 
             cluster.machine(node).ensureRunning();
-            awaitHealthy();
+            cluster.awaitHealthy();
             assertRead(node, "without-" + node);
         }
         assertThat(bed.powerEvents()).isEmpty();
@@ -159,25 +134,25 @@ class TwoNodesIT {
 
         await().atMost(LIMIT).until(() -> !leaving.isAlive());
         if (victim.equals("node2")) {
-            awaitAllOn("node1");
+            cluster.awaitServedBy("node1");
         }
         bed.nodes().forEach(node -> cluster.machine(node).ensureRunning());
-        awaitHealthy();
+        cluster.awaitHealthy();
         assertRead("node1", "before");
     }
 
     @Test
     void theManualEnablesTheModeAndPriorityChoosesTheSurvivor() {
-        run("node1", "crm_attribute -n two-node -D");
-        awaitStatus("node1", "nowhere (no quorum)");
-        Page.of("two-nodes.md").commands().get(0).lines().forEach(line -> run("node1", line));
-        run("node1", "crm_attribute -n priority-fencing-delay -v 20s");
-        run("node1", "crm_resource -r server1 --meta -p priority -v 10");
-        awaitHealthy();
+        cluster.succeed("node1", "crm_attribute -n two-node -D");
+        cluster.awaitStatus("node1", "nowhere (no quorum)");
+        Page.of("two-nodes.md").commands().get(0).lines().forEach(line -> cluster.succeed("node1", line));
+        cluster.succeed("node1", "crm_attribute -n priority-fencing-delay -v 20s");
+        cluster.succeed("node1", "crm_resource -r server1 --meta -p priority -v 10");
+        cluster.awaitHealthy();
 
         new NetworkFaults(bed).add(new Fault(FaultKind.LINK, 1, 2, Optional.empty()));
 
-        awaitAllOn("node2");
+        cluster.awaitServedBy("node2");
         assertThat(cluster.fencings("node2")).isZero();
     }
 
@@ -187,9 +162,9 @@ class TwoNodesIT {
             write(node, "through-" + node);
             cluster.machine(node).powerCut(false);
 
-            awaitAllOn(peerOf(node));
+            cluster.awaitServedBy(peerOf(node));
             assertRead(peerOf(node), "through-" + node);
-            awaitHealthy();
+            cluster.awaitHealthy();
         }
         assertThat(bed.nodes()).allMatch(node -> reboots(node) == 1);
     }
@@ -200,13 +175,13 @@ class TwoNodesIT {
         Fault link = new Fault(FaultKind.LINK, 1, 2, Optional.empty());
         for (int round = 1; round <= LINK_BREAKS; round++) {
             network.add(link);
-            awaitAllOn("node1");
-            awaitStatus("node2", "waits and fences nothing");
+            cluster.awaitServedBy("node1");
+            cluster.awaitStatus("node2", "waits and fences nothing");
             if (round == 1) {
                 assertWaits("node2");
             }
             network.remove(link);
-            awaitHealthy();
+            cluster.awaitHealthy();
             assertThat(reboots("node1")).isZero();
             assertThat(reboots("node2")).isEqualTo(round);
         }
@@ -222,7 +197,7 @@ class TwoNodesIT {
             assertWaits(first);
             cluster.machine(peerOf(first)).ensureRunning();
 
-            awaitHealthy();
+            cluster.awaitHealthy();
             assertRead(first, "before-" + first);
         }
     }
@@ -234,25 +209,26 @@ class TwoNodesIT {
                 .toList();
         story.power().order("dead");
         cluster.machine("node1").powerCut(false);
-        awaitStatus("node2", "cannot switch it off");
+        cluster.awaitStatus("node2", "cannot switch it off");
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(story.served()).isNotEmpty().containsOnlyKeys(own));
 
-        assertThat(run("node2", Page.of("two-nodes.md").commands().get(1).strip()))
+        assertThat(cluster.succeed(
+                        "node2", Page.of("two-nodes.md").commands().get(1).strip()))
                 .doesNotContain("var/raft");
 
-        awaitAllOn("node2");
+        cluster.awaitServedBy("node2");
         story.power().order("alive");
         cluster.machine("node1").ensureRunning();
-        awaitStatus("node1", "online 2/");
+        cluster.awaitStatus("node1", "online 2/");
     }
 
     @Test
     void anOperatorFencesOneOfTheTwo() {
-        run("node2", "stonith_admin --reboot node1");
+        cluster.succeed("node2", "stonith_admin --reboot node1");
 
-        awaitAllOn("node2");
-        awaitHealthy();
+        cluster.awaitServedBy("node2");
+        cluster.awaitHealthy();
         assertThat(reboots("node1")).isOne();
         assertThat(reboots("node2")).isZero();
     }
@@ -260,14 +236,14 @@ class TwoNodesIT {
     @Test
     void anOutdatedNodeContinuesOnAnOperatorsWordAndTheLastVoterDoesNotRunBesideIt() {
         shutDown("node2");
-        awaitAllOn("node1");
+        cluster.awaitServedBy("node1");
         write("node1", "lost");
         cluster.machine("node1").powerCut(false);
         cluster.machine("node2").ensureRunning();
         assertWaits("node2");
 
-        assertThat(run("node2", "stonith_admin --confirm node1")).contains("Move var/raft away on node1");
-        awaitAllOn("node2");
+        assertThat(cluster.succeed("node2", "stonith_admin --confirm node1")).contains("Move var/raft away on node1");
+        cluster.awaitServedBy("node2");
         write("node2", "kept");
 
         NetworkFaults network = new NetworkFaults(bed);
@@ -275,7 +251,7 @@ class TwoNodesIT {
         story.power().order("dead");
         network.add(link);
         cluster.machine("node1").ensureRunning();
-        awaitStatus("node1", "node1 was the last voter");
+        cluster.awaitStatus("node1", "node1 was the last voter");
         network.remove(link);
         await().atMost(LIMIT)
                 .until(() -> !bed.nodeProcess("node1").orElseThrow().isAlive());
@@ -285,7 +261,7 @@ class TwoNodesIT {
                         .exit())
                 .isZero();
         cluster.machine("node1").ensureRunning();
-        awaitStatus("node1", "online 2/");
+        cluster.awaitStatus("node1", "online 2/");
         await().atMost(LIMIT).untilAsserted(() -> assertRead("node1", "kept"));
     }
 }

@@ -40,7 +40,7 @@ final class TakeoverFencing {
         }
         return levels(survivor).isEmpty()
                 ? Optional.of("it can operate no device that cuts the other node's power. With only fabric devices or"
-                        + " watchdogs, both nodes could continue. Add a power device or a witness")
+                        + " watchdogs, both nodes could continue. Add a power device, SBD or a witness")
                 : Optional.empty();
     }
 

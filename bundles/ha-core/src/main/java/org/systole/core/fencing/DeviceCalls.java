@@ -21,6 +21,7 @@ import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.Request;
+import org.systole.api.fencing.MailboxDriver;
 import org.systole.api.process.Deadline;
 import org.systole.api.process.Ticker;
 import org.systole.core.fencing.config.FencingDevices.Device;
@@ -131,6 +132,10 @@ final class DeviceCalls implements AutoCloseable {
         }
     }
 
+    boolean hasMailboxes(String type) {
+        return MailboxPoller.driver(drivers, type).isPresent();
+    }
+
     Optional<FencingDriver.Metadata> metadata(String type) {
         Optional<Lease<FencingDriver>> lease = drivers.lease(type, METADATA);
         if (lease.isEmpty()) {
@@ -158,6 +163,9 @@ final class DeviceCalls implements AutoCloseable {
             }
             Map<String, String> told = FencingParameters.told(said, device.parameters());
             told.putAll(call.about());
+            if (!(held.service() instanceof MailboxDriver)) {
+                told.keySet().removeAll(List.of(MailboxDriver.ARMED, MailboxDriver.REBOOT));
+            }
             // Drivers get one spelling of the duration.
             told.remove(STATUS_TIMEOUT);
             device.options().timeout(Kind.STATUS).ifPresent(t -> told.put(STATUS_TIMEOUT, t.toMillis() + "ms"));

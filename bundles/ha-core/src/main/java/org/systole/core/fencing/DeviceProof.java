@@ -37,6 +37,16 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
         return device.plugs().isEmpty() ? listed(cluster, look) : read(device, cluster, look);
     }
 
+    /** The list of slots does not say which nodes are covered: a node allocates its slot only after it has joined. */
+    static Optional<DeviceProof> ofMailboxes(Device device, Collection<NodeId> cluster, Look look) {
+        return look.apply(Kind.MONITOR).map(outcome -> {
+            boolean ok = outcome instanceof Outcome.Confirmed;
+            TreeSet<NodeId> nodes = new TreeSet<>(cluster);
+            nodes.removeIf(node -> !ok || !device.names(node));
+            return new DeviceProof(ok, nodes, FencingWorker.describe(outcome));
+        });
+    }
+
     static Duration limit() {
         return LIMIT;
     }

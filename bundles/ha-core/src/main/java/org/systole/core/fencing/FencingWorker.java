@@ -22,6 +22,7 @@ import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
+import org.systole.api.fencing.MailboxDriver;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.registry.Offers;
@@ -38,9 +39,6 @@ public final class FencingWorker implements AutoCloseable {
      */
     static final Duration DWELL = Duration.ofSeconds(5);
 
-    /** Tells the driver of {@code fence_sbd} who reads the messages that it leaves. */
-    private static final String WATCHED = "disks-watched-by-sbd";
-
     private static final Duration POLL = Duration.ofMillis(100);
 
     private static final Logger log = LoggerFactory.getLogger(FencingWorker.class);
@@ -48,6 +46,8 @@ public final class FencingWorker implements AutoCloseable {
     private final DeviceCalls calls;
     private final ExecutorService attempts =
             Executors.newCachedThreadPool(r -> DeviceCalls.daemon(r, "systole-fencing"));
+
+    private volatile boolean disabled;
 
     public FencingWorker(Offers<FencingDriver> drivers) {
         this.calls = new DeviceCalls(drivers);
@@ -72,7 +72,7 @@ public final class FencingWorker implements AutoCloseable {
      * One attempt.
      *
      * @param devices all that the attempt names
-     * @param watched the disks on which sbd is known to watch the target
+     * @param watched the mailboxes that the target is known to watch
      * @param delay how long to wait before the first command
      * @param orders asked before every command to a device, and while it is carried out
      */
@@ -91,9 +91,10 @@ public final class FencingWorker implements AutoCloseable {
             if (device.plugs().size() != 1 || !device.parameters().containsKey("nodename")) {
                 about.put("nodename", attempt.target().value());
             }
-            if (device.type().equals("fence_sbd")) {
-                about.put(WATCHED, String.join(" ", watched));
-            }
+            about.put(MailboxDriver.ARMED, String.join(" ", watched));
+            boolean reboot =
+                    attempt.how().equals("reboot") && !configured.options().staysOff();
+            about.put(MailboxDriver.REBOOT, String.valueOf(reboot));
             Duration limit = device.options().timeout(kind).orElse(timeout());
             return new DeviceCalls.Call(device, kind, device.plugsOf(attempt.target()), limit, about);
         }
@@ -120,6 +121,11 @@ public final class FencingWorker implements AutoCloseable {
                 switchOn(job);
             }
         });
+    }
+
+    /** Ends all fencing by this node, whose own reset is pending: it could take the surviving node with it. */
+    public void disable() {
+        disabled = true;
     }
 
     /** Only the first half of {@link #fence}, without a delay: the target stays off even if the job is a reboot. */
@@ -175,7 +181,8 @@ public final class FencingWorker implements AutoCloseable {
     private Outcome command(Job job, Device device, Kind kind) {
         NodeId target = job.attempt().target();
         return device.anyNode() || device.names(target)
-                ? calls.command(job.call(device, kind), job.orders()::mayCut, job.unwanted())
+                ? calls.command(
+                        job.call(device, kind), () -> !disabled && job.orders().mayCut(), job.unwanted())
                 : new Outcome.Failed("not started: " + device + " has no plug for " + target, List.of());
     }
 
@@ -224,6 +231,9 @@ public final class FencingWorker implements AutoCloseable {
         boolean readable = metadata(device.type())
                 .map(m -> !m.traits().contains(FencingDriver.Trait.CANNOT_BE_READ))
                 .orElse(true);
+        if (calls.hasMailboxes(device.type())) {
+            return DeviceProof.ofMailboxes(device, cluster, kind -> look(device, kind, DeviceProof.limit()));
+        }
         return DeviceProof.of(device, cluster, readable, kind -> look(device, kind, DeviceProof.limit()));
     }
 

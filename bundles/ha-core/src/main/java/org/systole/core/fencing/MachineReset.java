@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.api.fencing.MailboxDriver.Message;
 
 /**
  * Resets this machine through the kernel ({@code b} in {@code /proc/sysrq-trigger}, Linux' admin-guide/sysrq): at once,
@@ -32,9 +33,20 @@ public final class MachineReset {
      * @return why the machine still runs, in a sentence
      */
     public String now(String why) {
+        return now(Message.RESET, why);
+    }
+
+    /** The same, but powers the machine off or crashes its kernel if the message says so. */
+    public String now(Message message, String why) {
+        String key =
+                switch (message) {
+                    case POWER_OFF -> "o";
+                    case CRASH_DUMP -> "c";
+                    case RESET, NONE -> "b";
+                };
         log.error("SY-1504 Resetting this machine now: {}.", why);
         try {
-            Files.write(trigger, "b".getBytes(StandardCharsets.US_ASCII), StandardOpenOption.WRITE);
+            Files.write(trigger, key.getBytes(StandardCharsets.US_ASCII), StandardOpenOption.WRITE);
             return trigger + " was written, but this machine is still running";
         } catch (IOException e) {
             return "this machine cannot be reset: " + e.getMessage();

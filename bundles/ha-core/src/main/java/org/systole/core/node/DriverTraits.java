@@ -68,7 +68,7 @@ final class DriverTraits implements AutoCloseable {
 
     /** Who reads the messages of {@code fence_sbd} here; looked at again and again, as it may end or begin. */
     private void lookForSbd(Element now) {
-        boolean used = types(now).contains("fence_sbd");
+        boolean used = types(now).stream().anyMatch(List.of("fence_sbd", "external/sbd")::contains);
         SortedSet<String> found = used ? disks.get() : new TreeSet<>();
         if (!found.equals(watched)) {
             watched = found;

@@ -2,7 +2,6 @@ package org.systole.core.node;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.core.fencing.Watchdog;
@@ -14,17 +13,18 @@ import org.systole.core.state.NodeRecord;
 
 /** What a node publishes among its agents: its plug-ins' types, its time zone, its timings and its watchdog. */
 record NodeCapabilities(
-        NodeSettings settings, PlugIns plugIns, DriverTraits traits, Tempo tempo, Optional<Watchdog> machineWatchdog) {
+        NodeSettings settings, PlugIns plugIns, DriverTraits traits, Tempo tempo, LocalFencing localFencing) {
     SortedSet<String> words(boolean witness, Incarnation incarnation) {
         SortedSet<String> offered = new TreeSet<>(witness ? List.of(NodeRecord.WITNESS) : plugIns.offered());
         offered.addAll(witness ? List.of() : traits.words());
         offered.add(ClockRounds.zone());
         offered.add(tempo.word());
-        if (!witness && machineWatchdog.filter(Watchdog::guards).isPresent()) {
+        if (!witness && localFencing.watchdog().filter(Watchdog::guards).isPresent()) {
             Duration needed = settings.watchdog().orElseThrow().certainlyOff(tempo.deadtime());
             offered.add(NodeRecord.WATCHDOG + needed.toMillis());
             offered.add(NodeRecord.WATCHDOG_BOOT + incarnation.boot());
         }
+        localFencing.mailboxes().forEach(id -> offered.add(NodeRecord.MAILBOX + incarnation.boot() + ":" + id));
         return offered;
     }
 }

@@ -55,7 +55,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
             FencingWorker fencing,
             TakeoverExecutor takeover,
             MachineReset reset,
-            Optional<Watchdog> watchdog,
+            LocalFencing localFencing,
             AlertWorker alerts,
             Supplier<NodeSnapshot> now,
             Planner planner,
@@ -191,7 +191,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
                     "of " + attempt.devices() + " the configuration has only " + devices
                             + ", or the others are disabled");
         } else {
-            var watched = parts.now().get().state().node(attempt.target()).watchedBySbd();
+            var watched = parts.now().get().state().node(attempt.target()).armedMailboxes();
             Duration delay = delay(attempt, devices);
             parts.fencing().fence(new FencingWorker.Job(attempt, devices, watched, delay, orders(attempt)), then);
         }
@@ -263,7 +263,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
 
     @Override
     public Void feedWatchdog(Effect.FeedWatchdog effect) {
-        parts.watchdog().ifPresent(Watchdog::feed);
+        parts.localFencing().feedWatchdog();
         return null;
     }
 
@@ -290,7 +290,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
 
     @Override
     public Void leave(Effect.Leave effect) {
-        parts.watchdog().ifPresent(Watchdog::stop);
+        parts.localFencing().watchdog().ifPresent(Watchdog::stop);
         parts.leave().accept(effect.why());
         return null;
     }

@@ -46,6 +46,10 @@ public final class PlugIns implements AutoCloseable {
         this.secrets = new DeclaredSecrets(agents, drivers, notifiers);
     }
 
+    Offers<FencingDriver> drivers() {
+        return drivers;
+    }
+
     DeclaredSecrets secrets() {
         return secrets;
     }

@@ -38,7 +38,6 @@ import org.systole.core.controller.PolicyBrain;
 import org.systole.core.executor.SignsOfLife;
 import org.systole.core.fencing.MachineReset;
 import org.systole.core.fencing.SbdWatch;
-import org.systole.core.fencing.Watchdog;
 import org.systole.core.membership.StallWatchdog;
 import org.systole.core.model.Incarnation;
 import org.systole.core.node.alert.AlertForwarding;
@@ -117,7 +116,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final ReportRounds reports;
     private final SettingsKeeper settingsKeeper;
     private final Tempo tempo;
-    private final Optional<Watchdog> machineWatchdog;
+    private final LocalFencing localFencing;
     private final StallWatchdog watchdog;
     private final DriverTraits traits;
     private final ClockRounds clocks;
@@ -171,7 +170,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 new PolicyBrain(),
                 link.incarnation());
         this.now = NodeSnapshot.of(settings.self(), controller);
-        this.machineWatchdog = settings.watchdog().map(dog -> new Watchdog(dog, this::offer));
+        this.localFencing = new LocalFencing(settings, plugIns, this::now, dispatch, this::offer);
         this.signs = new SignsOfLife(plugIns.ledger(), resource -> RunningNode.this.edge.look(resource));
         this.edge = new NodeEdge(edgeParts());
         this.localCheck = new LocalCheck(
@@ -211,7 +210,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 plugIns.fencing(),
                 new TakeoverExecutor(plugIns.fencing(), link, this::now),
                 MachineReset.local(),
-                machineWatchdog,
+                localFencing,
                 plugIns.alerts(),
                 () -> now,
                 new Planner(new PolicyBrain(), this::tell, plans::made),
@@ -286,6 +285,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         looks.scheduleWithFixedDelay(news::look, 1, 1, TimeUnit.SECONDS);
         rehearsal.start();
         traits.start();
+        localFencing.start();
         localCib.start();
         offer();
         link.membership().listen(view -> tell(new Event.ViewChanged(view)));
@@ -309,8 +309,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                         logTrouble);
     }
 
-    private void offer() {
-        NodeCapabilities capabilities = new NodeCapabilities(settings, plugIns, traits, tempo, machineWatchdog);
+    private synchronized void offer() {
+        NodeCapabilities capabilities = new NodeCapabilities(settings, plugIns, traits, tempo, localFencing);
         tell(new Event.AgentsChanged(capabilities.words(witness, link.incarnation())));
     }
 
@@ -365,7 +365,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private List<String> ownProblems() {
         return Stream.of(
                         logTrouble.problem().stream(),
-                        machineWatchdog.flatMap(Watchdog::problem).stream(),
+                        localFencing.problems(),
                         localCib.problems().stream(),
                         settingsKeeper.problem().stream(),
                         link.problems().stream(),
@@ -486,6 +486,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         audit.close();
         rehearsal.close();
         traits.close();
+        localFencing.close();
         localCheck.close();
         clocks.close();
         status.close();

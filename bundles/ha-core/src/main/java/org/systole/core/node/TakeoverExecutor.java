@@ -81,7 +81,7 @@ final class TakeoverExecutor {
         FencingWorker.Job job = new FencingWorker.Job(
                 new Fencing(IntentId.NONE, order, Fencing.Outcome.PENDING, "", 0),
                 devices,
-                state.node(order.target()).watchedBySbd(),
+                state.node(order.target()).armedMailboxes(),
                 Duration.ZERO,
                 new OffOnly(wanted));
         CompletableFuture<Optional<String>> failure = new CompletableFuture<>();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.fencing.FencingDriver;
+import org.systole.api.fencing.MailboxDriver;
 import org.systole.api.model.NodeId;
 import org.systole.api.process.Ticker;
 import org.systole.core.fencing.config.FencingDevices;
@@ -85,8 +86,8 @@ class FencingWorkerTest {
                     interrupted.countDown();
                 }
             }
-            if (!request.parameter("disks-watched-by-sbd").isEmpty()) {
-                asked.add("watched " + request.parameter("disks-watched-by-sbd"));
+            if (!request.parameter(MailboxDriver.ARMED).isEmpty()) {
+                asked.add("watched " + request.parameter(MailboxDriver.ARMED));
             }
             if (device.equals(refuses)) {
                 return new Outcome.Failed("refused", List.of());
@@ -208,14 +209,25 @@ class FencingWorkerTest {
 
     @Test
     void theDriverOfSbdAloneIsToldOnWhichDisksTheTargetIsWatched() throws Exception {
-        drivers.add(strip, Map.of(FencingDriver.TYPE, "fence_sbd"));
+        FakeMailboxDriver sbd = new FakeMailboxDriver();
+        drivers.add(sbd, Map.of(FencingDriver.TYPE, "fence_sbd"));
         FencingDevices.Device disk =
                 new FencingDevices.Device("disk", "fence_sbd", PDU.parameters(), PDU.plugs(), PDU.banned());
 
         assertThat(outcome(fence("node2", "off", PDU))).startsWith("CONFIRMED");
         assertThat(outcome(fence("node2", "off", disk))).startsWith("CONFIRMED");
 
-        assertThat(strip.asked).containsExactly("pdu OFF 2", "pdu OFF 2", "watched 45fb 77aa");
+        assertThat(strip.asked).containsExactly("pdu OFF 2");
+        assertThat(sbd.requests.get(0).parameters())
+                .containsEntry(MailboxDriver.ARMED, "45fb 77aa")
+                .containsEntry(MailboxDriver.REBOOT, "false");
+    }
+
+    @Test
+    void aNodeThatAwaitsItsOwnResetFencesNobody() throws Exception {
+        worker.disable();
+        assertThat(outcome(fence("node2", "off", PDU))).startsWith("FAILED: not started");
+        assertThat(strip.asked).isEmpty();
     }
 
     @Test

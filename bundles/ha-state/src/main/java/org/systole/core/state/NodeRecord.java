@@ -75,6 +75,9 @@ public record NodeRecord(
     /** Stands before boot and disk, with a colon between, where sbd watches a node with an open watchdog. */
     public static final String SBD = "systole:sbd:";
 
+    /** Prefix of boot and id, with a colon between, of a fencing mailbox that the node itself watches. */
+    public static final String MAILBOX = "systole:mailbox:";
+
     /** The pseudo-device that waits for a node's own watchdog. */
     public static final String WATCHDOG_DEVICE = "watchdog";
 
@@ -183,6 +186,21 @@ public record NodeRecord(
     /** The disks, by the uuid of their header, on which sbd watches it: what it said in an earlier boot is void. */
     public SortedSet<String> watchedBySbd() {
         return incarnation.map(life -> offered(SBD + life.boot() + ":")).orElseGet(TreeSet::new);
+    }
+
+    /** The ids of the mailboxes that it has published during its current boot. */
+    public SortedSet<String> mailboxes() {
+        return incarnation.map(life -> offered(MAILBOX + life.boot() + ":")).orElseGet(TreeSet::new);
+    }
+
+    /** What a sender may rely on. A live migration could arrive after the reset, before the node watches again. */
+    public SortedSet<String> armedMailboxes() {
+        SortedSet<String> armed = watchedBySbd();
+        if (certainlyOffMillis().isPresent()
+                && resources.values().stream().noneMatch(r -> r.known().brought())) {
+            armed.addAll(mailboxes());
+        }
+        return armed;
     }
 
     /** What stands behind this word among the agents; there are hundreds of others, so it is looked up. */

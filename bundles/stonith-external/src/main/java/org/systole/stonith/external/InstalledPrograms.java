@@ -35,6 +35,9 @@ public final class InstalledPrograms implements FencingDriverFinder {
     private static final List<String> NO_AGENTS = List.of(
             "fence_ack_manual", "fence_virtd", "fence_kdump_send", "fence_sanlockd", "fence_tool", "fence_node");
 
+    /** These programs report success without knowing whether the target watches its slot. */
+    private static final List<String> SBD = List.of("fence_sbd", "external/sbd");
+
     private static final String IPMI = "external/ipmi";
     private static final String IPMI_AGENT = "fence_ipmilan";
 
@@ -92,6 +95,7 @@ public final class InstalledPrograms implements FencingDriverFinder {
             drivers.put(type, kept(type, path, () -> new PlugInDriver(type, new Program(path), runner, ticker)));
         });
         agents.forEach((name, path) -> drivers.put(name, kept(name, path, () -> agent(name, path))));
+        drivers.keySet().removeAll(SBD);
         kept.values().retainAll(new HashSet<>(drivers.values()));
         if (agents.containsKey(IPMI_AGENT)) {
             drivers.put(IPMI, new IpmiDriver(drivers.get(IPMI_AGENT), new Program(agents.get(IPMI_AGENT))));
@@ -100,8 +104,7 @@ public final class InstalledPrograms implements FencingDriverFinder {
     }
 
     private FencingDriver agent(String name, Path path) {
-        FencingDriver agent = new FenceAgentDriver(name, new Program(path), runner, ticker);
-        return name.equals("fence_sbd") ? new SbdDriver(agent, runner, ticker) : agent;
+        return new FenceAgentDriver(name, new Program(path), runner, ticker);
     }
 
     private FencingDriver kept(String type, Path path, Supplier<FencingDriver> fresh) {
@@ -132,6 +135,9 @@ public final class InstalledPrograms implements FencingDriverFinder {
 
     @Override
     public String missing(String type) {
+        if (SBD.contains(type)) {
+            return type + " needs the bundle stonith-sbd, which is not active";
+        }
         if (type.matches(AGENT)) {
             return type + " is not installed; looked for " + looked(agentPlaces, type)
                     + " (Debian: apt-get install fence-agents)";
