@@ -8,8 +8,8 @@ import static org.systole.core.controller.OneOfTwo.ON;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
@@ -74,9 +74,9 @@ class OwnVoteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"boot", "next-boot"})
-    void theLastVoterFencesItsAbsentPeerAfterARestartBeforeItStartsAnything(String boot) {
-        OneOfTwo node = new OneOfTwo(NODE1, ON)
+    @CsvSource({"boot, true", "next-boot, true", "next-boot, false"})
+    void theLastVoterFencesItsAbsentPeerAfterARestartBeforeItStartsAnything(String boot, boolean startupFencing) {
+        OneOfTwo node = new OneOfTwo(NODE1, ON, "startup-fencing=" + startupFencing)
                 .peerSets(NodeRecord.SHUTDOWN, "1")
                 .after(5)
                 .peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(NODE2)));

@@ -99,7 +99,8 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             if (entry.running() && !state.fencingEnabled() && state.level() >= LogLevel.RUNNING_NODES) {
                 return refused(entry.node() + " is still running, and fencing is disabled");
             }
-            boolean dangerous = state.fencingEnabled() && (!unseen || AppliedOption.STARTUP_FENCING.in(state));
+            boolean mayBeActive = !unseen || TwoNodeMode.isAwaitedByLastVoter(state, node);
+            boolean dangerous = state.fencingEnabled() && (mayBeActive || AppliedOption.STARTUP_FENCING.in(state));
             NodeRecord after;
             if (node.harmless()) {
                 after = node.down("", entry.why() + "; it is a witness and ran nothing, so it need not be fenced");

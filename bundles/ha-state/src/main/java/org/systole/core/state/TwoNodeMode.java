@@ -69,4 +69,10 @@ public final class TwoNodeMode {
         NodeRecord peer = peerOf(state, started);
         return peer.life() == Life.DOWN ? state.withNode(peer.withLife(Life.UNSEEN, "")) : state;
     }
+
+    /** Whether {@link #afterStartOf} applies to this unseen node, which is fenced even without startup fencing. */
+    static boolean isAwaitedByLastVoter(ClusterState state, NodeRecord unseen) {
+        return isPossible(state)
+                && isSoleVoter(state, peerOf(state, unseen.node()).node());
+    }
 }
