@@ -28,7 +28,7 @@ final class OwnNames {
                                 "How many more nodes can fail without losing quorum; -1 without quorum")
                         .with(
                                 reading.snapshot().quorate()
-                                        ? Math.max(0, reading.snapshot().votes().margin())
+                                        ? Math.max(0, reading.snapshot().votes().toleratedFailures())
                                         : -1)
                         .gauge(),
                 new Family("systole_leftover_constraints", "Constraints left behind by a move or ban")

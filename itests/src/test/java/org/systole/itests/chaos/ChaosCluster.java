@@ -79,12 +79,7 @@ final class ChaosCluster implements AutoCloseable {
 
     private String configuration(String example) {
         String cib = example;
-        for (int absent = settings.nodes() + 1; absent <= 5; absent++) {
-            cib = cib.replace("<node id=\"%1$d\" uname=\"node%1$d\"/>".formatted(absent), "")
-                    .replace(";node%1$d:%1$d".formatted(absent), "")
-                    .replace("value=\"node" + absent + "\"", "value=\"node1\"");
-        }
-        String options = option("cluster-delay", "30s") + (settings.nodes() == 2 ? option("two-node", "true") : "");
+        String options = option("cluster-delay", "30s");
         if (settings.fencing() == Fencing.WATCHDOG) {
             cib = cib.replaceFirst("(?s)<primitive id=\"power_strip\".*?</primitive>", "");
             options += option("stonith-watchdog-timeout", "-1");

@@ -9,6 +9,7 @@ final class SafetyRule implements Rule {
     @Override
     public void check(Document document, Report report) {
         quorum(document, report);
+        nodeCount(document, report);
         document.all("nvpair")
                 .filter(n -> n.parentName().equals("instance_attributes"))
                 .forEach(n -> secret(n, report));
@@ -33,6 +34,22 @@ final class SafetyRule implements Rule {
                         "no-quorum-policy=ignore is treated as freeze, because no change can be committed"
                                 + " without quorum: running resources keep running, and nothing new starts",
                         "set freeze or stop; for two nodes set two-node=true, or add a witness as the third voter"));
+    }
+
+    /** A document without a coordinator may be the initial configuration, to which the option is added. */
+    private static void nodeCount(Document document, Report report) {
+        int nodes = NodeRule.nodes(document).size();
+        Occurrence at = document.sectionOrConfiguration("nodes");
+        boolean running = document.cib().element().attribute("dc-uuid").isPresent();
+        if (nodes > 2 && document.options().twoNode()) {
+            report.info("two-node", at, "two-node=true has no effect with " + nodes + " nodes", "remove it");
+        } else if (nodes == 2 && !document.options().truth("two-node", !running)) {
+            report.info(
+                    "two-node",
+                    at,
+                    "without two-node=true, two nodes lose quorum when either one stops",
+                    "add a witness, or run: crm_attribute -n two-node -v true (a new cluster sets it by default)");
+        }
     }
 
     private static void secret(Occurrence nvpair, Report report) {

@@ -318,6 +318,10 @@ public final class Configure {
         self().filter(self -> !names.contains(self))
                 .ifPresent(self -> note("this machine's name is " + self
                         + ", which is not one of the nodes; start the node on this machine with --node NAME"));
+        if (names.size() == 2) {
+            out.println(
+                    "A new cluster of two nodes uses two-node mode. It survives a failure only with power fencing or SBD.");
+        }
         out.println(directory + " is ready for one of " + names.size() + " nodes: " + String.join(" ", names));
         out.println("Next: save the configuration there as cib.xml (check it with: crm_verify -x " + directory
                 + "/cib.xml),");

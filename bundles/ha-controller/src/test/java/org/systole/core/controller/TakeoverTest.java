@@ -100,12 +100,14 @@ class TakeoverTest {
         OneOfTwo node = new OneOfTwo(NODE1, ON);
         assertThat(node.problems()).isEmpty();
         assertThat(node.controller.votes().twoNode().orElseThrow().onFailure()).contains(NODE1, NODE2);
+        assertThat(node.controller.votes().toleratedFailures()).isOne();
 
         node.tell(new Event.AgentsChanged(OneOfTwo.agents(NodeRecord.OFF_ONLY + "z")))
                 .after(1);
 
         assertThat(node.problems()).contains("node1 could not take over if node2 failed", "both nodes could continue");
         assertThat(node.controller.votes().twoNode().orElseThrow().onFailure()).isEmpty();
+        assertThat(node.controller.votes().toleratedFailures()).isZero();
         assertThat(node.losePeer().after(60).steps).isEmpty();
     }
 

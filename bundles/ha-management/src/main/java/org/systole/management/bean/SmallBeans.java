@@ -73,7 +73,7 @@ final class SmallBeans {
 
         @Override
         public int getMargin() {
-            return view.get().votes().margin();
+            return view.get().votes().toleratedFailures();
         }
     }
 

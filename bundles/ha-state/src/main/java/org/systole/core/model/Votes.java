@@ -28,4 +28,9 @@ public record Votes(int present, int expected, Optional<Dispensable> twoNode) {
     public int margin() {
         return present - needed();
     }
+
+    /** How many more nodes may fail, whichever they are: the margin, or one where two nodes can take over. */
+    public int toleratedFailures() {
+        return twoNode.filter(nodes -> nodes.onFailure().size() == 2).isPresent() ? 1 : margin();
+    }
 }

@@ -60,7 +60,7 @@ public final class Preparation {
         write(node, "/etc/systole/apc.community", PowerUnit.COMMUNITY + "\n", "rw-------");
         write(node, "/etc/systole/key", key + "\n", "rw-------");
         configure(node);
-        write(node, "/var/lib/systole/cib.xml", adapted(example), "rw-------");
+        write(node, "/var/lib/systole/cib.xml", withoutAbsentNodes(adapted(example)), "rw-------");
         Path haCf = bed.inside(node, "/var/lib/systole/ha.cf");
         Files.write(haCf, replaced(Files.readAllLines(haCf)));
     }
@@ -117,5 +117,16 @@ public final class Preparation {
         return Files.readString(workspace.examples().resolve(file))
                 .replace("192.168.77.", addresses.virtual(0).replaceFirst("\\d+$", ""))
                 .replace("192.168.78.", addresses.strip().replaceFirst("\\d+$", ""));
+    }
+
+    /** The examples name five nodes. */
+    private String withoutAbsentNodes(String fiveNodes) {
+        String cib = fiveNodes;
+        for (int absent = bed.nodes().size() + 1; absent <= 5; absent++) {
+            cib = cib.replace("<node id=\"%1$d\" uname=\"node%1$d\"/>".formatted(absent), "")
+                    .replace(";node%1$d:%1$d".formatted(absent), "")
+                    .replace("value=\"node" + absent + "\"", "value=\"node1\"");
+        }
+        return cib;
     }
 }

@@ -21,7 +21,7 @@ import org.systole.testbed.Programs;
 public final class Run {
     private Run() {}
 
-    /** Runs it; no argument or {@code --story}. */
+    /** Runs it; no argument, {@code --story} or {@code --nodes N}. */
     public static void main(String[] arguments) throws InterruptedException, IOException {
         Optional<String> obstacle = Bed.obstacle();
         if (obstacle.isPresent()) {
@@ -29,12 +29,13 @@ public final class Run {
             System.exit(2);
         }
         boolean story = List.of(arguments).contains("--story");
+        int nodes = arguments.length == 2 ? Integer.parseInt(arguments[1]) : 5;
         Optional<Path> server = story ? Optional.empty() : InstalledServer.find();
         server.ifPresent(path -> System.out.println("Every node runs the locally installed " + path + "."));
         int exit;
         try (StoryCluster cluster = server.isPresent()
-                ? StoryCluster.createReal("run")
-                : StoryCluster.create(story ? "story" : "run", "cib-pvfs2.xml", StoryCluster.TWO_NETWORKS)) {
+                ? StoryCluster.createReal("run", nodes)
+                : StoryCluster.create(story ? "story" : "run", nodes, StoryCluster.TWO_NETWORKS)) {
             exit = story ? tell(cluster) : show(cluster);
         } catch (BedException e) {
             System.err.println("run: " + e.getMessage());
@@ -76,7 +77,7 @@ public final class Run {
                 Run these commands in another terminal, or at this prompt without the prefix '%1$s':
                   %1$s on node1 crm_mon -r -1                   show the cluster status
                   %1$s on node1 systole why server1             explain the placement of server1
-                  %1$s on node3 crm_resource -r server0 -p target_role -v stopped
+                  %1$s on node2 crm_resource -r server0 -p target_role -v stopped
                   %1$s on node1 cibadmin -Q                     show the configuration and status
                   %1$s cut node2                                cut the power of node2; its server fails over
                   %1$s start node2                              start node2 again

@@ -75,14 +75,14 @@ public final class StoryCluster implements AutoCloseable {
         return create(name, 5, example, settings, false);
     }
 
-    /** The modern example on this many nodes. The caller adapts each node's cib.xml, which names five. */
+    /** The modern example on this many nodes. */
     public static StoryCluster create(String name, int nodes, List<String> settings) {
         return create(name, nodes, "cib-pvfs2.xml", settings, false);
     }
 
     /** The modern example with the PVFS2 server that is installed on this machine. */
-    static StoryCluster createReal(String name) {
-        return create(name, 5, "cib-pvfs2.xml", TWO_NETWORKS, true);
+    static StoryCluster createReal(String name, int nodes) {
+        return create(name, nodes, "cib-pvfs2.xml", TWO_NETWORKS, true);
     }
 
     private static StoryCluster create(String name, int nodes, String example, List<String> settings, boolean real) {

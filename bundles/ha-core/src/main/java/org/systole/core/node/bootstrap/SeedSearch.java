@@ -71,7 +71,9 @@ public final class SeedSearch {
             for (ByteBuffer one : different) {
                 best = Seeds.better(best, one.array());
             }
-            tell.accept(new Event.SeedFound(best, UUID.randomUUID().toString()));
+            tell.accept(new Event.SeedFound(
+                    TwoNodeDefault.apply(best, settings.nodes().size()),
+                    UUID.randomUUID().toString()));
         });
     }
 }
