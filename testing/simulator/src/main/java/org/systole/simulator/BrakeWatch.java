@@ -20,7 +20,7 @@ final class BrakeWatch {
     private static final long SECONDS = 600;
 
     private final World world;
-    private final int limit;
+    private final int nodes;
     private final SortedMap<NodeId, Long> down = new TreeMap<>();
     private final List<Long> confirmed = new ArrayList<>();
     /** Nodes that are being fenced while all others are to end. */
@@ -28,8 +28,7 @@ final class BrakeWatch {
 
     BrakeWatch(World world) {
         this.world = world;
-        int nodes = world.machines().size();
-        this.limit = Math.max(1, nodes - (nodes / 2 + 1));
+        this.nodes = world.machines().size();
     }
 
     /** @param before the state in which the entry was accepted */
@@ -52,6 +51,7 @@ final class BrakeWatch {
             confirmed.add(e.at());
             down.values().removeIf(at -> at <= e.at() - SECONDS);
             confirmed.removeIf(at -> at <= e.at() - SECONDS);
+            int limit = before.options().autoTieBreaker() ? nodes / 2 : Math.max(1, nodes - (nodes / 2 + 1));
             if (!last.contains(e.target()) && (down.size() > limit || confirmed.size() > 2 * limit)) {
                 world.violation("S13 " + e.target() + " is fenced although " + down + " are down by fencing and "
                         + confirmed.size() + " fencings were confirmed of late");

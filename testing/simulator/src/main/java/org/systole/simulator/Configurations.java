@@ -174,6 +174,10 @@ final class Configurations {
         if (options.nodes() == 2) {
             option(text, "two-node", "true");
         }
+        if (options.hasDynamicVoters()) {
+            option(text, "auto-tie-breaker", "true");
+            option(text, "last-man-standing", String.valueOf(options.nodes() > 4));
+        }
         if (options.supply() == Options.Supply.WATCHDOG) {
             text.append(watchdogTimeout(true));
         }

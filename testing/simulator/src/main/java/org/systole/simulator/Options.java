@@ -174,6 +174,17 @@ public record Options(
         return new Options(seed, 2, services, 2500, quietMillis, bugs, noQuorumPolicy, supply, fewer, checks);
     }
 
+    /** The same on four nodes with a tie-breaker, or on six that also drop the votes of nodes that are down. */
+    public Options withDynamicVoters() {
+        int even = Math.floorMod(seed, 3L) == 0 ? 6 : 4;
+        Set<Habit> fewer = Set.of(Habit.STANDBY, Habit.MAINTENANCE);
+        return new Options(seed, even, services, 2500, quietMillis, bugs, noQuorumPolicy, supply, fewer, checks);
+    }
+
+    boolean hasDynamicVoters() {
+        return nodes > 2 && nodes % 2 == 0;
+    }
+
     /** The same with a fabric device in place of the power switches. */
     public Options byFabric() {
         return new Options(

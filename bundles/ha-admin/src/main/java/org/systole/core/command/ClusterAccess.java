@@ -223,7 +223,8 @@ public interface ClusterAccess {
         /** Whether a majority would be left if this node were lost. */
         public boolean keepsQuorumWithout(String node) {
             NodeId lost = new NodeId(node);
-            return votes.margin() >= (present.contains(lost) ? 1 : 0)
+            return votes.margin()
+                            >= (present.contains(lost) && !votes.nonVoters().contains(lost) ? 1 : 0)
                     || votes.twoNode()
                             .filter(nodes -> nodes.onFailure().contains(lost))
                             .isPresent();

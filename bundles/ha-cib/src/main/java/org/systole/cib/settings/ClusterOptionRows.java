@@ -13,6 +13,8 @@ final class ClusterOptionRows {
             fencing-reaction fence-reaction | {stop panic} | stop | no effect | A node that is fenced and still runs is kept out of the cluster until it has rebooted; it does not panic.
             fencing-max-attempts stonith-max-attempts | limit | 10 | no effect | A failed fencing is retried without limit, at growing intervals.
             two-node | boolean | false | TakeoverTest#nothingIsFencedWithoutTheOption | Whether one of exactly two nodes continues alone after the other has shut down or has been switched off. A new cluster of two nodes sets it.
+            auto-tie-breaker | boolean | false | VoterSelectionTest#exactlyOneHalfOfEveryEvenSplitHasQuorum | Whether one of an even number of nodes, four or more, has no vote, so that one half of an even split has quorum.
+            last-man-standing | boolean | false | VoterSelectionTest#nodesThatAreDownLoseTheirVotesUntilThreeVotersAreLeft | Whether nodes that have shut down or were fenced lose their votes until they return. At least three voters remain.
             priority-fencing-delay | duration | 0 | TakeoverTest#theNodeWithTheMoreImportantResourcesFencesFirst | With `two-node`, how long the node whose resources have the lower `priority` waits before it fences the other. With 0, the node whose name sorts last waits 10 s.
             fence-remote-without-quorum | boolean | false | no effect | There are no remote nodes.
             no-quorum-policy | {stop freeze ignore demote fence suicide} | stop | AloneTest#fenceResetsTheMachineInAnySpelling | What a node without quorum does with its resources. `fence` (or `suicide`) resets the machine; `ignore` acts as `freeze`.

@@ -105,6 +105,14 @@ public final class ClusterOptions {
         return truth("two-node", false);
     }
 
+    public boolean autoTieBreaker() {
+        return truth("auto-tie-breaker", false);
+    }
+
+    public boolean lastManStanding() {
+        return truth("last-man-standing", false);
+    }
+
     public Duration priorityFencingDelay() {
         return duration("priority-fencing-delay");
     }

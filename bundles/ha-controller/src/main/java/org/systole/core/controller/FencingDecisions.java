@@ -105,9 +105,8 @@ final class FencingDecisions {
             return;
         }
         pauseAfterARound(target, round);
-        Optional<String> brake = kind == Kind.ON
-                ? Optional.empty()
-                : known.state.fencing().held(target, known.state.nodes().values(), known.at());
+        Optional<String> brake =
+                kind == Kind.ON ? Optional.empty() : known.state.fencing().held(target, known.state, known.at());
         if (brake.isPresent()) {
             problems.put(target, brake.get());
             shout(target, brake.get());

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -95,7 +96,10 @@ final class Knowledge {
     }
 
     Votes votes() {
-        return new Votes(presentVoters(), voters().size());
+        List<NodeId> nonVoters = view.members().keySet().stream()
+                .filter(node -> !voters().contains(node))
+                .toList();
+        return new Votes(presentVoters(), voters().size(), Optional.empty(), nonVoters);
     }
 
     /** Whose votes count: the one place that says so. */
@@ -110,7 +114,7 @@ final class Knowledge {
 
     /** How many of them make a majority. */
     int majority() {
-        return votes().needed();
+        return new Votes(0, voters().size()).needed();
     }
 
     /** In a majority that follows a leader which proved itself in its term. */

@@ -2,8 +2,11 @@ package org.systole.core.controller;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange;
@@ -22,6 +25,7 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
 import org.systole.core.state.TwoNodeMode;
+import org.systole.core.state.VoterSelection;
 
 /**
  * Nodes that come and go. The state says at once which nodes there are; whose votes count follows here, one node at a
@@ -174,7 +178,7 @@ final class NodeChanges {
 
     /** Has those vote that belong to the cluster. */
     void decide() {
-        Collection<NodeId> voters = TwoNodeMode.isActive(known.state)
+        Collection<NodeId> voters = TwoNodeMode.isActive(known.state) || VoterSelection.isActive(known.state)
                 ? known.voters()
                 : known.state.roll().voters();
         if (!known.coordinating() || voters.isEmpty() || changesIn == known.leadership.term()) {
@@ -184,14 +188,22 @@ final class NodeChanges {
         Optional<NodeId> gone = voters.stream()
                 .filter(n -> !known.state.nodes().containsKey(n) || handsOver(n))
                 .findFirst();
-        Optional<NodeId> come = known.state.nodes().values().stream()
-                .filter(n -> !voters.contains(n.node()) && isThere(n))
+        List<NodeId> candidates = known.state.nodes().values().stream()
+                .filter(n -> voters.contains(n.node()) || isThere(n))
                 .map(NodeRecord::node)
-                .findFirst();
+                .toList();
+        SortedSet<NodeId> wanted = VoterSelection.select(
+                known.state, candidates, known.view.members().keySet());
+        Optional<NodeId> come = wanted.stream().filter(n -> !voters.contains(n)).findFirst();
+        Optional<NodeId> surplus = voters.stream()
+                .filter(n -> !wanted.contains(n))
+                .min(Comparator.comparing(known.view.members()::containsKey));
         if (gone.isPresent()) {
             next.remove(gone.get());
         } else if (come.isPresent()) {
             next.add(come.get());
+        } else if (surplus.isPresent()) {
+            next.remove(surplus.get());
         } else {
             return;
         }

@@ -208,8 +208,7 @@ public final class NodeController {
     private List<String> held() {
         return known.state.nodes().values().stream()
                 .filter(n -> n.life() == Life.UNCLEAN)
-                .flatMap(n ->
-                        known.state.fencing().held(n.node(), known.state.nodes().values(), known.at()).stream())
+                .flatMap(n -> known.state.fencing().held(n.node(), known.state, known.at()).stream())
                 .toList();
     }
 

@@ -240,7 +240,7 @@ final class Requests {
         boolean merged = known.state.fencing().demand(v.node()).isPresent();
         String brake = known.state
                 .fencing()
-                .held(v.node(), known.state.nodes().values(), known.at())
+                .held(v.node(), known.state, known.at())
                 .map(b -> "; but " + b)
                 .orElse("");
         put(

@@ -83,7 +83,7 @@ final class TwoNodeQuorum {
         }
         return fencing.obstacle(known.me()).or(() -> known.state
                 .fencing()
-                .held(known.peer().node(), known.state.nodes().values(), known.at())
+                .held(known.peer().node(), known.state, known.at())
                 .map(reason -> "the fencing circuit breaker has tripped, and resets within ten minutes"));
     }
 
@@ -121,7 +121,8 @@ final class TwoNodeQuorum {
         return new Votes(
                 votes.present(),
                 votes.expected(),
-                Optional.of(new Votes.Dispensable(peersOf(survivors), peersOf(online.stream()))));
+                Optional.of(new Votes.Dispensable(peersOf(survivors), peersOf(online.stream()))),
+                votes.nonVoters());
     }
 
     private List<NodeId> peersOf(Stream<NodeRecord> nodes) {

@@ -15,6 +15,7 @@ import org.systole.core.state.EntryCodec;
 import org.systole.core.state.StateCodec;
 import org.systole.core.state.TwoNodeMode;
 import org.systole.core.state.Verdict;
+import org.systole.core.state.VoterSelection;
 
 /** Applies the log to the cluster's state and hands each new state on. Called on the log's thread. */
 public final class LogMachine implements StateMachine {
@@ -68,7 +69,7 @@ public final class LogMachine implements StateMachine {
 
     @Override
     public boolean mayLoseVote(NodeId voter) {
-        return TwoNodeMode.mayLoseVote(state, voter);
+        return TwoNodeMode.mayLoseVote(state, voter) || VoterSelection.isActive(state);
     }
 
     @Override

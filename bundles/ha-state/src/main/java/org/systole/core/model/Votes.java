@@ -10,13 +10,14 @@ import org.systole.api.model.NodeId;
  * @param present of nodes that hear each other
  * @param expected of all nodes, present or not
  * @param twoNode in two-node mode, the nodes that the other one can do without
+ * @param nonVoters the present nodes that have no vote
  */
-public record Votes(int present, int expected, Optional<Dispensable> twoNode) {
+public record Votes(int present, int expected, Optional<Dispensable> twoNode, List<NodeId> nonVoters) {
     /** The nodes after whose failure, or clean shutdown, the other one of two has quorum. */
     public record Dispensable(List<NodeId> onFailure, List<NodeId> onShutdown) {}
 
     public Votes(int present, int expected) {
-        this(present, expected, Optional.empty());
+        this(present, expected, Optional.empty(), List.of());
     }
 
     /** How many make a majority. */

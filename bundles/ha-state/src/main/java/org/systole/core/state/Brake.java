@@ -75,17 +75,17 @@ public record Brake(List<Cut> cuts, Release released) {
     /**
      * Why the target must not be fenced now.
      *
-     * @param nodes all nodes of the cluster
      * @param underWay nodes that are being fenced: they count as if they were
      * @param now cluster time in seconds
      * @return a sentence; empty if it may be
      */
-    public Optional<String> holds(NodeId target, Collection<NodeRecord> nodes, Collection<NodeId> underWay, long now) {
+    public Optional<String> holds(NodeId target, ClusterState state, Collection<NodeId> underWay, long now) {
+        Collection<NodeRecord> nodes = state.nodes().values();
         if (isEnding(nodes)) {
             return Optional.empty();
         }
         List<Cut> late = since(now);
-        int limit = limit(nodes.size());
+        int limit = VoterSelection.breaksTies(state) ? nodes.size() / 2 : limit(nodes.size());
         SortedSet<NodeId> pending = new TreeSet<>(underWay);
         pending.remove(target);
         SortedSet<NodeId> back = new TreeSet<>();

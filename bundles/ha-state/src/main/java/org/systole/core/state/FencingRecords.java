@@ -1,7 +1,6 @@
 package org.systole.core.state;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -106,11 +105,11 @@ public record FencingRecords(
     }
 
     /** Why the brake keeps a node from being fenced now; empty if it does not. */
-    public Optional<String> held(NodeId target, Collection<NodeRecord> nodes, long now) {
+    public Optional<String> held(NodeId target, ClusterState state, long now) {
         List<NodeId> underWay = pending.values().stream()
                 .filter(Fencing::cuts)
                 .map(Fencing::target)
                 .toList();
-        return brake.holds(target, nodes, underWay, now);
+        return brake.holds(target, state, underWay, now);
     }
 }

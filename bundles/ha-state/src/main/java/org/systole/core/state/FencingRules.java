@@ -70,7 +70,7 @@ final class FencingRules {
             refuseIf(
                     target.life() != Life.UNCLEAN || !sameLife,
                     order.target() + " need not be fenced: it is " + target.life());
-            Optional<String> held = fencing.held(order.target(), state.nodes().values(), order.at());
+            Optional<String> held = fencing.held(order.target(), state, order.at());
             refuseIf(held.isPresent(), held.orElse(""));
         }
         refuseIf(state.fencings().containsKey(order.target()), order.target() + " is already being fenced");

@@ -99,6 +99,9 @@ public final class LogLevel {
     /** One of two nodes can be the only voter. */
     public static final int TWO_NODES = 4;
 
+    /** Nodes of a larger cluster can be without a vote. */
+    public static final int DYNAMIC_VOTERS = 4;
+
     /** What this version knows. */
     public static final int NEWEST = 4;
 
