@@ -238,6 +238,24 @@
     <file>
       <source>src/bin/systole</source>
       <outputDirectory>bin</outputDirectory>
+      <destName>corosync-cfgtool</destName>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
+      <source>src/bin/systole</source>
+      <outputDirectory>bin</outputDirectory>
+      <destName>corosync-cmapctl</destName>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
+      <source>src/bin/systole</source>
+      <outputDirectory>bin</outputDirectory>
+      <destName>corosync-quorumtool</destName>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
+      <source>src/bin/systole</source>
+      <outputDirectory>bin</outputDirectory>
       <destName>crm_diff</destName>
       <fileMode>0755</fileMode>
     </file>

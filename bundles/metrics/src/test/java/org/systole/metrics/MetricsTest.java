@@ -102,7 +102,10 @@ class MetricsTest {
     @Test
     void tellsOperationsWithTheirLimitsNetworksAndAges() {
         cluster.option("maintenance-mode", "true")
-                .measuring(new Measures(new TreeMap<>(Map.of("eth1", new TreeSet<>(Set.of(new NodeId("node3"))))), 7))
+                .measuring(new Measures(
+                        new TreeMap<>(Map.of("eth1", new TreeSet<>(Set.of(new NodeId("node3"))))),
+                        7,
+                        List.of("eth0", "eth1")))
                 .group("web", "node1");
 
         awaitSeries(

@@ -26,21 +26,21 @@ final class FenceDeviceChecks {
                 ignoredActions(device, at, report);
             }
             if (derivesKeysFromCorosync(device)) {
-                report.warning(
+                report.info(
                         "needs-corosync",
                         at,
-                        "fence device " + device.id() + " has no keys, and fence_scsi derives them from Corosync,"
-                                + " which does not run here: it can neither fence nor unfence a node",
-                        "set pcmk_host_argument=key and give each node a hexadecimal key, as in"
-                                + " pcmk_host_map=\"node1:a1;node2:a2\"");
+                        "fence device " + device.id()
+                                + " has no keys, and fence_scsi derives them with corosync-cmapctl",
+                        "run 'systole clients' on every node, or set pcmk_host_argument=key and give each node a"
+                                + " hexadecimal key, as in pcmk_host_map=\"node1:a1;node2:a2\"");
             }
         }
         document.all("primitive")
-                .filter(p -> document.definition(p).attribute("type", "").equals("controld"))
+                .filter(p -> document.definition(p).attribute("type", "").matches("controld|lvmlockd|clvmd?|o2cb"))
                 .forEach(p -> report.warning(
                         "needs-corosync",
                         p,
-                        p.text() + " runs the lock manager DLM, which needs Corosync: it cannot work here, and neither"
+                        p.text() + " uses the lock manager DLM, which needs Corosync: it cannot work here, and neither"
                                 + " can GFS2, OCFS2 or lvmlockd on top of it",
                         "mount the file system on one node at a time, or keep this cluster on Corosync"));
     }

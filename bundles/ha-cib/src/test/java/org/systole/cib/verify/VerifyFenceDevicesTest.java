@@ -8,6 +8,8 @@ import static org.systole.cib.verify.Verified.only;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.cib.Samples;
 import org.systole.cib.verify.Finding.Severity;
 
@@ -67,7 +69,7 @@ class VerifyFenceDevicesTest {
     void fenceScsiNeedsKeys() {
         only(
                 verify(device("fence_scsi", "pcmk_host_list", "alpha beta")),
-                Severity.WARNING,
+                Severity.INFO,
                 "needs-corosync",
                 "f",
                 "pcmk_host_argument=key");
@@ -75,10 +77,11 @@ class VerifyFenceDevicesTest {
                 .isEmpty();
     }
 
-    @Test
-    void theLockManagerCannotRun() {
+    @ParameterizedTest
+    @ValueSource(strings = {"controld", "lvmlockd", "clvm", "o2cb"})
+    void theLockManagerCannotRun(String type) {
         only(
-                verify(FENCE + dummy("dlm").replace("'heartbeat' type='Dummy'", "'pacemaker' type='controld'")),
+                verify(FENCE + dummy("dlm").replace("'heartbeat' type='Dummy'", "'pacemaker' type='" + type + "'")),
                 Severity.WARNING,
                 "needs-corosync",
                 "dlm",

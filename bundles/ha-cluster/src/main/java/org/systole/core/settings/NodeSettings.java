@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 
 /**
@@ -99,6 +100,16 @@ public record NodeSettings(
     /** How many voters make a majority. */
     public int majority() {
         return nodes.size() / 2 + 1;
+    }
+
+    /** What messages call each network, in the order of {@code ha.cf}. */
+    public List<String> networkNames() {
+        return Stream.concat(Stream.of(transport), networks.further().stream())
+                .map(network -> network instanceof Transport.Multicast multicast
+                        ? multicast.device()
+                        : "the network of "
+                                + ((Transport.Unicast) network).peers().get(0))
+                .toList();
     }
 
     /** How nodes reach each other. */

@@ -13,7 +13,6 @@ import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.heartbeat.Detector.Loss;
 import org.systole.core.settings.NodeSettings;
-import org.systole.core.settings.NodeSettings.Transport;
 
 /** Remembers which networks are lost to whom, and logs each change once. */
 final class LostNetworks {
@@ -26,14 +25,7 @@ final class LostNetworks {
 
     LostNetworks(NodeSettings settings) {
         this.self = settings.self();
-        names.add(name(settings.transport()));
-        settings.networks().further().forEach(network -> names.add(name(network)));
-    }
-
-    private static String name(Transport network) {
-        return network instanceof Transport.Multicast multicast
-                ? multicast.device()
-                : "the network of " + ((Transport.Unicast) network).peers().get(0);
+        names.addAll(settings.networkNames());
     }
 
     /** The newest that is known. */

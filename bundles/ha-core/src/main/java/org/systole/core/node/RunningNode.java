@@ -460,7 +460,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public Measures measures() {
-        return now.measures(link.lostNetworks());
+        return now.measures(settings.networkNames(), link.lostNetworks());
     }
 
     /** Begins to hand over what runs here and to leave. */

@@ -26,6 +26,7 @@ import org.systole.core.command.FencingTools;
 import org.systole.core.command.Invitations;
 import org.systole.core.command.LocalAgents;
 import org.systole.core.command.LostMajority;
+import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
@@ -125,6 +126,10 @@ public final class Session {
 
     public Clock clock() {
         return surroundings.clock();
+    }
+
+    public Measures measures() {
+        return surroundings.cluster().measures();
     }
 
     public Snapshot snapshot() {

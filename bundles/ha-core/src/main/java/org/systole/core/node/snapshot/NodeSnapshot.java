@@ -78,10 +78,10 @@ public record NodeSnapshot(
     }
 
     /** What is measured beside: the networks that were found lost, and this node's clock against cluster time. */
-    public Measures measures(List<LostNetwork> lostNetworks) {
+    public Measures measures(List<String> networks, List<LostNetwork> lostNetworks) {
         TreeMap<String, SortedSet<NodeId>> lost = new TreeMap<>();
         lostNetworks.forEach(network -> lost.put(network.name(), network.nodes()));
-        return new Measures(lost, System.currentTimeMillis() / 1000 - time);
+        return new Measures(lost, System.currentTimeMillis() / 1000 - time, networks);
     }
 
     /** The form that commands read; made on the reader's thread. */
