@@ -17,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.cib.load.TwoNodeDefault;
 import org.systole.core.controller.Event;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.snapshot.NodeSnapshot;

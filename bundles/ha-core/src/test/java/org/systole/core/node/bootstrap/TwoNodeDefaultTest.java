@@ -2,6 +2,7 @@ package org.systole.core.node.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.load.TwoNodeDefault;
 import org.systole.core.model.Position;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
@@ -45,5 +47,23 @@ class TwoNodeDefaultTest {
         assertThat(TwoNodeDefault.apply(off, 2)).isEqualTo(off);
         assertThat(TwoNodeDefault.apply(cib(""), 1)).isEqualTo(cib(""));
         assertThat(TwoNodeDefault.apply(cib(""), 3)).isEqualTo(cib(""));
+    }
+
+    @Test
+    void verificationMentionsTheOptionWhereItIsMissingOrWithoutEffect() throws Xml.Malformed {
+        Element two = Xml.parse(
+                "test",
+                "<cib epoch='1'><configuration><crm_config/><nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes><resources/><constraints/></configuration></cib>");
+        Element running = two.with("dc-uuid", "1");
+        String enabled = TwoNodeDefault.apply(running, 2).toString();
+        assertThat(notes(two.toString())).doesNotContain("two-node");
+        assertThat(notes(running.toString())).contains("crm_attribute -n two-node -v true");
+        assertThat(notes(enabled)).doesNotContain("two-node");
+        assertThat(notes(enabled.replace("</nodes>", "<node id='3' uname='c'/></nodes>")))
+                .contains("no effect with 3 nodes");
+    }
+
+    private static String notes(String cib) {
+        return Seeds.read("test", cib.getBytes(StandardCharsets.UTF_8)).notes().toString();
     }
 }

@@ -1,14 +1,14 @@
-package org.systole.core.node.bootstrap;
+package org.systole.cib.load;
 
 import org.systole.cib.Element;
 
 /** A new cluster of two nodes starts in two-node mode, unless its initial configuration sets the option itself. */
-final class TwoNodeDefault {
+public final class TwoNodeDefault {
     private static final String OPTION = "two-node";
 
     private TwoNodeDefault() {}
 
-    static Element apply(Element cib, int nodes) {
+    public static Element apply(Element cib, int nodes) {
         Element configuration = cib.childOrEmpty("configuration");
         Element options = configuration.childOrEmpty("crm_config");
         if (nodes != 2
