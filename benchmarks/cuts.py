@@ -59,10 +59,10 @@ def silence(nodes, blow):
     return max(heard.values()) - min(heard.values())
 
 
-def measure(cluster):
+def measure(cluster, cib=CIB, move="--ban --node {}"):
     for name in NODES:
         Path(SWITCHES, name).write_text("on")
-    with running(cluster, CIB) as nodes:
+    with running(cluster, cib) as nodes:
         def cut(node, _):
             nodes.remove(node)
             node.end()
@@ -72,10 +72,22 @@ def measure(cluster):
         time.sleep(CALM)
         found["killed service, s"] = silence(nodes, lambda node, process: node.start("kill -9 " + process))
         found["planned move, s"] = silence(
-            nodes, lambda node, _: node.start(cluster.tools + "crm_resource --ban -r web --node " + node.name))
+            nodes, lambda node, _: node.start(cluster.tools + "crm_resource -r web " + move.format(node.name)))
         found["power cut, s"] = silence(nodes, cut)
         print("%-10s %s" % (cluster.name, "   ".join("%s %.2f" % pair for pair in found.items())), flush=True)
         return found
+
+
+def measure_pair(cluster: type) -> dict[str, float]:
+    """Cuts each of two nodes. Against a fence race, Pacemaker gets the head start that Systole gives node1."""
+    delay = '<nvpair id="delay" name="pcmk_delay_base" value="10s"/>'
+    cib = CIB.replace('<nvpair id="power-node1-s"', delay + '<nvpair id="power-node1-s"')
+    found: dict[str, float] = {}
+    for first, second in (("node1", "node2"), ("node2", "node1")):
+        home = f'<constraints><rsc_location id="home" rsc="web" node="{first}" score="100"/></constraints>'
+        found |= measure(cluster, cib.replace("<constraints/>", home), "--move --node " + second)
+        found[f"power cut of {second}, s"] = found.pop("power cut, s")
+    return found
 
 
 switch()
@@ -84,6 +96,7 @@ agents = Path(shutil.copytree(AGENTS, os.environ["disk"] + "/agents", symlinks=T
 (agents / "bench").mkdir()
 shutil.copy("benchmarks/listener", agents / "bench")
 run("mount", "--bind", agents, AGENTS)
-rounds = [{cluster: measure(cluster) for cluster in CHOSEN} for _ in range(int((sys.argv + ["5"])[1]))]
+scenario = measure_pair if len(NODES) == 2 else measure
+rounds = [{cluster: scenario(cluster) for cluster in CHOSEN} for _ in range(int((sys.argv + ["5"])[1]))]
 print("medians of %d" % len(rounds))
 compared({c: {what: statistics.median(r[c][what] for r in rounds) for what in rounds[0][c]} for c in CHOSEN})

@@ -26,6 +26,7 @@ nodelist {
 }
 quorum {
 provider: corosync_votequorum
+two_node: %d
 }
 logging {
 to_syslog: no
@@ -115,7 +116,7 @@ class Pacemaker:
         listed = "\n".join("node {\nring0_addr: %s\nname: %s\nnodeid: %s\n}" % (address, name, name[4:])
                           for name, address in NODES.items())
         for node in nodes:
-            Path("/proc/%d/root/etc/corosync/corosync.conf" % node.pid).write_text(COROSYNC % listed)
+            Path("/proc/%d/root/etc/corosync/corosync.conf" % node.pid).write_text(COROSYNC % (listed, len(NODES) == 2))
             node.begun = time.monotonic()
             node.sh("""install -d -o hacluster -g haclient -m 750 /run/crm /var/lib/pacemaker/cib \\
                     /var/lib/pacemaker/pengine /var/lib/pacemaker/cores /var/lib/pacemaker/blackbox /var/log/pacemaker
