@@ -1,5 +1,6 @@
 package org.systole.core.fencing;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,13 +31,21 @@ record MailboxDevices(List<MailboxPoller.Address> addresses, List<String> proble
             try {
                 for (String disk : driver.get().disks(device.parameters())) {
                     addresses.add(new MailboxPoller.Address(
-                            device, disk, device.plugsOf(self).get(0)));
+                            device, disk, device.plugsOf(self).get(0), timeout(device, state)));
                 }
             } catch (RuntimeException | LinkageError e) {
                 problems.add("cannot watch fence device " + device.id() + ": " + e.getMessage());
             }
         }
         return new MailboxDevices(addresses, problems);
+    }
+
+    private static Duration timeout(Device device, ClusterState state) {
+        Device effective = state.options().fencingAction().equals("off") ? device : device.forReboot();
+        return effective
+                .options()
+                .timeout(FencingDriver.Kind.OFF)
+                .orElse(state.options().fencingTimeout());
     }
 
     MailboxDevices withoutWatchdog() {

@@ -20,10 +20,12 @@ final class MailboxPoller {
     private final Address address;
     private volatile boolean busy;
     private volatile long beganAt;
+    private volatile Duration messageWait = Duration.ZERO;
     private volatile Optional<String> id = Optional.empty();
     private volatile Optional<String> failure = Optional.of("it has not been read yet");
 
-    record Address(Device device, String disk, String plug) {}
+    /** A mailbox, with the longest time that a fencing through it may take. */
+    record Address(Device device, String disk, String plug, Duration timeout) {}
 
     interface Listener {
         /** Returns why the mailbox is unusable, if it is. */
@@ -65,6 +67,7 @@ final class MailboxPoller {
                     .orElseThrow(() -> new IOException("the driver is not deployed"))
                     .poll(address.device().parameters(), address.disk(), address.plug(), armed.get());
             id = Optional.of(reading.id());
+            messageWait = reading.messageWait();
             failure = listener.read(reading, beganAt);
         } catch (IOException | InterruptedException | RuntimeException | LinkageError e) {
             failure = Optional.of(e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString());
@@ -81,6 +84,16 @@ final class MailboxPoller {
     Optional<String> problem(long now) {
         return (busy && now - beganAt > SLOW_MILLIS ? Optional.of("it does not respond") : failure)
                 .map(reason -> "cannot watch " + address.disk() + " of fence device "
-                        + address.device().id() + ": " + reason);
+                        + address.device().id() + ": " + reason)
+                .or(this::shortTimeout);
+    }
+
+    private Optional<String> shortTimeout() {
+        return address.timeout().compareTo(messageWait.plusSeconds(5)) >= 0
+                ? Optional.empty()
+                : Optional.of("fence device " + address.device().id() + " has a timeout of "
+                        + address.timeout().toSeconds()
+                        + " s, which is too short for its msgwait; set pcmk_off_timeout="
+                        + (messageWait.toSeconds() + 10) + "s, and pcmk_reboot_timeout too if it is set");
     }
 }

@@ -203,6 +203,7 @@ public final class MailboxWatcher {
         return Stream.concat(
                         devices.problems().stream(),
                         pollers.values().stream().flatMap(poller -> poller.problem(now).stream()))
+                .distinct()
                 .sorted()
                 .toList();
     }

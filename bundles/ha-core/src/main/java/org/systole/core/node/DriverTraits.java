@@ -15,6 +15,7 @@ import org.systole.cib.Element;
 import org.systole.cib.view.FenceDevice;
 import org.systole.cib.view.FenceDevices;
 import org.systole.core.fencing.FencingWorker;
+import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.state.NodeRecord;
 import org.systole.support.DaemonThreads;
 
@@ -68,7 +69,7 @@ final class DriverTraits implements AutoCloseable {
 
     /** Who reads the messages of {@code fence_sbd} here; looked at again and again, as it may end or begin. */
     private void lookForSbd(Element now) {
-        boolean used = types(now).stream().anyMatch(List.of("fence_sbd", "external/sbd")::contains);
+        boolean used = types(now).stream().anyMatch(FencingDevices::isSbd);
         SortedSet<String> found = used ? disks.get() : new TreeSet<>();
         if (!found.equals(watched)) {
             watched = found;

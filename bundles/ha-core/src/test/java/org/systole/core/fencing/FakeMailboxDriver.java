@@ -9,10 +9,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.systole.api.fencing.MailboxDriver;
 
-/** One disk with a msgwait of 20 s. */
+/** One disk. */
 final class FakeMailboxDriver implements MailboxDriver {
     final List<Request> requests = new CopyOnWriteArrayList<>();
     Message message = Message.NONE;
+    Duration messageWait = Duration.ofSeconds(20);
     boolean lost;
 
     @Override
@@ -37,6 +38,6 @@ final class FakeMailboxDriver implements MailboxDriver {
         if (lost) {
             throw new IOException("I/O error");
         }
-        return new Reading(plug, 1, Duration.ofSeconds(20), armed.contains(plug) ? message : Message.NONE);
+        return new Reading(plug, 1, messageWait, armed.contains(plug) ? message : Message.NONE);
     }
 }

@@ -150,6 +150,13 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
     }
 
     @Test
+    void aFencingTimeoutThatIsTooShortIsReportedBeforeItMatters() {
+        driver.messageWait = Duration.ofSeconds(60);
+        runFor(2);
+        assertThat(watcher.problems()).singleElement().asString().contains("set pcmk_off_timeout=70s");
+    }
+
+    @Test
     void theSlotIsLeftToARunningSbdDaemon() {
         daemon = true;
         runFor(2);

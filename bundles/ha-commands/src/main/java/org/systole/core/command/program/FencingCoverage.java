@@ -198,7 +198,36 @@ final class FencingCoverage {
     }
 
     private boolean isProved(NodeId node) {
-        return levels(node).levels().stream().anyMatch(l -> l.devices().stream().allMatch(d -> isProved(node, d)));
+        List<FencingTopology.Level> levels = levels(node).levels();
+        return levels.isEmpty()
+                ? reliesOnWatchdog(node)
+                : levels.stream().anyMatch(l -> l.devices().stream().allMatch(d -> isProved(node, d)));
+    }
+
+    /** What follows this prefix among the capabilities that the node has published. */
+    private List<String> published(NodeId node, String prefix) {
+        return agents.getOrDefault(node, new TreeSet<>()).stream()
+                .filter(word -> word.startsWith(prefix))
+                .map(word -> word.substring(prefix.length()))
+                .toList();
+    }
+
+    private boolean reliesOnWatchdog(NodeId node) {
+        long waited = devices.view()
+                .options()
+                .watchdogTimeout()
+                .map(Duration::toMillis)
+                .orElse(Long.MAX_VALUE);
+        return published(node, NodeRecord.FEEDS_ALONE).isEmpty()
+                && published(node, NodeRecord.WATCHDOG).stream().anyMatch(needed -> Long.parseLong(needed) <= waited);
+    }
+
+    /** A readable SBD disk shows nothing unless the node watches it. */
+    private boolean isUnwatched(NodeId node, Device device) {
+        return FencingDevices.isSbd(device.type())
+                && published(node, NodeRecord.SBD).isEmpty()
+                && (published(node, NodeRecord.MAILBOX).isEmpty()
+                        || published(node, NodeRecord.WATCHDOG).isEmpty());
     }
 
     private List<NodeId> others(Device device, NodeId node) {
@@ -209,7 +238,9 @@ final class FencingCoverage {
         List<String> lines = new ArrayList<>();
         Levels levels = levels(node);
         wrong.addAll(levels.unusable());
-        if (levels.levels().isEmpty()) {
+        if (levels.levels().isEmpty() && reliesOnWatchdog(node)) {
+            lines.add(node + "\twatchdog");
+        } else if (levels.levels().isEmpty()) {
             lines.add(node + "\tNO DEVICE");
             wrong.add(node
                     + " has no fence device: if it fails, its resources cannot be recovered. Add it to pcmk_host_map or"
@@ -227,7 +258,10 @@ final class FencingCoverage {
                             .filter(r -> !r.ok())
                             .findFirst()
                             .map(r -> ": " + r.device() + " failed from " + r.node() + ": " + r.said())
-                            .orElse("; run: systole fencing drill"));
+                            .orElse(
+                                    devices(node).stream().anyMatch(d -> isUnwatched(node, d))
+                                            ? ": it does not watch its SBD slot; see: systole status"
+                                            : "; run: systole fencing drill"));
             wrong.add(unproved.get(unproved.size() - 1));
         }
         return lines;
@@ -235,7 +269,8 @@ final class FencingCoverage {
 
     /** Some other node was let in, and read the node's outlets; a device that names none can at least be reached. */
     private boolean isProved(NodeId node, Device device) {
-        return reports.on(device.id(), device.digest()).stream().anyMatch(r -> isProof(r, node));
+        return !isUnwatched(node, device)
+                && reports.on(device.id(), device.digest()).stream().anyMatch(r -> isProof(r, node));
     }
 
     private static boolean isProof(DeviceReport report, NodeId node) {

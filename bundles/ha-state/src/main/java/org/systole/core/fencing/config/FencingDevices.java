@@ -158,6 +158,10 @@ public final class FencingDevices {
         }
     }
 
+    public static boolean isSbd(String type) {
+        return type.equals("fence_sbd") || type.equals("external/sbd");
+    }
+
     /** Whether the traits of a driver say that a node may keep running while it is off. */
     public static boolean isFabricDriver(Set<Trait> traits) {
         return traits.contains(Trait.UNFENCES) || traits.contains(Trait.ON_TARGET) || traits.contains(Trait.OFF_ONLY);
