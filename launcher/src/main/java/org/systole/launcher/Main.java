@@ -22,6 +22,7 @@ public final class Main {
 
     /** Never returns normally: the process ends through {@link ForegroundProcess}. */
     public static void main(String[] args) throws InterruptedException {
+        LaunchMechanism.select(System.getProperties(), Runtime.version().feature());
         List<String> words = Arrays.asList(args).subList(1, args.length);
         if (words.contains("--help")) {
             System.out.print(Options.HELP);

@@ -5,13 +5,16 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.testbed.Programs;
 
 /** OCF scripts as agents of a running node. */
 @Tag("slow")
@@ -74,6 +77,23 @@ class ScriptsOfANodeIT {
         Path temporary = Files.writeString(script.resolveSibling(".new"), MARKER);
         Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.move(temporary, script);
+    }
+
+    @Test
+    void stillRunAfterAJavaUpdateHasReplacedTheSpawnHelper() throws Exception {
+        Path java = work.resolve("java");
+        Programs.require(List.of("cp", "-a", System.getProperty("java.home"), java.toString()));
+        assertThat(node.terminate()).isZero();
+        node.environment("JAVA_HOME", java.toString());
+        node.start();
+        await().atMost(NodeUnderTest.SOON).until(() -> Files.exists(file));
+
+        Path helper = Files.copy(Path.of("/bin/false"), work.resolve("helper"));
+        Files.move(helper, java.resolve("lib/jspawnhelper"), StandardCopyOption.ATOMIC_MOVE);
+        Files.delete(file);
+
+        await().atMost(Duration.ofSeconds(40))
+                .untilAsserted(() -> assertThat(file).as(node.printed()).exists());
     }
 
     @Test
