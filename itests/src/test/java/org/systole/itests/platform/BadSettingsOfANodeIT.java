@@ -50,6 +50,14 @@ class BadSettingsOfANodeIT {
     }
 
     @Test
+    void asksForARestartWhileADeviceIsMissing() throws Exception {
+        edit("node n1", "node n1\nwatchdog " + work.resolve("late") + " 10");
+        refuses(71, "late does not exist");
+        edit("ucast lo 127.0.0.1", "mcast late0 239.192.0.1 3335 1 0");
+        refuses(71, "late0, which does not exist or is down");
+    }
+
+    @Test
     void refusesAnUnknownDirective() throws Exception {
         edit("deadtime", "deadtme");
 

@@ -8,8 +8,15 @@ public final class BadSettings extends Exception {
 
     private final transient List<String> problems;
 
+    private final boolean temporary;
+
     public BadSettings(List<String> problems) {
+        this(problems, false);
+    }
+
+    private BadSettings(List<String> problems, boolean temporary) {
         super(String.join("\n", problems));
+        this.temporary = temporary;
         this.problems = List.copyOf(problems);
     }
 
@@ -19,5 +26,14 @@ public final class BadSettings extends Exception {
 
     public List<String> problems() {
         return problems;
+    }
+
+    /** The settings name a device or an address that may only be late, as after a power failure. */
+    static BadSettings temporary(String problem) {
+        return new BadSettings(List.of(problem), true);
+    }
+
+    public boolean isTemporary() {
+        return temporary;
     }
 }

@@ -126,12 +126,12 @@ public final class SettingsFiles {
     private String addressOf(Path path, String device, String like, NodeId self) throws BadSettings {
         List<String> addresses = network.addressesLike(like).get(device);
         if (addresses == null) {
-            throw new BadSettings(path + " specifies network device " + device
+            throw BadSettings.temporary(path + " specifies network device " + device
                     + ", which does not exist or is down; available devices: "
                     + String.join(", ", network.addresses().keySet()) + "; see: ip -br addr");
         }
         if (addresses.isEmpty()) {
-            throw new BadSettings("network device " + device + ", specified in " + path
+            throw BadSettings.temporary("network device " + device + ", specified in " + path
                     + ", has no " + (Addresses.isIpv6(like) ? "IPv6" : "IPv4")
                     + " address; assign one, or specify another device");
         }

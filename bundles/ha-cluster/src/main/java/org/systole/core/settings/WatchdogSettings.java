@@ -38,7 +38,7 @@ public record WatchdogSettings(Path device, Duration timeout, boolean nowayout) 
 
     static WatchdogSettings of(String where, Path device, Optional<Duration> given, Path kernel) throws BadSettings {
         if (!Files.exists(device)) {
-            throw new BadSettings(where + "watchdog " + device
+            throw BadSettings.temporary(where + "watchdog " + device
                     + " does not exist; load its driver or, if there is no hardware watchdog, run: modprobe softdog");
         }
         Optional<Duration> told = told(device, kernel);

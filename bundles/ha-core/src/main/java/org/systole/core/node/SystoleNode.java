@@ -67,6 +67,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     private static final int UNUSABLE_CONFIGURATION = 78;
 
     private static final int UNAVAILABLE = 69;
+    private static final int RETRY = 71;
 
     private static final Duration LEFTOVERS_LIMIT = Duration.ofSeconds(10);
 
@@ -109,7 +110,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
             running.start();
             return Optional.of(running);
         } catch (BadSettings e) {
-            process.exit(UNUSABLE_CONFIGURATION, String.join("\n", e.problems()));
+            process.exit(e.isTemporary() ? RETRY : UNUSABLE_CONFIGURATION, String.join("\n", e.problems()));
         } catch (IOException e) {
             process.exit(UNAVAILABLE, e.getMessage());
         }
