@@ -2,8 +2,7 @@ package org.systole.launcher.log;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.slf4j.ILoggerFactory;
@@ -20,8 +19,8 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * there, hence the sink is static. The threshold is read once from the environment, {@code SYSTOLE_LOG}.
  */
 public final class LineLogging implements SLF4JServiceProvider {
-    private static final LogSink SINK =
-            new LogSink(new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8));
+    private static final LogSink SINK = new LogSink(JournalStream.open(
+            new FileOutputStream(FileDescriptor.err), Path.of("/proc/self/fd/2"), System.getenv("JOURNAL_STREAM")));
 
     /** What the file has in any case: details of Systole, but for those of each message between the nodes. */
     private static final Threshold KEPT =

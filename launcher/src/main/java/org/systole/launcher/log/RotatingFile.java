@@ -2,6 +2,7 @@ package org.systole.launcher.log;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -26,8 +27,34 @@ final class RotatingFile {
 
     static RotatingFile open(Path path, long limitBytes, int kept) throws IOException {
         RotatingFile file = new RotatingFile(path, limitBytes, kept);
+        if (Files.isRegularFile(path)) {
+            trimZeros(path);
+        }
         file.open();
         return file;
+    }
+
+    /** After a power cut, the file may end in zeros, which make grep treat all of it as binary. */
+    private static void trimZeros(Path path) throws IOException {
+        long end = Files.size(path);
+        int last = '\n';
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
+            while (end > 0) {
+                file.seek(end - 1);
+                last = file.read();
+                if (last != 0) {
+                    break;
+                }
+                end--;
+            }
+        }
+        if (end < Files.size(path)) {
+            try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+                file.setLength(end);
+                file.seek(end);
+                file.writeBytes(end == 0 || last == '\n' ? "" : "\n");
+            }
+        }
     }
 
     private void open() throws IOException {

@@ -83,6 +83,16 @@ class LogSinkTest {
     }
 
     @Test
+    void removesTheZerosThatAPowerCutLeftAtTheEndOfTheFile() throws Exception {
+        Path log = Files.writeString(directory.resolve("log"), "one\ntw" + "\0".repeat(20_000));
+        LogSink sink = sink();
+        sink.alsoTo(log, 100_000, 2);
+        sink.write("three");
+        assertThat(sink.flush(SOON)).isTrue();
+        assertThat(Files.readString(log)).isEqualTo("one\ntw\nthree\n");
+    }
+
+    @Test
     void setsAFullFileAsideAndKeepsTheNewest() throws Exception {
         LogSink sink = sink();
         Path log = directory.resolve("log");
