@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.osgi.service.component.annotations.Component;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.MailboxDriver;
@@ -103,6 +104,11 @@ public final class SbdDriver implements MailboxDriver {
         List<String> names = request.kind() == Kind.LIST ? owners(layouts) : request.plugs();
         SortedMap<String, PowerState> states = new TreeMap<>();
         for (String name : names) {
+            if (layouts.stream().allMatch(layout -> layout.slotOf(name).isEmpty())) {
+                return new Outcome.Failed(
+                        "there is no slot for " + name + "; the slots are " + new TreeSet<>(owners(layouts)),
+                        List.of());
+            }
             long messages = layouts.stream()
                     .flatMap(layout -> layout.slotOf(name).stream())
                     .filter(slot -> slot.message() != Message.NONE)

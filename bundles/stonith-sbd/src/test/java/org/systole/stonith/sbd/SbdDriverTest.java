@@ -92,6 +92,13 @@ class SbdDriverTest {
     }
 
     @Test
+    void aNameWithoutASlotHasNoStatus() throws Exception {
+        assertThat(driver.fence(new Request(Kind.STATUS, List.of("other"), parameters, Duration.ofMinutes(1))))
+                .asString()
+                .contains("no slot for other; the slots are [node2]");
+    }
+
+    @Test
     void oneOfThreeDisksMayHang() throws Exception {
         disks.hanging.add("/b");
         assertThat(request(Kind.OFF, 60)).isInstanceOf(Outcome.Confirmed.class);
