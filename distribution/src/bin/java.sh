@@ -33,6 +33,8 @@ export LC_ALL="$utf8"
 
 # Small and quick to start; a node that runs out of memory ends, so that the others notice.
 common="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xshare:auto -Dfile.encoding=UTF-8"
+# Felix calls sun.misc.Unsafe, of which Java 24 and later warn. Unlike the option, older versions ignore the property.
+common="$common -Dsun.misc.unsafe.memory.access=allow"
 core=$home/bundle/20-core
 client=$home/lib/ha-cli.jar
 for bundle in "$core"/*.jar; do
