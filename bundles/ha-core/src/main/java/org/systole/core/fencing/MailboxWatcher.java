@@ -155,7 +155,8 @@ public final class MailboxWatcher {
         }
         boolean usable;
         synchronized (this) {
-            usable = leases.read(reading, beganAt);
+            // No sender can rely on a mailbox that is not published yet, however long its allocation took.
+            usable = leases.read(reading, binding().contains(reading.id()) ? beganAt : host.monotonicMillis());
         }
         publish();
         return usable

@@ -131,6 +131,15 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
     }
 
     @Test
+    void aSlowAllocationDoesNotInterruptTheFeeding() {
+        hangs = true;
+        runFor(30);
+        blockedReads.get(0).run();
+        watcher.feed(() -> fedAt = -1);
+        assertThat(fedAt).isNegative();
+    }
+
+    @Test
     void aPauseBetweenTheDecisionAndTheFeedingResetsTheMachine() {
         runFor(2);
         now += 13_000;
