@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -71,9 +72,14 @@ class TwoNodesIT {
                 .isEqualToIgnoringWhitespace(value);
     }
 
+    /** Counts changes from off to on, because a command is repeated if the outlet is slow. */
     private long reboots(String node) {
-        return bed.powerEvents().stream()
-                .filter(event -> event.on() && event.node().equals(node))
+        List<Boolean> states = bed.powerEvents().stream()
+                .filter(event -> event.node().equals(node))
+                .map(event -> event.on())
+                .toList();
+        return IntStream.range(0, states.size())
+                .filter(i -> states.get(i) && (i == 0 || !states.get(i - 1)))
                 .count();
     }
 
