@@ -37,6 +37,7 @@ class KnownOptionsTest {
         Map<String, Syntax> ours = new TreeMap<>();
         Commands.all().forEach(c -> ours.put(c.syntax().program(), c.syntax().withOutput()));
         ours.put("crm_shadow", CrmShadow.syntax());
+        ours.keySet().removeIf(name -> name.startsWith("corosync-")); // not Pacemaker's, and read-only here
         List<String> missing = new ArrayList<>();
         int seen = 0;
         for (Map.Entry<String, Syntax> program : ours.entrySet()) {

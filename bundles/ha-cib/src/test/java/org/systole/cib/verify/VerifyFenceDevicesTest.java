@@ -67,12 +67,12 @@ class VerifyFenceDevicesTest {
 
     @Test
     void fenceScsiNeedsKeys() {
-        only(
-                verify(device("fence_scsi", "pcmk_host_list", "alpha beta")),
-                Severity.INFO,
-                "needs-corosync",
-                "f",
-                "pcmk_host_argument=key");
+        assertThat(verify(device("fence_scsi", "pcmk_host_list", "alpha beta")))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.severity()).isEqualTo(Severity.INFO);
+                    assertThat(finding.fix()).contains("systole clients", "pcmk_host_argument=key");
+                });
         assertThat(verify(device("fence_scsi", "pcmk_host_argument", "key", "pcmk_host_map", "alpha:a1;beta:a2")))
                 .isEmpty();
     }
