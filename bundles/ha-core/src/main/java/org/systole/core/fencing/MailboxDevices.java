@@ -1,9 +1,15 @@
 package org.systole.core.fencing;
 
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.MailboxDriver;
@@ -56,5 +62,29 @@ record MailboxDevices(List<MailboxPoller.Address> addresses, List<String> proble
                 .distinct();
         return new MailboxDevices(
                 List.of(), Stream.concat(problems.stream(), unusable).toList());
+    }
+
+    /** No mailboxes, and a problem if the sbd daemon watches other disks than the devices list. */
+    MailboxDevices leftToDaemon(Set<String> daemonDisks) {
+        Set<String> configured = resolveAll(addresses.stream().map(MailboxPoller.Address::disk));
+        Set<String> watched = resolveAll(daemonDisks.stream());
+        return configured.equals(watched)
+                ? NONE
+                : new MailboxDevices(
+                        List.of(),
+                        List.of("the sbd daemon watches " + watched + ", but the fence device lists " + configured
+                                + ", so fencing this node may fail. Give both the same disks"));
+    }
+
+    private static Set<String> resolveAll(Stream<String> disks) {
+        return disks.map(MailboxDevices::resolve).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static String resolve(String disk) {
+        try {
+            return Path.of(disk).toRealPath().toString();
+        } catch (IOException | InvalidPathException e) {
+            return disk;
+        }
     }
 }

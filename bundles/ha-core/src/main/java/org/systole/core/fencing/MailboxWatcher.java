@@ -43,7 +43,8 @@ public final class MailboxWatcher {
 
         long monotonicMillis();
 
-        boolean isWatchedByDaemon();
+        /** The paths of the disks that the sbd daemon watches. */
+        Set<String> daemonDisks();
 
         void setAttribute(String name, String value);
 
@@ -111,8 +112,9 @@ public final class MailboxWatcher {
         configuration = state.configuration();
         refreshedAt = now;
         MailboxDevices found = MailboxDevices.of(self, state, drivers);
-        if (!found.addresses().isEmpty() && host.isWatchedByDaemon()) {
-            found = MailboxDevices.NONE;
+        Set<String> daemonDisks = found.addresses().isEmpty() ? Set.of() : host.daemonDisks();
+        if (!daemonDisks.isEmpty()) {
+            found = found.leftToDaemon(daemonDisks);
         }
         devices = watchdogTimeout.isPresent() ? found : found.withoutWatchdog();
         pollers.keySet().retainAll(devices.addresses());

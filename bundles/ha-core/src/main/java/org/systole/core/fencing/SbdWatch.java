@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  * when they hang.
  */
 public final class SbdWatch {
-    private static final Pattern WATCHER = Pattern.compile("sbd: watcher: .* - slot: \\d+ - uuid: ([0-9A-Za-z-]+)\\s*");
+    private static final Pattern WATCHER =
+            Pattern.compile("sbd: watcher: (.*) - slot: \\d+ - uuid: ([0-9A-Za-z-]+)\\s*");
 
     private final Path processes;
 
@@ -31,6 +32,15 @@ public final class SbdWatch {
 
     /** The uuids in the headers of those disks. */
     public SortedSet<String> disks() {
+        return watched(2);
+    }
+
+    /** The paths of those disks, as the daemon was given them. */
+    public SortedSet<String> paths() {
+        return watched(1);
+    }
+
+    private SortedSet<String> watched(int group) {
         SortedSet<String> disks = new TreeSet<>();
         boolean guarded = false;
         try (DirectoryStream<Path> all = Files.newDirectoryStream(processes, "[0-9]*")) {
@@ -39,7 +49,7 @@ public final class SbdWatch {
                 if (title.startsWith("sbd: ")) {
                     Matcher watcher = WATCHER.matcher(title);
                     if (watcher.matches()) {
-                        disks.add(watcher.group(1));
+                        disks.add(watcher.group(group));
                     }
                     guarded |= holdsWatchdog(process);
                 }

@@ -1,6 +1,7 @@
 package org.systole.core.node;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -110,8 +111,8 @@ final class LocalFencing implements MailboxWatcher.Host, AutoCloseable {
     }
 
     @Override
-    public boolean isWatchedByDaemon() {
-        return !SbdWatch.local().disks().isEmpty();
+    public Set<String> daemonDisks() {
+        return SbdWatch.local().paths();
     }
 
     @Override

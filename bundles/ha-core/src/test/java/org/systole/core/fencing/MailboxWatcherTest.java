@@ -37,7 +37,7 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
     private MailboxWatcher watcher;
     private boolean commits = true;
     private boolean hangs;
-    private boolean daemon;
+    private Set<String> daemon = Set.of();
     private long index;
     private long now;
     private long fedAt;
@@ -166,8 +166,15 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
     }
 
     @Test
+    void aDaemonThatWatchesOtherDisksIsReported() {
+        daemon = Set.of("/other");
+        runFor(2);
+        assertThat(watcher.problems()).singleElement().asString().contains("watches [/other]", "lists [/disk]");
+    }
+
+    @Test
     void theSlotIsLeftToARunningSbdDaemon() {
-        daemon = true;
+        daemon = Set.of("/disk");
         runFor(2);
         assertThat(watcher.offered()).isEmpty();
         assertThat(watcher.problems()).isEmpty();
@@ -199,7 +206,7 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
     }
 
     @Override
-    public boolean isWatchedByDaemon() {
+    public Set<String> daemonDisks() {
         return daemon;
     }
 

@@ -28,6 +28,7 @@ class SbdWatchTest {
         process(72, "sbd: watcher: Pacemaker\0", "/dev/null");
         Files.createDirectory(processes.resolve("73")); // one that has just ended
         assertThat(new SbdWatch(processes).disks()).containsExactly("7b862dba-e7f7");
+        assertThat(new SbdWatch(processes).paths()).containsExactly("/dev/disk/by-id/scsi-3600");
     }
 
     @Test

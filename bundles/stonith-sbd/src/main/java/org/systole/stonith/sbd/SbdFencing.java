@@ -28,6 +28,7 @@ final class SbdFencing {
     private final Ticker ticker;
     private final String target;
     private final int quorum;
+    private final int daemonDisks;
     private final List<String> armed;
 
     SbdFencing(Request request, List<SbdDisk> disks, ParallelDisks parallel, Ticker ticker) {
@@ -40,8 +41,11 @@ final class SbdFencing {
         this.parallel = parallel;
         this.ticker = ticker;
         this.target = request.plugs().get(0);
-        this.quorum = quorum(disks.size());
         this.armed = List.of(request.parameter(MailboxDriver.ARMED).split(" "));
+        this.daemonDisks = (int)
+                armed.stream().filter(id -> !id.isEmpty() && !id.contains("/")).count();
+        // The daemon survives the loss of a minority of its own disks, whichever disks the device lists.
+        this.quorum = quorum(Math.max(disks.size(), daemonDisks));
     }
 
     static int quorum(int disks) {
@@ -49,6 +53,12 @@ final class SbdFencing {
     }
 
     Outcome run() throws InterruptedException {
+        if (quorum > disks.size()) {
+            return new Outcome.Failed(
+                    "no message was written to " + target + ": its sbd daemon watches " + daemonDisks
+                            + " disks; list all of them in the parameter devices",
+                    List.of());
+        }
         ticker.pause(SbdParameters.delay(request));
         Deadline deadline = Deadline.in(request.timeout(), ticker);
         Results<Mailbox> found = parallel.run(disks, quorum, request.timeout().dividedBy(4), this::find);

@@ -184,4 +184,12 @@ class SbdDriverTest {
         }
         assertThatThrownBy(() -> driver.poll(parameters, "/a", "node1", armed)).hasMessageContaining("no free slot");
     }
+
+    @Test
+    void aDaemonThatWatchesThreeDisksIsNotFencedThroughOne() throws Exception {
+        parameters.put(MailboxDriver.ARMED, String.join(" ", armed).replace("/2/node2", ""));
+        parameters.put("devices", "/a");
+
+        assertFailsWithoutWriting(60, "its sbd daemon watches 3 disks");
+    }
 }
