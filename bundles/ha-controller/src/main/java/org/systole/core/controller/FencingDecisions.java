@@ -214,7 +214,7 @@ final class FencingDecisions {
         List<Device> devices = next.level().devices();
         return known.state.node(next.executor()).level() < LogLevel.FABRIC_FENCING
                 ? devices.stream().anyMatch(d -> d.staysOff(unfencing.traits(d)))
-                : devices.stream().allMatch(d -> d.isFabric(unfencing.traits(d)));
+                : devices.stream().allMatch(d -> d.leavesPowerOn(unfencing.traits(d)));
     }
 
     private void propose(NodeId target, Walk.Fence fence, Try next) {
@@ -239,7 +239,7 @@ final class FencingDecisions {
 
     private FencingEffect effect(Try next) {
         List<Device> devices = next.level().devices();
-        if (devices.stream().allMatch(d -> d.isFabric(unfencing.traits(d)))) {
+        if (devices.stream().allMatch(d -> d.leavesPowerOn(unfencing.traits(d)))) {
             return FencingEffect.ACCESS_CUT;
         }
         return devices.stream().anyMatch(unfencing::cutsPower) ? FencingEffect.POWER_CUT : FencingEffect.UNKNOWN;

@@ -64,6 +64,7 @@ final class LateUnfencingGuard {
     }
 
     private boolean cutsPower(Device device, Fencing attempt) {
-        return !device.isFabric(unfencing.traits(device)) && !attempt.devices().contains(device.id());
+        return !device.leavesPowerOn(unfencing.traits(device))
+                && !attempt.devices().contains(device.id());
     }
 }

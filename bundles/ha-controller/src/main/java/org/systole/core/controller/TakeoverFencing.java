@@ -52,9 +52,10 @@ final class TakeoverFencing {
                 .levels()
                 .stream()
                 .filter(level -> level.devices().stream().allMatch(device -> Executors.drives(survivor, device)))
-                .map(level -> new Level(
-                        level.devices().stream().filter(this::cutsPower).toList()))
-                .filter(level -> !level.devices().isEmpty())
+                .map(level -> new Level(level.devices().stream()
+                        .filter(device -> device.isHeuristic() || cutsPower(device))
+                        .toList()))
+                .filter(level -> level.devices().stream().anyMatch(this::cutsPower))
                 .toList();
     }
 

@@ -82,7 +82,7 @@ final class UnfencingDevices {
     /** Whether the device certainly ends a boot. That needs a node that has its driver and reports all traits. */
     boolean cutsPower(Device device) {
         return device.id().equals(NodeRecord.WATCHDOG_DEVICE)
-                || !device.isFabric(traits(device))
+                || !device.leavesPowerOn(traits(device))
                         && known.state.nodes().values().stream()
                                 .anyMatch(node -> node.level() >= LogLevel.FABRIC_FENCING
                                         && node.agents().contains("stonith:" + device.type()));

@@ -37,6 +37,10 @@ final class OneOfTwo {
     private static final String WEB = "<primitive id='web' class='ocf' provider='x' type='Y'><meta_attributes id='m'>"
             + "<nvpair id='p' name='priority' value='5'/></meta_attributes></primitive>";
 
+    private static final String PING = "<primitive id='ping' class='stonith' type='fence_heuristics_ping'/>";
+    private static final String LEVEL = "<fencing-topology>"
+            + "<fencing-level id='f' target-pattern='node' index='1' devices='ping,power'/></fencing-topology>";
+
     final NodeId self;
     final NodeId peer;
     final List<TakeoverStep> steps = new ArrayList<>();
@@ -56,11 +60,17 @@ final class OneOfTwo {
     private long stepTicket;
 
     OneOfTwo(NodeId self, String... options) {
+        this(self, false, options);
+    }
+
+    /** With {@code heuristic}, each node's level is a ping heuristic followed by the device. */
+    OneOfTwo(NodeId self, boolean heuristic, String... options) {
         this.self = self;
         this.peer = self.equals(NODE1) ? NODE2 : NODE1;
         start(Members.life(self));
         String cib = "<cib epoch='1'><configuration>" + CoordinatedCluster.options(options) + "<resources>"
-                + CoordinatedCluster.DEVICE + WEB + "</resources><constraints>"
+                + CoordinatedCluster.DEVICE + WEB + (heuristic ? PING : "") + "</resources>" + (heuristic ? LEVEL : "")
+                + "<constraints>"
                 + "<rsc_location id='l' rsc='web' node='node2' score='9'/></constraints></configuration></cib>";
         commit(new Entry.Seed("id", Members.xml(cib), List.of(NODE1, NODE2), 100));
         see(true).elect();
@@ -72,6 +82,7 @@ final class OneOfTwo {
     static SortedSet<String> agents(String... more) {
         SortedSet<String> all =
                 new TreeSet<>(List.of("ocf:x:Y", "stonith:z", "systole:node", LogLevel.WORD + LogLevel.NEWEST));
+        all.add("stonith:fence_heuristics_ping");
         all.addAll(List.of(more));
         return all;
     }

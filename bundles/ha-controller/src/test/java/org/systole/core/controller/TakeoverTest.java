@@ -118,4 +118,22 @@ class TakeoverTest {
         assertThat(new OneOfTwo(NODE1, ON, "stonith-enabled=false").losePeer().after(60).steps)
                 .isEmpty();
     }
+
+    @Test
+    void aHeuristicDoesNotTurnAFabricLevelIntoAPowerLevel() {
+        OneOfTwo node = new OneOfTwo(NODE1, true, ON);
+        node.tell(new Event.AgentsChanged(OneOfTwo.agents(NodeRecord.OFF_ONLY + "z")))
+                .after(1);
+
+        assertThat(node.losePeer().after(60).steps).isEmpty();
+    }
+
+    @Test
+    void aHeuristicRunsBeforeThePowerDevice() {
+        OneOfTwo node = new OneOfTwo(NODE1, true, ON).losePeer().after(5);
+
+        assertThat(node.steps).singleElement().isInstanceOfSatisfying(TakeoverStep.PowerOff.class, off -> assertThat(
+                        off.order().devices())
+                .containsExactly("ping", "power"));
+    }
 }

@@ -91,6 +91,16 @@ public final class FencingDevices {
             return providesUnfencing || isFabricDriver(traits);
         }
 
+        /** Whether it only tests a condition for the devices that follow it in a level. */
+        public boolean isHeuristic() {
+            return type.startsWith("fence_heuristics_");
+        }
+
+        /** Whether its success says nothing about the node's power. */
+        public boolean leavesPowerOn(Set<Trait> traits) {
+            return isHeuristic() || isFabric(traits);
+        }
+
         /** Whether a reboot only switches it off. */
         public boolean staysOff(Set<Trait> traits) {
             return isFabric(traits) || options().staysOff();

@@ -62,6 +62,7 @@ public final class FencingTopology {
         return mine.isEmpty()
                 ? new Levels(
                         devices.covering(node, reports).stream()
+                                .filter(d -> !d.isHeuristic())
                                 .map(d -> new Level(List.of(d)))
                                 .toList(),
                         List.of())
@@ -128,7 +129,11 @@ public final class FencingTopology {
                     .flatMap(d -> devices.device(d).stream())
                     .filter(d -> d.covers(node, reports))
                     .toList();
-            if (found.size() == names.stream().distinct().count() && !found.isEmpty()) {
+            boolean complete = found.size() == names.stream().distinct().count() && !found.isEmpty();
+            if (complete && found.stream().allMatch(Device::isHeuristic)) {
+                unusable.add("level " + index + " of " + node + " is skipped: " + names
+                        + " only tests a condition. Add a device that fences the node");
+            } else if (complete) {
                 levels.add(new Level(found));
             } else {
                 unusable.add("level " + index + " of " + node + " is skipped: of its devices " + names + " only "

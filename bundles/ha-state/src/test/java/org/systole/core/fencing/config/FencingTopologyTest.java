@@ -113,4 +113,16 @@ class FencingTopologyTest {
     void aBadPatternFitsNothing() throws Xml.Malformed {
         assertThat(ids("node9", level("target-pattern='node['", 1, "pdu-a"))).containsExactly("any");
     }
+
+    @Test
+    void aHeuristicAloneIsNoLevel() throws Xml.Malformed {
+        String devices = DEVICES + "<primitive id='ping' class='stonith' type='fence_heuristics_ping'/>";
+        String topology = level("target='node2'", 1, "ping") + level("target='node2'", 2, "ping,ipmi2");
+
+        Levels configured = levels("node2", topology, devices, Map.of());
+
+        assertThat(ids(configured)).containsExactly("ping+ipmi2");
+        assertThat(configured.unusable()).singleElement().asString().contains("ping", "only tests a condition");
+        assertThat(ids(levels("node9", "", devices, Map.of()))).containsExactly("any");
+    }
 }
