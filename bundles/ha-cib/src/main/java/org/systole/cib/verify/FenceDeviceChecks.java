@@ -5,8 +5,10 @@ import org.systole.cib.view.FenceDevice;
 
 /** Warns of fence devices with doubtful targets or ignored actions, and of resources that need Corosync. */
 final class FenceDeviceChecks {
-    /** These drivers talk to the power strip themselves, so there is no program that could take another action. */
+    /** These drivers talk to the device themselves, so there is no program that could take another action. */
     private static final List<String> BUILT_IN = List.of("apc", "fence_apc", "fence_apc_snmp", "baytech");
+
+    private static final List<String> SBD = List.of("fence_sbd", "external/sbd");
 
     private FenceDeviceChecks() {}
 
@@ -22,7 +24,15 @@ final class FenceDeviceChecks {
                                 + " list all plugs"
                                 + " as in pcmk_host_map=\"node1:1;node2:2,3\"");
             }
-            if (BUILT_IN.contains(device.type())) {
+            if (SBD.contains(device.type())
+                    && !device.parameters().getOrDefault("delay", "").strip().matches("(\\d{1,5}s?)?")) {
+                report.warning(
+                        "no-effect",
+                        at,
+                        "the delay of fence device " + device.id() + " is not a number of seconds, and is ignored",
+                        "set it as in delay=15");
+            }
+            if (BUILT_IN.contains(device.type()) || SBD.contains(device.type())) {
                 ignoredActions(device, at, report);
             }
             if (derivesKeysFromCorosync(device)) {

@@ -1,5 +1,6 @@
 package org.systole.cib.verify;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Settings that are allowed and seldom meant: quorum ignored, secrets in clear, a schema nobody else reads. */
@@ -41,6 +42,15 @@ final class SafetyRule implements Rule {
         int nodes = NodeRule.nodes(document).size();
         Occurrence at = document.sectionOrConfiguration("nodes");
         boolean running = document.cib().element().attribute("dc-uuid").isPresent();
+        for (String option : List.of("auto-tie-breaker", "last-man-standing")) {
+            if (nodes > 0 && nodes < 4 && document.options().truth(option, false)) {
+                report.warning(
+                        "no-effect",
+                        at,
+                        option + "=true has no effect with fewer than four nodes",
+                        "remove it; two nodes use two-node=true instead");
+            }
+        }
         if (nodes > 2 && document.options().twoNode()) {
             report.info("two-node", at, "two-node=true has no effect with " + nodes + " nodes", "remove it");
         } else if (nodes == 2 && !document.options().truth("two-node", !running)) {

@@ -136,4 +136,27 @@ class VerifyFencingTest {
     void ofNothingIsNotMissed() {
         assertThat(Verifier.verify(Samples.cib("", NODES, "", "", ""))).isEmpty();
     }
+
+    @Test
+    void settingsThatSbdIgnoresAreReported() {
+        String device = "<primitive id='sbd' class='stonith' type='fence_sbd'><instance_attributes id='a'>"
+                + "<nvpair id='p' name='%s' value='%s'/></instance_attributes></primitive>";
+
+        assertThat(verify("", "", device.formatted("delay", "1min"), ""))
+                .anyMatch(f -> f.code().equals("no-effect"));
+        assertThat(verify("", "", device.formatted("pcmk_off_action", "reboot"), ""))
+                .anyMatch(f -> f.code().equals("no-effect"));
+        assertThat(verify("", "", device.formatted("delay", "15s"), ""))
+                .noneMatch(f -> f.code().equals("no-effect"));
+    }
+
+    @Test
+    void voterOptionsOfASmallClusterAreReported() {
+        assertThat(verify(
+                        "<nvpair id='n' name='last-man-standing' value='true'/>",
+                        "<node id='1' uname='node1'/>",
+                        dummy("a"),
+                        ""))
+                .anyMatch(f -> f.code().equals("no-effect"));
+    }
 }
