@@ -48,6 +48,7 @@ public final class PluginService implements PluginJars, AutoCloseable {
     private final JarStore store;
     private final JarTransfer transfer;
     private final PluginReconciler reconciler;
+    private final StartupDelay startupDelay = new StartupDelay();
     private final Semaphore changes = new Semaphore(0);
     private final Runnable wake = changes::release;
     private final Thread thread = DaemonThreads.create(this::run, "systole-plugins");
@@ -131,6 +132,12 @@ public final class PluginService implements PluginJars, AutoCloseable {
                 || incarnation == null
                 || !state.node(snapshot.self()).isLiving(incarnation)
                 || state.level() < LogLevel.PLUGINS) {
+            return false;
+        }
+        // The first inventory hashes every jar. No resource waits for it unless there are cluster-wide plug-ins.
+        boolean urgent = !state.plugins().installed().isEmpty()
+                || state.plugins().rollout().isPresent();
+        if (!startupDelay.isOver(state.nodes(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())) && !urgent) {
             return false;
         }
         Instant time = Instant.now();
