@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,6 +14,7 @@ import org.systole.itests.fencing.WatchdogDevice;
 import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
 import org.systole.testbed.NodeProcess;
+import org.systole.testbed.Programs;
 
 /** What a real machine gives a node: a watchdog, a clock, and an init system that starts Systole at each boot. */
 final class NodeMachine implements AutoCloseable {
@@ -57,6 +59,7 @@ final class NodeMachine implements AutoCloseable {
         watchdog.stop();
         try {
             disks.mount(name, boot.getAsLong());
+            disableSharedMemory(boot.getAsLong());
             if (restoreAtBoot) {
                 disks.restore(name);
                 restoreAtBoot = false;
@@ -69,6 +72,23 @@ final class NodeMachine implements AutoCloseable {
                 throw e; // otherwise it was fenced while it booted
             }
         }
+    }
+
+    /** Otherwise libfaketime shares a semaphore, and a child that is killed while it holds it blocks all later ones. */
+    private static void disableSharedMemory(long pid1) {
+        Programs.require(List.of(
+                "nsenter",
+                "-t",
+                Long.toString(pid1),
+                "-m",
+                "mount",
+                "-n",
+                "-t",
+                "tmpfs",
+                "-o",
+                "ro",
+                "none",
+                "/dev/shm"));
     }
 
     /** Switches the machine on if it is off, and restarts Systole if that has ended. */
