@@ -62,9 +62,13 @@ final class Lamps implements AutoCloseable {
     }
 
     static Lamps create(Workspace workspace, String name) {
+        return create(workspace, name, 3);
+    }
+
+    static Lamps create(Workspace workspace, String name, int nodes) {
         Path distribution =
                 workspace.distribution().orElseThrow(() -> new BedException("the distribution is not built"));
-        return new Lamps(Bed.create(new BedOptions(3, 0, distribution, workspace.tools(), workspace.logs(name))));
+        return new Lamps(Bed.create(new BedOptions(nodes, 0, distribution, workspace.tools(), workspace.logs(name))));
     }
 
     /** Prepares each node's directory with the distribution that it has. */
