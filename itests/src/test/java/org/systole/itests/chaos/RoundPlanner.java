@@ -77,7 +77,11 @@ final class RoundPlanner {
                 .filter(kind -> kind.scope() != Scope.NODE)
                 .distinct()
                 .count();
+        long withoutAgent = faults.stream()
+                .filter(fault -> fault.kind() == FaultKind.MISSING_AGENT)
+                .count();
         return faults.stream().noneMatch(fault -> fault.kind().scope() == Scope.CLUSTER)
+                && victims.size() + withoutAgent < nodes
                 && Set.copyOf(victims).size() + others == faults.size()
                 && 2 * victims.size() < Math.max(3, nodes)
                 && areConnected(

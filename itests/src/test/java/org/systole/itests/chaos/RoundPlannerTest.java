@@ -54,4 +54,12 @@ class RoundPlannerTest {
                     assertThat(round).noneMatch(fault -> fault.cuts(one, other, 3) || fault.cuts(other, one, 3));
                 });
     }
+
+    @Test
+    void theSurvivorOfTwoKeepsItsAgent() {
+        assertThat(rounds(2, 1, 1000))
+                .filteredOn(round -> round.stream().anyMatch(fault -> fault.kind() == FaultKind.MISSING_AGENT))
+                .isNotEmpty()
+                .allMatch(round -> victims(round).isEmpty());
+    }
 }
