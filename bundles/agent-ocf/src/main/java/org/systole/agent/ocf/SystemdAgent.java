@@ -132,15 +132,20 @@ final class SystemdAgent implements AgentTemplate {
     }
 
     private Result stop(Systemctl systemd, Steps steps) throws InterruptedException {
-        Result stopped = systemd.stop(unit);
+        Result stopped = stopUnit(systemd, steps, unit);
         if (stopped.status() == Status.OK) {
             stopped = unit.endsWith(UnitNames.SERVICE) ? stopTriggers(systemd, steps) : stopTriggered(systemd, steps);
         }
         if (stopped.status() != Status.OK) {
             return stopped;
         }
-        order(systemd, steps, dropIn::remove);
         return steps.ok();
+    }
+
+    /** The drop-in goes first: while the node's own unit stops, it would make the stop job wait for the node's exit. */
+    private Result stopUnit(Systemctl systemd, Steps steps, String name) throws InterruptedException {
+        order(systemd, steps, new DropIn(runtime, name)::remove);
+        return systemd.stop(name);
     }
 
     /** A socket, timer or path unit that stays active would start the service again, and may have done so already. */
@@ -150,7 +155,7 @@ final class SystemdAgent implements AgentTemplate {
             return steps.refused(state);
         }
         for (String trigger : state.value().triggeredBy()) {
-            Result stopped = systemd.stop(trigger);
+            Result stopped = stopUnit(systemd, steps, trigger);
             if (stopped.status() != Status.OK) {
                 return stopped;
             }
@@ -165,7 +170,7 @@ final class SystemdAgent implements AgentTemplate {
             return steps.refused(state);
         }
         for (String triggered : state.value().triggers()) {
-            Result stopped = triggered.endsWith(UnitNames.SERVICE) ? systemd.stop(triggered) : steps.ok();
+            Result stopped = triggered.endsWith(UnitNames.SERVICE) ? stopUnit(systemd, steps, triggered) : steps.ok();
             if (stopped.status() != Status.OK) {
                 return stopped;
             }

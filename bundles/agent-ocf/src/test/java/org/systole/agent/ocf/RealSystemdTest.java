@@ -263,4 +263,24 @@ class RealSystemdTest {
         assertThat(data.stop().status()).isEqualTo(Status.OK);
         assertThat(systemd.mounts()).doesNotContain(" /run/my-data ");
     }
+
+    @Test
+    void unitsAndTheirPartsStopWhileTheNodesOwnUnitIsStopping() throws Exception {
+        unit("systole.service", daemon("node"), "ExecStop=/bin/sleep 600", "TimeoutStopSec=600");
+        unit("db.service", "Wants=part.service", daemon("db"));
+        unit("part.service", "PartOf=db.service", "After=db.service", daemon("part"));
+        unit("db.timer", "[Timer]", "OnActiveSec=1h");
+        systemctl("start", "systole.service");
+        AgentCalls db = agent("systemd:db");
+        assertThat(agent("systemd:db.timer").start().status()).isEqualTo(Status.OK);
+        assertThat(db.start().status()).isEqualTo(Status.OK);
+        await().atMost(SOON).until(() -> runs("db") && runs("part"));
+        systemctl("stop", "--no-block", "systole.service");
+
+        assertThat(db.within(Duration.ofSeconds(15)).stop().status()).isEqualTo(Status.OK);
+
+        assertThat(runs("db")).isFalse();
+        assertThat(runs("part")).isFalse();
+        assertThat(systemctl("is-active", "systole.service")).isEqualTo("deactivating");
+    }
 }
