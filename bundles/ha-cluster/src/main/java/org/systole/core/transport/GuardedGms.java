@@ -42,6 +42,7 @@ final class GuardedGms extends GMS {
 
     void use(Timings timings) {
         silenceMillis = timings.silence();
+        setViewAckCollectionTimeout(timings.viewAck());
     }
 
     @Override

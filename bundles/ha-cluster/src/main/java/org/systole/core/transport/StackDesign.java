@@ -151,7 +151,6 @@ final class StackDesign {
                 .setJoinTimeout(Math.round(timings.join() * Timings.pairs(nodes)))
                 .setLeaveTimeout(500)
                 .setMergeTimeout(Math.round(2000 * crowd))
-                .setViewAckCollectionTimeout(timings.viewAck())
                 .printLocalAddress(false)
                 .printPhysicalAddress(false)
                 .logViewWarnings(false);

@@ -14,16 +14,20 @@ import java.time.Duration;
  */
 record Timings(long heartbeat, long silence, long verify, long join, long viewAck) {
     private static final long SHORTEST_VERIFY = 100;
-    private static final long LONGEST_VERIFY = 250;
+    private static final long DEFAULT_VERIFY = 250;
+    private static final double DEFAULT_DEADTIME = 3000;
+    private static final double MAX_SLOWNESS = 20;
     private static final double MOST_PAIRS = 16;
 
     static Timings of(Duration keepalive, Duration deadtime) {
         long dead = Math.max(400, deadtime.toMillis());
-        long verify = Math.max(SHORTEST_VERIFY, Math.min(LONGEST_VERIFY, dead / 5));
+        // An operator raises deadtime for slow machines, which also need longer to respond.
+        double slowness = Math.max(1, Math.min(MAX_SLOWNESS, dead / DEFAULT_DEADTIME));
+        long verify = Math.max(SHORTEST_VERIFY, Math.min(Math.round(DEFAULT_VERIFY * slowness), dead / 5));
         long heartbeat = Math.max(20, Math.min(keepalive.toMillis(), (dead - verify) / 4));
         // Silence is noticed between its length and one heartbeat more: half a heartbeat is taken off.
         long silence = Math.max(2 * heartbeat, dead - verify - heartbeat / 2);
-        return new Timings(heartbeat, silence, verify, 500, 500);
+        return new Timings(heartbeat, silence, verify, 500, Math.round(500 * slowness));
     }
 
     /** How many times as large as the five nodes for which the times are made a cluster is; 1 for smaller ones. */
