@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.cib.CibVersion;
@@ -114,7 +116,7 @@ public final class LocalCib implements AutoCloseable {
             }
             if (state != null && state.seeded()) {
                 follow(state);
-                lookAtPlaced(state.version());
+                lookAtPlaced(state);
             }
             trouble = "";
         } catch (IOException e) {
@@ -180,15 +182,15 @@ public final class LocalCib implements AutoCloseable {
         written = state.configuration();
     }
 
-    private void lookAtPlaced(CibVersion version) throws IOException {
+    private void lookAtPlaced(ClusterState state) throws IOException {
         byte[] now = read(placed).orElse(new byte[0]);
         if (Arrays.equals(now, placedSeen) && higher.isEmpty()) {
             return;
         }
-        Optional<CibVersion> found = Seeds.read(placed.toString(), now).cib().map(CibVersion::of);
-        Optional<String> told = found.filter(v -> v.compareTo(version) > 0)
-                .map(v -> placed + " has version " + v
-                        + ", higher than the cluster's; it is ignored, because an existing cluster is changed only"
+        Optional<String> told = Seeds.read(placed.toString(), now)
+                .cib()
+                .flatMap(cib -> difference(cib, state))
+                .map(difference -> placed + difference + "; it is ignored, because an existing cluster is changed only"
                         + " with commands. To load it, run: cibadmin --replace -x " + placed
                         + "; otherwise remove it");
         if (told.isPresent() && !Arrays.equals(now, placedSeen)) {
@@ -196,6 +198,27 @@ public final class LocalCib implements AutoCloseable {
         }
         higher = told;
         placedSeen = now;
+    }
+
+    /** Empty if the cluster may have started from this file. */
+    private static Optional<String> difference(Element cib, ClusterState state) {
+        CibVersion version = CibVersion.of(cib);
+        if (version.compareTo(state.version()) > 0) {
+            return Optional.of(" has version " + version + ", higher than the cluster's");
+        }
+        boolean unchanged = version.adminEpoch() == state.version().adminEpoch()
+                && Math.max(1, version.epoch()) == state.version().epoch();
+        return unchanged
+                        && !resourceIds(state.configuration())
+                                .containsAll(resourceIds(cib.childOrEmpty("configuration")))
+                ? Optional.of(" has resources that the cluster was created without")
+                : Optional.empty();
+    }
+
+    private static Set<String> resourceIds(Element configuration) {
+        return configuration.childOrEmpty("resources").children().stream()
+                .map(Element::id)
+                .collect(Collectors.toSet());
     }
 
     private static Optional<byte[]> read(Path file) throws IOException {

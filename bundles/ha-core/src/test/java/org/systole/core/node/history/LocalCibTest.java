@@ -199,4 +199,25 @@ class LocalCibTest {
         look();
         assertThat(text()).contains("<cib");
     }
+
+    @Test
+    void aFileThatMissedTheCreationOfTheClusterIsReported() throws IOException {
+        Files.writeString(
+                base.resolve("cib.xml"),
+                CIB.formatted(0)
+                        .replace(
+                                "<crm_config/>",
+                                "<crm_config><cluster_property_set id='o'>"
+                                        + "<nvpair id='f' name='stonith-enabled' value='false'/>"
+                                        + "</cluster_property_set></crm_config>")
+                        .replace(
+                                "<resources/>",
+                                "<resources><primitive id='web' class='ocf' provider='x' type='Y'/></resources>"));
+        look();
+        assertThat(local.problems()).singleElement().asString().contains("created without", "cibadmin --replace");
+
+        configure("web");
+        look();
+        assertThat(local.problems()).isEmpty();
+    }
 }
