@@ -64,6 +64,7 @@ final class CrmVerify implements Command {
         if (words.has("live-check")) {
             List<Finding> findings = new ArrayList<>(live(session));
             findings.addAll(unproved(session));
+            findings.addAll(DrbdHandlerCheck.findings(session.cib(), DrbdHandlerCheck.CIBADMIN));
             Loading live = withBudget(session, new Loading.Loaded(session.cib(), List.of(), findings));
             return saved(
                     session, live, Verdict.of("the running configuration", live, verbose(words), words.has("strict")));
