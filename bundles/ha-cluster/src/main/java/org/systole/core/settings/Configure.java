@@ -325,6 +325,11 @@ public final class Configure {
         out.println(directory + " is ready for one of " + names.size() + " nodes: " + String.join(" ", names));
         out.println("Next: save the configuration there as cib.xml (check it with: crm_verify -x " + directory
                 + "/cib.xml),");
-        out.println("then start the node: systole node --base " + directory);
+        boolean usedByUnit = directory.toString().equals("/var/lib/systole");
+        out.println("then start the node: "
+                + (usedByUnit ? "systemctl enable --now systole" : "systole node --base " + directory));
+        if (usedByUnit) {
+            out.println("crm_verify and the other commands need: export PATH=/opt/systole/bin:$PATH");
+        }
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.jgroups.Address;
@@ -94,6 +95,9 @@ public final class JGroupsMessenger implements Messenger {
         CompletableFuture<byte[]> answer;
         try {
             answer = answerer.apply(node, question);
+        } catch (RejectedExecutionException e) {
+            log.debug("Rejected a request from {}: this node is busy or shutting down.", node);
+            answer = CompletableFuture.failedFuture(e);
         } catch (RuntimeException e) {
             log.error("SY-1115 Failed to handle a request from {}", node, e);
             answer = CompletableFuture.failedFuture(e);

@@ -2,6 +2,7 @@ package org.systole.core.node.history;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.osgi.annotation.versioning.Version;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.cib.CibVersion;
@@ -239,7 +241,8 @@ public final class VersionFiles implements ConfigurationVersions, AutoCloseable 
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException | Xml.Malformed | IllegalArgumentException e) {
-            log.warn("SY-1212 Skipping {}, which cannot be read: {}", file, e.getMessage());
+            String reason = e instanceof EOFException ? "it is truncated, as after a power cut" : e.getMessage();
+            log.warn("SY-1212 Skipping {}, which cannot be read: {}", file, reason);
             return Optional.empty();
         }
     }
