@@ -70,6 +70,10 @@ if [ "$1" = --remove ]; then
         fi
         put_back "$place" || exit 1
     done || exit 73
+    # Empty directories that only held the links; those of an installed Pacemaker or Corosync stay.
+    if [ ! -e /usr/sbin/pacemakerd ] && [ ! -e /usr/sbin/corosync ] && [ ! -e /usr/share/pacemaker ]; then
+        rmdir "${names%/*}" $state/cib $state /var/log/pacemaker 2>/dev/null
+    fi
     echo "Removed the links for Pacemaker clients and restored the original files."
     exit 0
 fi
