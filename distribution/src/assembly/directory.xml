@@ -156,6 +156,11 @@
       <outputDirectory>lib</outputDirectory>
       <fileMode>0755</fileMode>
     </file>
+    <file>
+      <source>src/bin/systemd.sh</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
     <!-- One script under every name. -->
     <file>
       <source>src/bin/systole</source>

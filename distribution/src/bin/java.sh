@@ -153,6 +153,8 @@ if [ "$name" = systole ]; then
         if [ -r "$archive" ] && [ -z "$SYSTOLE_ARCHIVING" ]; then
             shared="-XX:SharedArchiveFile=$archive $quiet_archive"
         fi
+        # shellcheck source=distribution/src/bin/systemd.sh
+        [ -z "$NOTIFY_SOCKET" ] || [ -n "$SYSTOLE_ARCHIVING" ] || . "$home/lib/systemd.sh"
         # Whatever a node calls, fencing plug-ins too, finds these commands, and they find the node.
         export HA_SBIN_DIR="$home/bin" PATH="$home/bin:$PATH"
         before=

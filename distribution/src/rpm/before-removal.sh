@@ -2,4 +2,5 @@
 if [ "$1" = 0 ]; then
     /usr/share/systole/bin/systole clients --remove || :
     systemctl --no-reload disable --now systole.service > /dev/null 2>&1 || :
+    systemctl kill --kill-who=main systole-resources.service > /dev/null 2>&1 || :
 fi

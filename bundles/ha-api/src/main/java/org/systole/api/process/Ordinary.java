@@ -14,7 +14,11 @@ final class Ordinary {
     /** Field 19 of {@code stat} in proc(5), counted from behind the name, which may hold anything. */
     private static final int NICE_AFTER_NAME = 16;
 
-    private static final String SCRIPT = "{ echo 0 >/proc/self/oom_score_adj; } 2>/dev/null; exec \"$@\"";
+    /** The variables are set under systemd, by {@code lib/systemd.sh}. */
+    private static final String SCRIPT = "{ echo 0 >/proc/self/oom_score_adj;"
+            + " [ -z \"$SYSTOLE_RESOURCE_CGROUP\" ] || echo 0 >\"$SYSTOLE_RESOURCE_CGROUP/cgroup.procs\";"
+            + " [ -z \"$SYSTOLE_RESOURCE_NOFILE\" ] || ulimit -S -n \"$SYSTOLE_RESOURCE_NOFILE\";"
+            + " } 2>/dev/null; exec \"$@\"";
 
     private final Path proc;
     private final String path;
@@ -53,7 +57,7 @@ final class Ordinary {
     }
 
     private boolean isProtected() {
-        return read("self/oom_score_adj").startsWith("-");
+        return read("self/oom_score_adj").startsWith("-") || System.getenv("SYSTOLE_RESOURCE_NOFILE") != null;
     }
 
     private String read(String file) {

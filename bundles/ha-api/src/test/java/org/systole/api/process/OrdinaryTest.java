@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,5 +58,18 @@ class OrdinaryTest {
     void whatIsNotThereIsLeftToTheSystemToComplainOf() throws IOException {
         assertThat(words(-15, -900, List.of("/no/such/program"))).containsExactly("/no/such/program");
         assertThat(words(-15, -900, List.of("no-such-program"))).containsExactly("no-such-program");
+    }
+
+    @Test
+    void aProgramGetsTheControlGroupAndFileLimitOfResources() throws Exception {
+        List<String> words = words(0, -900, List.of("sh", "-c", "ulimit -S -n"));
+
+        Command.Completed ended = Command.of(
+                        words.get(0), words.subList(1, words.size()).toArray(String[]::new))
+                .environment(Map.of("SYSTOLE_RESOURCE_CGROUP", proc.toString(), "SYSTOLE_RESOURCE_NOFILE", "321"))
+                .run(Duration.ofSeconds(60));
+
+        assertThat(ended.out()).isEqualTo("321\n");
+        assertThat(proc.resolve("cgroup.procs")).hasContent("0");
     }
 }

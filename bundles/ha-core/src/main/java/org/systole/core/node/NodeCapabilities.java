@@ -14,11 +14,12 @@ import org.systole.core.state.NodeRecord;
 /** What a node publishes among its agents: its plug-ins' types, its time zone, its timings and its watchdog. */
 record NodeCapabilities(
         NodeSettings settings, PlugIns plugIns, DriverTraits traits, Tempo tempo, LocalFencing localFencing) {
-    SortedSet<String> words(boolean witness, Incarnation incarnation) {
+    SortedSet<String> words(boolean witness, Incarnation incarnation, List<String> updated) {
         SortedSet<String> offered = new TreeSet<>(witness ? List.of(NodeRecord.WITNESS) : plugIns.offered());
         offered.addAll(witness ? List.of() : traits.words());
         offered.add(ClockRounds.zone());
         offered.add(tempo.word());
+        updated.forEach(product -> offered.add(NodeRecord.RESTART_DUE + product));
         if (!witness && localFencing.watchdog().filter(Watchdog::guards).isPresent()) {
             Duration needed = settings.watchdog().orElseThrow().certainlyOff(tempo.deadtime());
             offered.add(NodeRecord.WATCHDOG + needed.toMillis());

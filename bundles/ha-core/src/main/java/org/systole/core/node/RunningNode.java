@@ -128,6 +128,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final NodeExit exit = new NodeExit(() -> RunningNode.this.logTrouble.failure());
     private final SnapshotCache snapshots = new SnapshotCache();
     private volatile NodeSnapshot now;
+    private List<String> updated = List.of();
     private volatile Optional<PluginService> bundles = Optional.empty();
 
     /**
@@ -176,7 +177,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.localCheck = new LocalCheck(
                         settings.self(), plugIns.runner(), plugIns::isProgram, plugIns.fencing()::metadata)
                 .revealing(() -> now.state().secrets());
-        this.asked = controllerRequests();
+        ChangeCheck check = new ChangeCheck(settings.self(), localCheck, dispatch);
+        this.asked = new ControllerRequests(this::now, check, edge::expect, this::tell);
         this.requests = new LeaderRequests(settings.self(), this::now, dispatch, own, asked::ask);
         this.agentAttributes = new AgentAttributes(this::now, requests::submit);
         this.hosting = new Hosting(settings, this::now, requests::submit);
@@ -187,7 +189,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
             }
         });
         this.outliving = new Outliving(settings.self(), settings.nodes(), this::now, dispatch, link);
-        this.reports = reportRounds();
+        this.reports =
+                new ReportRounds(settings.self(), dispatch, LiveFacts.folder(settings, this::now, this::snapshot));
         this.traits = driverTraits();
         this.clocks = new ClockRounds(settings.self(), dispatch, System::currentTimeMillis, this::tell);
         this.status = statusExchange();
@@ -232,11 +235,6 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         bundles.ifPresent(PluginService::onStep);
     }
 
-    private ControllerRequests controllerRequests() {
-        ChangeCheck check = new ChangeCheck(settings.self(), localCheck, dispatch);
-        return new ControllerRequests(this::now, check, edge::expect, this::tell);
-    }
-
     private StatusExchange statusExchange() {
         return new StatusExchange(
                 this::now,
@@ -252,16 +250,12 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         return new DriverTraits(plugIns.fencing(), () -> now.state().configuration(), disks, this::offer);
     }
 
-    private ReportRounds reportRounds() {
-        return new ReportRounds(settings.self(), dispatch, LiveFacts.folder(settings, this::now, this::snapshot));
-    }
-
     private void use(Duration keepalive, Duration deadtime) {
         link.use(keepalive, deadtime);
         loop.pauseLimit(deadtime);
     }
 
-    private NodeSnapshot now() {
+    NodeSnapshot now() {
         return now;
     }
 
@@ -309,9 +303,14 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                         logTrouble);
     }
 
+    synchronized void restartDue(List<String> products) {
+        updated = products;
+        offer();
+    }
+
     private synchronized void offer() {
         NodeCapabilities capabilities = new NodeCapabilities(settings, plugIns, traits, tempo, localFencing);
-        tell(new Event.AgentsChanged(capabilities.words(witness, link.incarnation())));
+        tell(new Event.AgentsChanged(capabilities.words(witness, link.incarnation(), updated)));
     }
 
     // ---- what other nodes ask

@@ -74,6 +74,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     private final NodeProcess process;
     private final NodePlugins bundles;
     private final Optional<RunningNode> node;
+    private Optional<ProcessReporter> reporter = Optional.empty();
 
     @Activate
     public SystoleNode(
@@ -108,6 +109,8 @@ public final class SystoleNode implements ClusterAccess, Drainable {
             running.left().thenAccept(left -> process.exit(left.code(), settings.self() + " left: " + left.why()));
             running.manage(bundles);
             running.start();
+            reporter = Optional.of(new ProcessReporter(running, process.home(), settings.deadtime()));
+            reporter.get().start();
             return Optional.of(running);
         } catch (BadSettings e) {
             process.exit(e.isTemporary() ? RETRY : UNUSABLE_CONFIGURATION, String.join("\n", e.problems()));
@@ -234,6 +237,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
 
     @Deactivate
     void end() {
+        reporter.ifPresent(ProcessReporter::close);
         node.ifPresent(RunningNode::close);
     }
 }

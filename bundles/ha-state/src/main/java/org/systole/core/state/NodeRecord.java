@@ -78,6 +78,9 @@ public record NodeRecord(
     /** Prefix of boot and id, with a colon between, of a fencing mailbox that the node itself watches. */
     public static final String MAILBOX = "systole:mailbox:";
 
+    /** Prefix of a product that was updated on disk after the node started. */
+    public static final String RESTART_DUE = "systole:restart-due:";
+
     /** The pseudo-device that waits for a node's own watchdog. */
     public static final String WATCHDOG_DEVICE = "watchdog";
 

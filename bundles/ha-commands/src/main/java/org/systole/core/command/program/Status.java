@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibVersion;
@@ -21,6 +22,7 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
 import org.systole.core.command.session.Session;
+import org.systole.core.state.NodeRecord;
 import org.systole.policy.Plan;
 
 /** The first screen: a verdict, what is wrong, where things are and why, and where they would go. */
@@ -60,7 +62,17 @@ final class Status {
                 .append(report.nodes().stream().map(this::node).collect(Collectors.joining("  ")))
                 .append('\n');
         doing().forEach(l -> text.append("DOING  ").append(l).append('\n'));
+        snapshot.present().forEach(node -> text.append(restartNote(node)));
         return text.toString();
+    }
+
+    /** A note and not a problem, because a rolling restart waits for HEALTHY while other nodes are still due. */
+    private String restartNote(NodeId node) {
+        String updated = snapshot.agents().getOrDefault(node, new TreeSet<>()).stream()
+                .filter(word -> word.startsWith(NodeRecord.RESTART_DUE))
+                .map(word -> word.substring(NodeRecord.RESTART_DUE.length()))
+                .collect(Collectors.joining(" and "));
+        return updated.isEmpty() ? "" : "NOTE   restart " + node + " to use the updated " + updated + "\n";
     }
 
     private String verdict(List<String> problems) {
