@@ -1,0 +1,52 @@
+"""Machines with the package installed and configured, but with no node started yet."""
+
+import os
+import shutil
+import tarfile
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing, contextmanager
+from pathlib import Path
+
+from machine import NETWORKS, Machine, host
+
+HERE = Path(__file__).parent
+
+
+@contextmanager
+def cluster(name: str, size: int) -> Iterator[list[Machine]]:
+    """Uses guest/NAME.xml, and leaves logs in target/NAME. The shared disks are vdb (ext4) and vdc (SBD)."""
+    directory = HERE / "target" / name
+    shutil.rmtree(directory, ignore_errors=True)
+    directory.mkdir(parents=True)
+    disks = create_disks(directory)
+    with ExitStack() as cleanup:
+        for network in NETWORKS:
+            bridge = f"br{network}"
+            host("ip", "link", "add", bridge, "address", f"52:54:00:00:0{network}:01", "up", "type", "bridge",
+                 "mcast_snooping", "0")
+            cleanup.callback(host, "ip", "link", "delete", bridge)
+            host("ip", "address", "add", f"10.0.{network}.1/24", "dev", bridge)
+        machines = [cleanup.enter_context(closing(Machine(n + 1, directory, disks))) for n in range(size)]
+        names = " ".join(machine.name for machine in machines)
+        key = os.urandom(20).hex()
+
+        def install(machine: Machine) -> None:
+            machine.power_on()
+            machine.wait_for("uname -n", machine.name)
+            machine.run(f"tar xf /dev/vdd; sh guest/install {name}.xml {names}", key)
+
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(install, machines))
+        yield machines
+
+
+def create_disks(directory: Path) -> list[Path]:
+    data, sbd, files = (directory / name for name in ("data.img", "sbd.img", "files.tar"))
+    host("mkfs.ext4", data, "64M")
+    host("truncate", "--size=8M", sbd)
+    host("sh", "-c", 'disk=$(losetup -f --show "$0") && trap "losetup -d $disk" EXIT && sbd -d $disk -4 30 create', sbd)
+    with tarfile.open(files, "w") as archive:  # much faster than SSH under emulation
+        archive.add(os.environ["PACKAGE"], "systole.deb")
+        archive.add(HERE / "guest", "guest")
+    return [data, sbd, files]

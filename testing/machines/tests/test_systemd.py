@@ -1,0 +1,66 @@
+"""One machine from installation to purge. The tests are steps, and run in the order of their names."""
+
+import unittest
+
+from cluster import cluster
+from machine import wait_until
+
+STATUS_LINE = "systemctl show --property=StatusText --value systole"
+DAEMON = "/proc/$(cat /run/daemon.pid)"
+
+
+class SystemdTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        (cls.node,) = cls.enterClassContext(cluster("single", 1))
+
+    def wait_for_daemon(self):
+        self.node.wait_for("crm_resource -r daemon -W", "running on: node1")
+        self.node.wait_for(f"cat {DAEMON}/comm", "sleep")
+        return self.node.run(f"ls -d {DAEMON}")
+
+    def test_1_the_node_starts_once_a_late_network_is_up(self):
+        self.node.run("ifdown eth0; systemctl start --no-block systole")
+        self.node.wait_for("journalctl -p warning -u systole", "eth0")
+        self.node.run("ifup eth0")
+        self.wait_for_daemon()
+        self.node.wait_for(STATUS_LINE, "Online")
+
+    def test_2_a_daemon_inherits_nothing_from_the_node(self):
+        self.assertEqual(self.node.run(f"cat {DAEMON}/cgroup"), "0::/system.slice/systole-resources.service")
+        self.assertEqual(self.node.run(f"cat {DAEMON}/oom_score_adj"), "0")
+        self.assertRegex(self.node.run(f"cat {DAEMON}/limits"), r"Max open files +1024 ")
+        self.assertRegex(self.node.run(f"cat {DAEMON}/status"), r"SigBlk:\s+0+\n")
+        self.assertNotRegex(self.node.run(f"cat {DAEMON}/environ"), r"\bNOTIFY_SOCKET")
+
+    def test_3_the_node_survives_updates_and_asks_for_a_restart(self):
+        daemon = self.wait_for_daemon()
+        self.node.run("dpkg --force-unsafe-io --no-triggers --force-depends -i java-update.deb systole.deb")
+        self.node.run(": >operations")
+        self.node.wait_for("cat operations", "monitor")
+        self.node.wait_for("systole status", "restart node1 to use the updated Java and Systole")
+        self.node.wait_for(STATUS_LINE, "restart due")
+        self.assertIn("HEALTHY", self.node.run("systole status"))
+        self.assertEqual(self.wait_for_daemon(), daemon)
+
+    def test_4_a_restart_returns_when_the_node_has_joined(self):
+        daemon = self.wait_for_daemon()
+        self.node.run("crm_attribute -n maintenance-mode -v true")
+        self.assertRegex(self.node.run("systemctl restart systole; crm_mon -1"), r"Online: . node1|node1: maintenance")
+        self.node.run("crm_attribute -n maintenance-mode -v false")
+        self.assertEqual(self.wait_for_daemon(), daemon)
+        self.assertNotIn("NOTE", self.node.run("systole status"))
+        self.assertNotIn("left-over process", self.node.run("journalctl"))
+
+    def test_5_a_reboot_stops_the_daemon_through_its_agent(self):
+        self.node.attempt(": >operations; systemctl start --no-block reboot.target")
+        wait_until("the machine has shut down", lambda: not self.node.is_on())
+        self.node.power_on()
+        self.wait_for_daemon()
+        self.assertIn("stop\nkilled", self.node.run("cat operations"))
+        self.assertNotIn("SY-1009", self.node.run("cat /var/lib/systole/var/log/systole.log"))
+
+    def test_6_a_purge_leaves_no_unit_and_no_directory_of_the_clients(self):
+        self.node.run("systole clients; dpkg --no-triggers --purge systole")
+        self.assertEqual(self.node.run("systemctl --no-legend --state=active,failed list-units 'systole*'"), "")
+        self.assertEqual(self.node.run("find /etc /var/l?? -maxdepth 1 -name corosync -o -name pacemaker"), "")
