@@ -40,6 +40,9 @@ final class Coordinator {
     private final Planning planning;
     /** The newest life of each node that was in view here. */
     private final SortedMap<NodeId, Incarnation> seen = new TreeMap<>();
+    /** Unlike {@link #seen}, not overwritten by a later incarnation that never joins. */
+    private final SortedMap<NodeId, Incarnation> seenAsMember = new TreeMap<>();
+
     /** Since when members are missing that joined while another node led, and were never in view here. */
     private final SortedMap<NodeId, Long> missing = new TreeMap<>();
 
@@ -164,6 +167,11 @@ final class Coordinator {
         inMajority = now;
         wasInMajority |= now;
         seen.putAll(known.view.members());
+        known.view.members().forEach((node, incarnation) -> {
+            if (known.state.node(node).isLiving(incarnation)) {
+                seenAsMember.put(node, incarnation);
+            }
+        });
         reboots.observe();
         missing.keySet().removeAll(known.view.members().keySet());
         if (!known.leadership.self() || !known.inMajority()) {
@@ -285,7 +293,9 @@ final class Coordinator {
     /** Views change often during a cold start: a node that was in one before it could join has not failed. */
     private boolean hasJoinedAndLeft(NodeRecord record) {
         Incarnation last = seen.get(record.node());
-        return last != null && record.incarnation().isPresent() && !joinable(record, last);
+        return last != null
+                && record.incarnation().isPresent()
+                && (!joinable(record, last) || record.incarnation().get().equals(seenAsMember.get(record.node())));
     }
 
     /**

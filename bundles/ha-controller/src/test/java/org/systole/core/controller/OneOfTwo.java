@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -117,6 +118,12 @@ final class OneOfTwo {
             members.put(peer, Members.life(peer));
         }
         return tell(new Event.ViewChanged(new View(++views, members)));
+    }
+
+    /** The peer appears in a new boot, but there is no election. */
+    OneOfTwo seeRebootedPeer() {
+        Incarnation rebooted = new Incarnation(Members.life(peer).uuid(), "next-boot", 2);
+        return tell(new Event.ViewChanged(new View(++views, new TreeMap<>(Map.of(self, incarnation, peer, rebooted)))));
     }
 
     OneOfTwo elect() {

@@ -136,4 +136,15 @@ class TakeoverTest {
                         off.order().devices())
                 .containsExactly("ping", "power"));
     }
+
+    @Test
+    void aMemberThatReappearsBrieflyIsNotWaitedForUntilInitdead() {
+        OneOfTwo node =
+                new OneOfTwo(NODE1, ON).losePeer().seeRebootedPeer().see(false).after(1);
+
+        node.endStep(How.ACCEPTED).endStep(How.ACCEPTED).after(1);
+
+        assertThat(node.controller.quorate()).isTrue();
+        assertThat(node.state.node(NODE2).online()).isFalse();
+    }
 }
