@@ -157,7 +157,17 @@ public final class FencingWorker implements AutoCloseable {
 
     /** @return whether every device confirms */
     private boolean all(Job job, Kind kind, PowerState wanted, BiConsumer<Fencing.Outcome, String> then) {
+        for (Device device : job.devices()) {
+            if (device.isHeuristic() && kind == Kind.OFF) {
+                Outcome condition = command(job, device, kind);
+                if (judge(condition, wanted) != Fencing.Outcome.CONFIRMED) {
+                    then.accept(Fencing.Outcome.FAILED, "not started: " + device.id() + ": " + describe(condition));
+                    return false;
+                }
+            }
+        }
         List<CompletableFuture<At>> under = job.devices().stream()
+                .filter(device -> !device.isHeuristic())
                 .map(device -> CompletableFuture.supplyAsync(
                         () -> {
                             Outcome o = command(job, device, kind);

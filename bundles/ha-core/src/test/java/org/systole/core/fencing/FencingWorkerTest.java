@@ -385,4 +385,20 @@ class FencingWorkerTest {
         mayCut = false;
         assertThat(List.of(outcome(first), outcome(second))).allMatch(said -> said.startsWith("UNKNOWN"));
     }
+
+    @Test
+    void aFailedHeuristicKeepsTheOtherDevicesFromSwitching() throws Exception {
+        Strip heuristic = new Strip();
+        heuristic.refuses = "ping";
+        drivers.add(heuristic, Map.of(FencingDriver.TYPE, "fence_heuristics_ping"));
+        FencingDevices.Device ping = new FencingDevices.Device(
+                "ping", "fence_heuristics_ping", new TreeMap<>(Map.of("name", "ping")), PDU.plugs(), new TreeSet<>());
+
+        assertThat(fence("node2", "off", ping, PDU).get()).startsWith("FAILED").contains("ping");
+        assertThat(strip.asked).isEmpty();
+
+        heuristic.refuses = "";
+        assertThat(fence("node2", "off", ping, PDU).get()).startsWith("CONFIRMED");
+        assertThat(strip.asked).contains("pdu OFF 2");
+    }
 }
