@@ -62,6 +62,10 @@ class ChaosIT {
                 run.play(planner.next());
             } while (System.nanoTime() < end);
             run.finish();
+        } catch (AssertionError violation) {
+            // Maven reports it only after the last cluster.
+            System.out.println(settings + " VIOLATION: " + violation.getMessage());
+            throw violation;
         }
     }
 }

@@ -96,4 +96,15 @@ class SingleFaultIT {
             run.finish();
         }
     }
+
+    @Test
+    void thePreferredNodeDoesNotFenceItsPeerWhenItsOwnDiskHangs() throws Exception {
+        try (ChaosCluster cluster = ChaosCluster.start("hung-pair", new ChaosSettings(2, Fencing.SBD, Network.MCAST));
+                ChaosRun run = new ChaosRun(cluster, 1)) {
+            run.begin();
+            run.play(List.of(new Fault(FaultKind.DISK_HANG, 1, 2, Optional.empty())));
+            run.finish();
+            assertThat(cluster.fencings("node2")).isZero();
+        }
+    }
 }

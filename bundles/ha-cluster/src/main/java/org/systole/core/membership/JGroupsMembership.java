@@ -23,6 +23,7 @@ public final class JGroupsMembership implements Membership {
     private final List<Consumer<View>> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<SortedSet<NodeId>>> doubters = new CopyOnWriteArrayList<>();
     private View view;
+    private volatile boolean left;
 
     /** Before the first view the local node is alone. */
     public JGroupsMembership(NodeId self, Incarnation incarnation) {
@@ -33,6 +34,7 @@ public final class JGroupsMembership implements Membership {
     /** Follows this channel from now on; until its first view the local node is alone. */
     public void attach(ClusterChannel channel, Incarnation incarnation) {
         install(new TreeMap<>(java.util.Map.of(self, incarnation)));
+        left = false;
         channel.onDoubt(this::doubt);
         channel.onView(next -> {
             SortedMap<NodeId, Incarnation> members = new TreeMap<>();
@@ -58,7 +60,13 @@ public final class JGroupsMembership implements Membership {
 
     /** Says that this node left: it is alone from its own point of view. */
     public void detached(Incarnation incarnation) {
+        left = true;
         install(new TreeMap<>(java.util.Map.of(self, incarnation)));
+    }
+
+    @Override
+    public boolean hasLeft() {
+        return left;
     }
 
     @Override

@@ -22,4 +22,9 @@ public interface Membership {
      * must only queue.
      */
     default void onDoubt(Consumer<SortedSet<NodeId>> listener) {}
+
+    /** Whether the local node has left the view itself. The absence of the others then says nothing about them. */
+    default boolean hasLeft() {
+        return false;
+    }
 }

@@ -31,4 +31,16 @@ class JGroupsMembershipTest {
         assertThat(membership.view()).isSameAs(first);
         assertThat(doubts).containsExactly(Set.of(OTHER));
     }
+
+    @Test
+    void listenersCanTellThatTheNodeItselfHasLeft() {
+        Incarnation incarnation = new Incarnation("uuid", "boot", 1);
+        JGroupsMembership own = new JGroupsMembership(new NodeId("node1"), incarnation);
+        List<Boolean> left = new ArrayList<>();
+        own.listen(view -> left.add(own.hasLeft()));
+
+        own.detached(incarnation);
+
+        assertThat(left).containsExactly(false, true);
+    }
 }

@@ -71,6 +71,11 @@ final class TakeoverExecutor {
     }
 
     private CompletableFuture<Optional<String>> powerOff(FencingOrder order) {
+        // The controller sees the new view before it learns why this node has left.
+        if (link.membership().hasLeft()) {
+            return CompletableFuture.completedFuture(
+                    Optional.of("this node has left the cluster because of its own fault"));
+        }
         ClusterState state = now.get().state();
         List<Device> devices = devices(order, state);
         if (devices.size() < order.devices().size()) {
