@@ -1,6 +1,7 @@
 package org.systole.stonith.sbd;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -21,13 +22,15 @@ import org.systole.api.process.Ticker;
 public final class SbdDriver implements MailboxDriver {
     private final BlockAccess access;
     private final Ticker ticker;
+    private final List<Path> defaultsFiles;
     private final ParallelDisks parallel = new ParallelDisks();
 
     public SbdDriver() {
-        this(new DirectBlockAccess(), Ticker.system());
+        this(new DirectBlockAccess(), Ticker.system(), SbdParameters.DEFAULTS_FILES);
     }
 
-    SbdDriver(BlockAccess access, Ticker ticker) {
+    SbdDriver(BlockAccess access, Ticker ticker, List<Path> defaultsFiles) {
+        this.defaultsFiles = defaultsFiles;
         this.access = access;
         this.ticker = ticker;
     }
@@ -39,7 +42,7 @@ public final class SbdDriver implements MailboxDriver {
 
     @Override
     public List<String> disks(Map<String, String> parameters) {
-        return SbdParameters.disks(parameters, SbdParameters.DEFAULTS_FILES);
+        return SbdParameters.disks(parameters, defaultsFiles);
     }
 
     @Override
@@ -70,7 +73,7 @@ public final class SbdDriver implements MailboxDriver {
                     .map(path -> new SbdDisk(access, path))
                     .toList();
             return switch (request.kind()) {
-                case OFF -> new SbdFencing(request, disks, parallel, ticker).run();
+                case OFF -> new SbdFencing(request, disks, parallel, ticker, defaultsFiles).run();
                 case ON -> switchOn(request);
                 case STATUS, LIST, MONITOR -> inspect(request, disks);
             };

@@ -1,6 +1,7 @@
 package org.systole.stonith.sbd;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +32,7 @@ final class SbdFencing {
     private final int daemonDisks;
     private final List<String> armed;
 
-    SbdFencing(Request request, List<SbdDisk> disks, ParallelDisks parallel, Ticker ticker) {
+    SbdFencing(Request request, List<SbdDisk> disks, ParallelDisks parallel, Ticker ticker, List<Path> defaultsFiles) {
         if (request.plugs().size() != 1) {
             throw new IllegalArgumentException(
                     "a node has exactly one slot, but its plugs are " + request.plugs() + "; correct pcmk_host_map");
@@ -42,8 +43,10 @@ final class SbdFencing {
         this.ticker = ticker;
         this.target = request.plugs().get(0);
         this.armed = List.of(request.parameter(MailboxDriver.ARMED).split(" "));
-        this.daemonDisks = (int)
+        int reported = (int)
                 armed.stream().filter(id -> !id.isEmpty() && !id.contains("/")).count();
+        // A target does not report a disk while its watcher is down, but the daemon uses it again when it returns.
+        this.daemonDisks = reported == 0 ? 0 : Math.max(reported, SbdParameters.daemonDiskCount(defaultsFiles));
         // The daemon survives the loss of a minority of its own disks, whichever disks the device lists.
         this.quorum = quorum(Math.max(disks.size(), daemonDisks));
     }
@@ -89,8 +92,7 @@ final class SbdFencing {
             return new Outcome.Unknown(
                     "the message was written, but only a cluster knows whether " + target + " watches its slot", steps);
         }
-        Results<Mailbox> kept =
-                parallel.run(written.values().keySet(), quorum, deadline.left(), disk -> check(find(disk)));
+        Results<Mailbox> kept = parallel.run(written.values().keySet(), quorum, deadline.left(), this::checkAfterWait);
         return isMajority(kept)
                 ? new Outcome.Confirmed(new TreeMap<>(Map.of(target, PowerState.OFF)), steps)
                 : new Outcome.Unknown("the message cannot be read back after msgwait: " + shortfall(kept), steps);
@@ -113,9 +115,17 @@ final class SbdFencing {
         return armed.contains(mailbox.layout().uuid().toString());
     }
 
-    /** The daemon clears its slot when the machine boots. Systole does so only after the node has rejoined. */
-    private Mailbox check(Mailbox mailbox) throws IOException {
-        if (mailbox.slot().message() == Message.NONE && !isWatchedByDaemon(mailbox)) {
+    /**
+     * The daemon erases its mailbox when the machine boots, whereas {@code sbd message} leaves the name of its sender.
+     * Systole clears a slot only after the node has rejoined.
+     */
+    private Mailbox checkAfterWait(SbdDisk disk) throws IOException {
+        Mailbox mailbox = find(disk);
+        return isWatchedByDaemon(mailbox) && mailbox.slot().sender().isEmpty() ? mailbox : check(mailbox);
+    }
+
+    private static Mailbox check(Mailbox mailbox) throws IOException {
+        if (mailbox.slot().message() == Message.NONE) {
             throw new IOException("the message was overwritten");
         }
         return mailbox;

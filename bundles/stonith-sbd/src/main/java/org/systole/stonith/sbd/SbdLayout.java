@@ -32,7 +32,7 @@ record SbdLayout(UUID uuid, int sectorSize, int slotCount, Duration messageWait,
     private static final List<Message> COMMANDS =
             List.of(Message.NONE, Message.NONE, Message.RESET, Message.POWER_OFF, Message.NONE, Message.CRASH_DUMP);
 
-    record Slot(int index, boolean used, String owner, Message message) {
+    record Slot(int index, boolean used, String owner, Message message, String sender) {
         int ownerSector() {
             return 1 + 2 * index;
         }
@@ -67,7 +67,8 @@ record SbdLayout(UUID uuid, int sectorSize, int slotCount, Duration messageWait,
         int offset = (1 + 2 * index) * sectorSize;
         int command = Byte.toUnsignedInt(data.get(offset + sectorSize));
         Message message = command < COMMANDS.size() ? COMMANDS.get(command) : Message.NONE;
-        return new Slot(index, data.get(offset) != 0, text(data, offset + 1), message);
+        return new Slot(
+                index, data.get(offset) != 0, text(data, offset + 1), message, text(data, offset + sectorSize + 1));
     }
 
     private static String text(ByteBuffer data, int offset) {

@@ -55,10 +55,7 @@ final class SbdParameters {
                 .filter(value -> !value.isBlank())
                 .findFirst()
                 .orElseGet(() -> defaultDisks(defaultsFiles));
-        List<String> disks = Stream.of(text.split("[,;]"))
-                .map(String::strip)
-                .filter(disk -> !disk.isEmpty())
-                .toList();
+        List<String> disks = split(text);
         if (disks.isEmpty()
                 || disks.size() > 3
                 || Set.copyOf(disks).size() < disks.size()
@@ -67,6 +64,18 @@ final class SbdParameters {
                     + "'; set it to the absolute paths of one to three different disks, separated by commas");
         }
         return disks;
+    }
+
+    /** The number of disks in the sbd daemon's settings, which are the same on all nodes. */
+    static int daemonDiskCount(List<Path> defaultsFiles) {
+        return split(defaultDisks(defaultsFiles)).size();
+    }
+
+    private static List<String> split(String disks) {
+        return Stream.of(disks.split("[,;]"))
+                .map(String::strip)
+                .filter(disk -> !disk.isEmpty())
+                .toList();
     }
 
     private static String defaultDisks(List<Path> files) {
@@ -84,8 +93,7 @@ final class SbdParameters {
         try {
             return FileText.lines(Files.readAllBytes(file)).stream();
         } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "parameter devices is not set, and " + file + " cannot be read: " + e, e);
+            throw new IllegalArgumentException("cannot read SBD_DEVICE from " + file + ": " + e, e);
         }
     }
 

@@ -15,6 +15,7 @@ final class MemoryDisks implements BlockAccess, AutoCloseable {
     final Map<String, byte[]> contents = new ConcurrentHashMap<>();
     final Set<String> hanging = ConcurrentHashMap.newKeySet();
     final Set<String> readOnly = ConcurrentHashMap.newKeySet();
+    final Set<String> discardingWrites = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
     MemoryDisks() {
@@ -46,6 +47,9 @@ final class MemoryDisks implements BlockAccess, AutoCloseable {
     public void write(String disk, int sectorSize, int sector, String content) throws IOException {
         if (readOnly.contains(disk)) {
             throw new IOException("read-only");
+        }
+        if (discardingWrites.contains(disk)) {
+            return;
         }
         ByteBuffer.wrap(contents.get(disk))
                 .put(sector * sectorSize, Arrays.copyOf(content.getBytes(StandardCharsets.US_ASCII), sectorSize));

@@ -3,7 +3,12 @@ package org.systole.stonith.sbd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +17,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
@@ -26,7 +34,7 @@ class SbdDriverTest {
     private final Set<String> armed = new TreeSet<>();
     private Duration waited = Duration.ZERO;
     private Runnable duringWait = () -> {};
-    private final SbdDriver driver = new SbdDriver(disks, new Ticker() {
+    private final Ticker ticker = new Ticker() {
         @Override
         public long nanos() {
             return waited.toNanos();
@@ -39,10 +47,15 @@ class SbdDriverTest {
                 duringWait.run();
             }
         }
-    });
+    };
+    private SbdDriver driver;
+
+    @TempDir
+    private Path directory;
 
     @BeforeEach
     void arm() throws Exception {
+        driver = new SbdDriver(disks, ticker, List.of(directory.resolve("sbd")));
         for (String disk : driver.disks(parameters)) {
             armed.add(driver.poll(parameters, disk, "node2", armed).id());
         }
@@ -191,5 +204,33 @@ class SbdDriverTest {
         parameters.put("devices", "/a");
 
         assertFailsWithoutWriting(60, "its sbd daemon watches 3 disks");
+    }
+
+    /** {@code sbd message NODE clear} records its sender; the daemon's start at boot does not. */
+    @ParameterizedTest
+    @CsvSource({"admin-host, false", "'', true"})
+    void aDaemonsSlotMayBeClearedOnlyByItsReboot(String sender, boolean confirmed) throws Exception {
+        parameters.put(MailboxDriver.ARMED, String.join(" ", armed).replace("/2/node2", ""));
+        int sector = new SbdDisk(disks, "/a").mailbox("node2").slot().mailboxSector();
+        byte[] cleared = Arrays.copyOf(("\0" + sender).getBytes(StandardCharsets.US_ASCII), 512);
+        duringWait = () ->
+                disks.contents.values().forEach(disk -> ByteBuffer.wrap(disk).put(sector * 512, cleared));
+        assertThat(request(Kind.OFF, 60)).isInstanceOf(confirmed ? Outcome.Confirmed.class : Outcome.Unknown.class);
+    }
+
+    @Test
+    void aMessageToADaemonMustBeReadBackAfterTheWrite() throws Exception {
+        parameters.put(MailboxDriver.ARMED, String.join(" ", armed).replace("/2/node2", ""));
+        disks.discardingWrites.addAll(List.of("/a", "/b"));
+        assertThat(request(Kind.OFF, 60)).isInstanceOf(Outcome.Unknown.class);
+    }
+
+    @Test
+    void aDaemonsDiskCountsWhileItsWatcherIsDown() throws Exception {
+        Files.writeString(directory.resolve("sbd"), "SBD_DEVICE=\"/a;/b\"\n");
+        parameters.put(
+                MailboxDriver.ARMED, new SbdDisk(disks, "/a").readAll().uuid().toString());
+        parameters.put("devices", "/a");
+        assertFailsWithoutWriting(60, "its sbd daemon watches 2 disks");
     }
 }
