@@ -118,7 +118,8 @@ final class Participant {
     }
 
     List<String> problems() {
-        return submitter.problems();
+        return Stream.concat(submitter.problems().stream(), watching.problem().stream())
+                .toList();
     }
 
     void drainSelf() {

@@ -26,12 +26,18 @@ import org.systole.core.state.ResourceRecord;
  * being operated on, by whether it is active here. Only resources whose record has changed are looked at again.
  */
 final class Watching {
+    /** A result is normally recorded within milliseconds. */
+    private static final long OVERDUE_MILLIS = 2000;
+
     private final Knowledge known;
     private final SortedMap<ResourceId, SortedSet<MonitorKey>> watching = new TreeMap<>();
     private final SortedMap<MonitorKey, Event.Execution> watched = new TreeMap<>();
 
     /** Of what was watched, what may be news to the state. */
     private final SortedMap<MonitorKey, Event.Execution> unsaid = new TreeMap<>();
+
+    /** Since when each monitor has returned a non-zero exit code that may not be recorded, in monotonic time. */
+    private final SortedMap<MonitorKey, Long> unrecordedSince = new TreeMap<>();
 
     private ClusterState followed;
 
@@ -53,6 +59,9 @@ final class Watching {
         if (keys(e.key().resource()).contains(e.key())) {
             watched.put(e.key(), e.execution());
             unsaid.put(e.key(), e.execution());
+            if (e.execution().rc() != 0) {
+                unrecordedSince.putIfAbsent(e.key(), known.nowMillis);
+            }
         }
     }
 
@@ -209,5 +218,18 @@ final class Watching {
     /** Whether that piece of news only says that what was started runs. */
     boolean isAsExpected(Entry.Result result) {
         return result.rc() == 0 && known.me().resources().get(result.resource()).known() == Known.STARTED;
+    }
+
+    /** A problem while the state lacks a monitor's finding, for example one that was made without quorum. */
+    Optional<String> problem() {
+        unrecordedSince
+                .keySet()
+                .removeIf(key ->
+                        !unsaid.containsKey(key) || news(key, unsaid.get(key)).isEmpty());
+        return unrecordedSince.entrySet().stream()
+                .filter(since -> known.quorate() && known.nowMillis - since.getValue() >= OVERDUE_MILLIS)
+                .findFirst()
+                .map(since -> "a monitor result of " + since.getKey().resource() + " on " + known.self()
+                        + " is not recorded yet, so this status may be out of date");
     }
 }

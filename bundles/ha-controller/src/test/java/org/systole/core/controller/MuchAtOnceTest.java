@@ -149,4 +149,23 @@ class MuchAtOnceTest {
                     .isEqualTo(CibRendering.cib(cluster.members.known.state, true));
         }
     }
+
+    @Test
+    void aFailureThatStaysUnrecordedIsAProblem() {
+        Members members = new Household(configuration(3)).members;
+        Participant node = new Participant(members.known);
+        node.decide();
+        Event.MonitorEnded failure = new Event.MonitorEnded(
+                effects(members, Effect.Watch.class).get(0).key(), ended(7));
+        node.ended(failure);
+        assertThat(node.problems()).isEmpty();
+        members.known.nowMillis += 5000;
+        node.ended(failure);
+        assertThat(node.problems())
+                .singleElement()
+                .asString()
+                .contains(failure.key().resource() + " on ", "not recorded yet");
+        assertThat(reported(members, node)).isOne();
+        assertThat(node.problems()).isEmpty();
+    }
 }

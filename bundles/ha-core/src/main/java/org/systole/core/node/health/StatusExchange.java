@@ -153,7 +153,7 @@ public final class StatusExchange implements AutoCloseable {
     }
 
     private boolean lacksReports(NodeSnapshot snapshot) {
-        return !hasJoined(snapshot) || !withoutReport(snapshot).isEmpty();
+        return !hasJoined(snapshot, snapshot.self()) || !withoutReport(snapshot).isEmpty();
     }
 
     /** The online members of which no recent report is known. Released versions neither send nor forward reports. */
@@ -300,8 +300,8 @@ public final class StatusExchange implements AutoCloseable {
     /** This node's own problems, followed by those of other nodes that it does not have itself. */
     public List<String> problems(NodeSnapshot snapshot) {
         List<String> all = localProblems(snapshot);
-        if (snapshot.quorate() && !hasJoined(snapshot)) {
-            all.add(snapshot.self() + " has not joined the cluster yet, so this status may be out of date");
+        if (snapshot.quorate() && !hasJoined(snapshot, snapshot.self())) {
+            all.add(notJoined(snapshot.self()));
         }
         Map<String, List<String>> nodesByText = new LinkedHashMap<>();
         synchronized (this) {
@@ -323,9 +323,17 @@ public final class StatusExchange implements AutoCloseable {
             if (!missing.isEmpty()) {
                 all.add(snapshot.self() + " has no recent status report of " + String.join(", ", missing)
                         + ", so this status may be out of date");
+            } else {
+                snapshot.view().members().keySet().stream()
+                        .filter(node -> snapshot.state().node(node).online() && !hasJoined(snapshot, node))
+                        .forEach(node -> all.add(notJoined(node)));
             }
         }
         return all;
+    }
+
+    private static String notJoined(NodeId node) {
+        return node + " has not joined the cluster yet, so this status may be out of date";
     }
 
     /** The coordinator declares these lost only after an election, or at the end of a cold start. */
@@ -335,10 +343,10 @@ public final class StatusExchange implements AutoCloseable {
                 .map(node -> node.node().value());
     }
 
-    /** Until then the state can be the one that the node had on its disk when it started. */
-    private static boolean hasJoined(NodeSnapshot snapshot) {
-        Incarnation present = snapshot.view().members().get(snapshot.self());
-        return snapshot.state().node(snapshot.self()).incarnation().equals(Optional.ofNullable(present));
+    /** Until then the state describes what the node did before it restarted. */
+    private static boolean hasJoined(NodeSnapshot snapshot, NodeId node) {
+        Incarnation present = snapshot.view().members().get(node);
+        return snapshot.state().node(node).incarnation().equals(Optional.ofNullable(present));
     }
 
     @Override

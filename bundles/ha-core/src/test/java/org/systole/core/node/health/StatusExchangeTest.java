@@ -399,4 +399,18 @@ class StatusExchangeTest {
 
         assertThat(doubtsOf(leader)).containsExactly(outOfTouch(second, third));
     }
+
+    @Test
+    void aRebootedMemberIsAProblemOnEveryNodeUntilItsJoinIsRecorded() {
+        form(Map.of());
+        third.incarnation = new Incarnation("uuid", "next boot", 2);
+        rounds(2);
+        assertThat(nodes).allSatisfy(node -> assertThat(node.shown())
+                .singleElement()
+                .asString()
+                .startsWith("n3 has not joined the cluster yet"));
+        state = Applier.apply(state, new Position(1, 1), new Entry.Joined(1, third.name, third.incarnation, 100))
+                .state();
+        assertThat(nodes).allMatch(node -> node.shown().isEmpty());
+    }
 }
