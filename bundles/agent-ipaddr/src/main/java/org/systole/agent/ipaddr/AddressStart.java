@@ -30,8 +30,9 @@ final class AddressStart {
         this.steps = steps;
     }
 
-    Result start() throws InterruptedException {
-        try (EarlyQuestion question = EarlyQuestion.of(settings, commands)) {
+    /** Duplicate address detection begins at once on the expected device, unless that is empty. */
+    Result start(String expectedDevice) throws InterruptedException {
+        try (EarlyQuestion question = EarlyQuestion.of(settings, expectedDevice, commands)) {
             return start(question);
         }
     }

@@ -7,7 +7,7 @@ import org.systole.api.process.CommandRunner;
 
 /**
  * The question whether somebody has the address, asked while the devices are still being looked at where the
- * configuration names one. What came of it counts only if that is where the address goes.
+ * configuration or an earlier probe names one. What came of it counts only if that is where the address goes.
  */
 final class EarlyQuestion implements AutoCloseable {
     /** Longer than a question takes on the busiest machine; what has no answer by then is asked again. */
@@ -25,9 +25,9 @@ final class EarlyQuestion implements AutoCloseable {
         this.early = early;
     }
 
-    static EarlyQuestion of(Settings settings, CommandRunner commands) {
+    static EarlyQuestion of(Settings settings, String expectedDevice, CommandRunner commands) {
         Neighbours neighbours = new Neighbours(commands);
-        String device = settings.nic();
+        String device = settings.nic().isEmpty() ? expectedDevice : settings.nic();
         boolean asks = settings.asksNetwork() && !device.isEmpty();
         Optional<Beside<Heard>> early = asks
                 ? Optional.of(Beside.begin("ask-early", () -> neighbours.ask(device, settings.address())))

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -43,6 +44,9 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
     private final Records records;
     private final Announcer announcer = new Announcer();
     private final Glance glance = new Glance();
+
+    /** The device that each address would have been added to when a monitor last found it absent. Only a hint. */
+    private final Map<Address, String> expectedDevices = new ConcurrentHashMap<>();
 
     @Activate
     public IpaddrAgent() {
@@ -147,7 +151,8 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
 
     private Result start(Settings settings, Deadline deadline, Steps steps) throws InterruptedException {
         records.keep(settings.request(), settings.address().toString());
-        Result result = new AddressStart(settings, commands(settings), announcer, deadline, steps).start();
+        Result result = new AddressStart(settings, commands(settings), announcer, deadline, steps)
+                .start(expectedDevices.getOrDefault(settings.address(), ""));
         if (result.status() != Status.OK) {
             return result;
         }
@@ -191,6 +196,10 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
         }
         List<Holding> holdings = Holding.of(settings, look.value().links());
         if (holdings.isEmpty()) {
+            Checked<Place> place =
+                    Place.choose(settings, look.value().links(), look.value().towards());
+            expectedDevices.put(
+                    settings.address(), place.isRefused() ? "" : place.value().device());
             return steps.end(Status.NOT_RUNNING, "address " + settings.address() + " is not on this node");
         }
         records.keep(settings.request(), settings.address().toString());

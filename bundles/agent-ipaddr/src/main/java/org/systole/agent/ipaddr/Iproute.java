@@ -53,7 +53,7 @@ final class Iproute {
     }
 
     private Command.Completed run(Command command) throws InterruptedException {
-        return commands.run(command, deadline.within(LIMIT).left());
+        return commands.run(command.withNodePriority(), deadline.within(LIMIT).left());
     }
 
     private static Checked<Look> parsed(Command.Completed completed, int questions, int bits) {

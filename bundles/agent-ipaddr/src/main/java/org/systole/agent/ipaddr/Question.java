@@ -85,7 +85,7 @@ final class Question {
         String seconds = String.format(Locale.ROOT, "%.3f", window.toMillis() / 1000.0);
         Command question = Command.of("timeout", "-s", "INT", seconds)
                 .and("arping", "-D", "-f", "-c", "1", "-w", "2", "-I", device, address.toString());
-        return answer(commands.run(question, window.plus(END_LIMIT)), window);
+        return answer(commands.run(question.withNodePriority(), window.plus(END_LIMIT)), window);
     }
 
     /** The exit codes of {@code timeout}: 124 time was up, 126 and 127 the program could not be run. */

@@ -321,4 +321,16 @@ class IpaddrAgentNetworkTest implements ResourceAgentContract {
                 .lines()
                 .toList();
     }
+
+    @Test
+    void findsADuplicateAlthoughTheProbeExpectedAnotherDevice() throws Exception {
+        hosts.on(hosts.node, "route", "add", "10.99.0.96/28", "dev", "eth1");
+        assertThat(calls().monitor().status()).isEqualTo(Status.NOT_RUNNING);
+        hosts.on(hosts.node, "route", "del", "10.99.0.96/28", "dev", "eth1");
+        hosts.must("ip", "-n", hosts.peer, "address", "add", IP + "/24", "dev", "eth0");
+
+        assertThat(calls().start().reason()).contains("in use on eth0");
+        assertThat(calls().monitor().status()).isEqualTo(Status.NOT_RUNNING);
+        assertThat(calls().start().reason()).contains("in use on eth0");
+    }
 }

@@ -36,39 +36,49 @@ public final class Command {
     private final List<String> words;
     private final Map<String, String> environment;
     private final String input;
+    private final boolean inherits;
 
-    private Command(List<String> words, Map<String, String> environment, String input) {
+    private Command(List<String> words, Map<String, String> environment, String input, boolean inherits) {
         this.words = List.copyOf(words);
         this.environment = Collections.unmodifiableMap(new TreeMap<>(environment));
         this.input = input;
+        this.inherits = inherits;
     }
 
     /** A command of the given program and arguments; the program is looked up on the path. */
     public static Command of(String program, String... arguments) {
         return new Command(
-                Stream.concat(Stream.of(program), Stream.of(arguments)).toList(), Map.of(), "");
+                Stream.concat(Stream.of(program), Stream.of(arguments)).toList(), Map.of(), "", false);
     }
 
     /** The same with more arguments behind. */
     public Command and(String... arguments) {
-        return new Command(Stream.concat(words.stream(), Stream.of(arguments)).toList(), environment, input);
+        return new Command(Stream.concat(words.stream(), Stream.of(arguments)).toList(), environment, input, inherits);
     }
 
     /** The same as the arguments of another program, such as {@code ip netns exec NAME}. */
     public Command behind(String... prefix) {
-        return new Command(Stream.concat(Stream.of(prefix), words.stream()).toList(), environment, input);
+        return new Command(Stream.concat(Stream.of(prefix), words.stream()).toList(), environment, input, inherits);
     }
 
     /** The same with these variables set beside the inherited ones. */
     public Command environment(Map<String, String> variables) {
         Map<String, String> all = new TreeMap<>(environment);
         all.putAll(variables);
-        return new Command(words, all, input);
+        return new Command(words, all, input, inherits);
     }
 
     /** The same with this text, in UTF-8, on its standard input. */
     public Command input(String text) {
-        return new Command(words, environment, text);
+        return new Command(words, environment, text, inherits);
+    }
+
+    /**
+     * The same with the node's priority, control group and limits, which a program otherwise gives up. It starts
+     * faster. Only for a tool that needs a few milliseconds of CPU time and leaves no process behind.
+     */
+    public Command withNodePriority() {
+        return new Command(words, environment, input, true);
     }
 
     /** The program and its arguments. */
@@ -121,7 +131,8 @@ public final class Command {
     }
 
     private Process start() throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(Ordinary.local().words(words));
+        ProcessBuilder builder =
+                new ProcessBuilder(inherits ? words : Ordinary.local().words(words));
         builder.environment().put("LC_ALL", "C");
         builder.environment().putAll(OperationMark.environment());
         builder.environment().putAll(environment);
