@@ -3,8 +3,11 @@ package org.systole.core.controller;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.systole.api.fencing.FencingDriver.Kind;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Resource;
 import org.systole.core.fencing.config.FencingDeviceCache;
@@ -13,6 +16,7 @@ import org.systole.core.fencing.config.FencingRound;
 import org.systole.core.fencing.config.FencingTimes;
 import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.fencing.config.FencingTopology.Level;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.Known;
@@ -27,6 +31,8 @@ final class TakeoverFencing {
     private final Knowledge known;
     private final UnfencingDevices traits;
     private final FencingDeviceCache devices = new FencingDeviceCache();
+    private final Map<NodeId, List<Level>> cachedLevels = new TreeMap<>();
+    private ClusterState cachedState;
 
     TakeoverFencing(Knowledge known) {
         this.known = known;
@@ -44,8 +50,18 @@ final class TakeoverFencing {
                 : Optional.empty();
     }
 
-    /** Each level without its fabric devices: the regular fencing operates those once there is quorum. */
+    /** Cached, because the status needs the levels of both nodes after every event. */
+    @SuppressWarnings("ReferenceEquality") // states are immutable
     private List<Level> levels(NodeRecord survivor) {
+        if (cachedState != known.state) {
+            cachedState = known.state;
+            cachedLevels.clear();
+        }
+        return cachedLevels.computeIfAbsent(survivor.node(), node -> findLevels(known.state.node(node)));
+    }
+
+    /** Each level without its fabric devices: the regular fencing operates those once there is quorum. */
+    private List<Level> findLevels(NodeRecord survivor) {
         NodeRecord target = TwoNodeMode.peerOf(known.state, survivor.node());
         return FencingTopology.of(devices.of(known.state), known.state.fencing().reports())
                 .of(target.node())
