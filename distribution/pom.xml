@@ -209,9 +209,13 @@
               <license>Apache-2.0</license>
               <vendor>Systole</vendor>
               <requires>
-                <require>java-headless &gt;= 1:17</require>
-                <require>perl-interpreter</require>
-                <require>iproute</require>
+                <!-- RHEL 8 and SUSE do not provide the first. Without its epoch, Java 8 would satisfy it. -->
+                <require>
+                  <name>(java-headless &gt;= 1:17 or java-17-openjdk-headless or java-21-openjdk-headless or java-25-openjdk-headless)</name>
+                </require>
+                <require>/usr/bin/perl</require>
+                <require><name>(iproute or iproute2)</name></require>
+                <require>iputils</require>
                 <require>util-linux</require>
               </requires>
               <rulesets>
