@@ -42,6 +42,19 @@ final class BashCompletion {
                 done
             }
 
+            # bash splits words at : and =, so the line is read again. Values may be secrets, and are not passed on.
+            _systole_object() {
+                local line=${COMP_LINE:0:COMP_POINT} word typed
+                word=${line##*[[:space:]]}
+                line=${line%%"$word"}
+                [[ $word != *=* && $line != *[\\"\\'\\\\]* ]] || return 0
+                read -ra typed <<< "$line"
+                typed=("${typed[@]:1}")
+                _systole_offer "$word" < <(_systole_ask "$1" systole complete -- "${typed[@]/=*/=}")
+                [[ $COMP_WORDBREAKS != *:* ]] || COMPREPLY=("${COMPREPLY[@]#"${word%%"${word##*:}"}"}")
+                [[ ${COMPREPLY[0]} != *= ]] || compopt -o nospace
+            }
+
             _systole() {
                 local command=${1##*/} word=$2 previous=$3 after each
                 if [[ $word == = ]]; then
@@ -50,6 +63,14 @@ final class BashCompletion {
                     previous=${COMP_WORDS[COMP_CWORD - 2]}
                 fi
                 COMPREPLY=()
+                if [[ $command == systole && $COMP_CWORD -gt 1 && $word != -* && $previous != --[^g]* ]]; then
+                    case ${COMP_WORDS[1]} in
+                        resource | group | clone | constraint | stonith | alert | property | agent)
+                            _systole_object "$1"
+                            [[ ${#COMPREPLY[@]} == 0 && $COMP_CWORD == 2 ]] || return 0
+                            ;;
+                    esac
+                fi
                 after=$(_systole_after "$command $previous")
                 if [[ -z $after && $COMP_CWORD == 1 ]]; then
                     after=$(_systole_after "$command")

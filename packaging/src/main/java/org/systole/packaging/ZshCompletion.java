@@ -32,7 +32,17 @@ final class ZshCompletion {
                 compadd -- "${(@)names}"
             }
 
+            # Values may be secrets, and are not passed on.
+            _systole_object() {
+                local -a typed names
+                typed=("${(@)words[2,CURRENT-1]}")
+                names=(${(f)"$(_systole_ask systole complete -- "${(@)typed/=*/=}")"})
+                compadd -S '' -- ${(M)names:#*=}
+                compadd -- ${names:#*=}
+            }
+
             _systole_next() {
+                [[ $words[2] != (resource|group|clone|constraint|stonith|alert|property|agent) ]] || _systole_object
                 case "$words[2] $((CURRENT - 2))" in
             %s    esac
             }

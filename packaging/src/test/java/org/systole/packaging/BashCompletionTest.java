@@ -37,6 +37,7 @@ class BashCompletionTest {
         String typed = List.of(words).stream().map(w -> "'" + w + "'").collect(Collectors.joining(" "));
         String script = "PATH=" + bin + ":$PATH\ncompopt() { echo \"files\"; }\n. " + completion + "\nCOMP_WORDS=("
                 + typed + ")\nCOMP_CWORD=$((${#COMP_WORDS[@]} - 1))\n"
+                + "COMP_LINE=${COMP_WORDS[*]}\nCOMP_POINT=${#COMP_LINE}\nCOMP_WORDBREAKS=:=\n"
                 + "_systole \"${COMP_WORDS[0]}\" \"${COMP_WORDS[COMP_CWORD]}\" \"${COMP_WORDS[COMP_CWORD - 1]}\"\n"
                 + "printf '%s\\n' \"${COMPREPLY[@]}\"\n";
         Process bash = new ProcessBuilder("bash", "-c", script)
@@ -51,7 +52,7 @@ class BashCompletionTest {
 
     @Test
     void verbsThenWhatTheyAreAbout() throws Exception {
-        assertThat(offered("systole", "st")).containsExactly("status", "standby");
+        assertThat(offered("systole", "st")).containsExactly("status", "stonith", "standby");
         assertThat(offered("systole", "why", "web")).containsExactly("web", "web-address");
         assertThat(offered("systole", "move", "web", "")).containsExactly("node1", "node2");
         assertThat(offered("systole", "online", "")).containsExactly("node1", "node2");
@@ -70,5 +71,20 @@ class BashCompletionTest {
     void namesAreNeverReadByTheShell() throws Exception {
         assertThat(offered("systole", "why", "$")).containsExactly("$(touch harm)");
         assertThat(bin.resolve("harm")).doesNotExist();
+    }
+
+    @Test
+    void theNodeCompletesAgentsAndNeverGetsAValue() throws Exception {
+        Files.writeString(
+                bin.resolve("systole"), "#!/bin/sh\necho \"$*\" >> asked\necho ocf:heartbeat:IPaddr2\necho op\n");
+
+        assertThat(offered("systole", "resource", "create", "ip", "ocf:heartbeat:I"))
+                .containsExactly("IPaddr2");
+        assertThat(offered("systole", "stonith", "update", "pdu", "password=secret", "op"))
+                .containsExactly("op");
+        assertThat(offered("systole", "stonith", "update", "pdu", "password=\"top secret\"", "op"))
+                .isEmpty();
+        assertThat(bin.resolve("asked"))
+                .hasContent("complete -- resource create ip\ncomplete -- stonith update pdu password=\n");
     }
 }

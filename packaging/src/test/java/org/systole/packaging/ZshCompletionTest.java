@@ -47,4 +47,22 @@ class ZshCompletionTest {
         assertThat(printed.stream().filter(line -> line.endsWith("--help[print this help]")))
                 .hasSameSizeAs(Main.commands());
     }
+
+    @Test
+    void theNodeCompletesParametersAndNeverGetsAValue() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/zsh")), "skipped: there is no zsh here");
+        String script = ZshCompletion.of(Main.commands())
+                + """
+        _systole_ask() { print -r -- "$*" >&2; print -l ip= op }
+        compadd() { print -r -- "$*" }
+        words=(systole stonith update pdu password=secret '') CURRENT=6
+        _systole_next
+        """;
+        Process zsh = new ProcessBuilder("/usr/bin/zsh", "-f", "-c", script)
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(zsh.getInputStream())
+                .hasContent("systole complete -- stonith update pdu password=\n-S  -- ip=\n-- op\n");
+    }
 }

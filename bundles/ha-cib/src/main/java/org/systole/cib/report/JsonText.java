@@ -28,7 +28,8 @@ public final class JsonText {
             "actions",
             "transition");
 
-    private static final Set<String> HOLDERS = Set.of("resource", "group", "clone", "node", "resource_history");
+    private static final Set<String> HOLDERS =
+            Set.of("resource", "group", "clone", "node", "resource_history", "object");
 
     private JsonText() {}
 

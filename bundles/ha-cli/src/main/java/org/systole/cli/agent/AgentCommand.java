@@ -14,6 +14,7 @@ import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.cib.Nearest;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.edit.AgentNames;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
@@ -31,7 +32,7 @@ public final class AgentCommand {
     /** Before the name of a script for which a native agent answers. */
     private static final String SET_ASIDE = "systole:native:";
 
-    private static final List<String> OTHER_ACTIONS = List.of("check", "meta-data", "time");
+    private static final List<String> OTHER_ACTIONS = List.of("check", "describe", "meta-data", "time");
 
     private final Offers<ResourceAgent> agents;
     private final AgentWords words;
@@ -88,6 +89,14 @@ public final class AgentCommand {
                     + "." + DidYouMean.hint(words.action(), actions));
         }
         if (!AgentTemplate.covers(agents.types(), words.agent())) {
+            List<String> matches =
+                    words.action().equals("describe") ? AgentNames.matching(words.agent(), agents.types()) : List.of();
+            if (matches.size() > 1) {
+                throw new UsageError("the name is ambiguous; specify " + String.join(" or ", matches));
+            }
+            if (matches.size() == 1) {
+                return new AgentCommand(agents, words.withAgent(matches.get(0)), terminal).run();
+            }
             terminal.err(
                     PROGRAM + "unknown agent " + words.agent() + "."
                             + Nearest.to(words.agent(), agents.types())
@@ -159,7 +168,14 @@ public final class AgentCommand {
     }
 
     private int describe(Calls calls) throws InterruptedException {
-        terminal.out(words.json() ? MetadataText.json(words.agent(), calls.metadata()) : calls.xml());
+        if (words.json()) {
+            terminal.out(MetadataText.json(words.agent(), calls.metadata()));
+        } else {
+            terminal.out(
+                    words.action().equals("describe")
+                            ? MetadataText.text(words.agent(), calls.metadata())
+                            : calls.xml());
+        }
         return 0;
     }
 

@@ -41,6 +41,7 @@ record AgentWords(
             "calls one resource agent on this machine, bypassing the cluster",
             List.of(
                     "list [CLASS[:PROVIDER]]",
+                    "describe [CLASS:PROVIDER:]TYPE",
                     "CLASS:PROVIDER:TYPE ACTION [--param NAME=VALUE]...",
                     "CLASS:PROVIDER:TYPE check  [--param NAME=VALUE]...   start twice, stop twice, monitor in each state",
                     "CLASS:PROVIDER:TYPE time   [--param NAME=VALUE]...   measure how long start, monitor and stop take"),
@@ -75,8 +76,11 @@ record AgentWords(
     static AgentWords parse(List<String> line, String machine, Terminal terminal) throws UsageError {
         Parsed words = SYNTAX.parse(line);
         String agent = words.operand(0, "the agent, such as ocf:heartbeat:IPaddr2,");
-        boolean lists = agent.equals("list");
-        String action = lists ? "list" : words.operand(1, "the action for " + agent + ", such as monitor,");
+        boolean lists = agent.equals("list") || agent.equals("describe");
+        if (agent.equals("describe")) {
+            words.operand(1, "the agent, such as IPaddr2,");
+        }
+        String action = lists ? agent : words.operand(1, "the action for " + agent + ", such as monitor,");
         if (words.operands().size() > 2) {
             throw new UsageError("'" + words.operands().get(2)
                     + "' is an unexpected argument; specify parameters as --param NAME=VALUE");
@@ -182,5 +186,9 @@ record AgentWords(
     /** The names given, for messages. */
     List<String> names() {
         return List.copyOf(new TreeSet<>(all.keySet()));
+    }
+
+    AgentWords withAgent(String name) {
+        return new AgentWords(name, action, resource, node, open, all, timeout, level, repeat, probe, json);
     }
 }

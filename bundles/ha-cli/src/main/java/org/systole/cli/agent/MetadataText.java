@@ -36,4 +36,19 @@ final class MetadataText {
                 "timeouts_millis", timeouts);
         return Json.PLAIN.write(json) + "\n";
     }
+
+    static String text(String agent, Metadata metadata) {
+        StringBuilder text = new StringBuilder(agent + ": " + metadata.shortDescription() + "\n\nParameters:");
+        text.append(metadata.parameters().isEmpty() ? " none\n" : "\n");
+        metadata.parameters().forEach(parameter -> text.append("  " + parameter.name())
+                .append(parameter.required() ? " (required)" : "")
+                .append(parameter.secret() ? " (secret)" : "")
+                .append(parameter.defaultValue().isEmpty() ? "" : " (default: " + parameter.defaultValue() + ")")
+                .append("\n      " + parameter.description() + "\n"));
+        text.append("\nRecommended timeouts:\n");
+        operations(metadata)
+                .forEach(operation -> text.append("  " + operation.key() + " "
+                        + metadata.timeouts().get(operation).toSeconds() + "s\n"));
+        return text.toString();
+    }
 }

@@ -226,4 +226,12 @@ class AgentCommandTest {
         assertThat(err).contains("Did you mean 'ocf:test:Switch'?");
         assertThat(agent.requests).isEmpty();
     }
+
+    @Test
+    void describesAnAgentByItsShortName() throws Exception {
+        assertThat(run("describe", Switch.TYPE.replaceFirst(".*:", ""))).isZero();
+        assertThat(out).startsWith(Switch.TYPE).contains("lamp (required)", "colour (default: red)", "  start ");
+        assertThat(run("describe")).isEqualTo(64);
+        assertThat(run("describe", "absent")).isEqualTo(5);
+    }
 }

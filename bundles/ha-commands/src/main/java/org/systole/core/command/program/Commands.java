@@ -105,7 +105,7 @@ public final class Commands {
         String program = session.program();
         try {
             if (session.words().has("help") || session.words().has("help-all")) {
-                session.print(syntax.help());
+                session.print(command.subcommandHelp(session).orElseGet(syntax::help));
                 return ExitCode.OK;
             }
             if (session.words().has("version")) {

@@ -58,7 +58,7 @@ final class ConfigurationEdit {
         return true;
     }
 
-    private static Element patch(Element before, Element after) throws Refusal {
+    static Element patch(Element before, Element after) throws Refusal {
         try {
             return CibPatch.between(before, after);
         } catch (IllegalArgumentException e) {

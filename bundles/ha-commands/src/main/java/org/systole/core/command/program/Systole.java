@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.core.command.ExitCode;
@@ -44,6 +45,7 @@ final class Systole implements Command {
         VERBS.put("history", s -> s.words().operands().size() > 1 ? PlanHistory.run(s) : Chronicle.print(s));
         VERBS.put("config", ConfigurationHistory::run);
         VERBS.put("apply", Apply::run);
+        ObjectCommand.NAMES.forEach(name -> VERBS.put(name, session -> new ObjectCommand(session).run()));
         VERBS.put("notify", NotifyTest::run);
         VERBS.put("user", UserAccounts::run);
         VERBS.put("plugin", PluginCommand::run);
@@ -65,6 +67,13 @@ final class Systole implements Command {
                         "agent CLASS:PROVIDER:TYPE ACTION...   call a resource agent manually; see agent --help",
                         "status                      show cluster health and pending actions",
                         "why RESOURCE [NODE]         explain where a resource runs, or why it is stopped",
+                        "resource create | update | delete | enable | disable | show | list   see resource --help",
+                        "group create | update | delete | show | list   resources that run together, in order",
+                        "clone create | update | delete | show | list   resources that run on several nodes",
+                        "constraint create | update | delete | show | list   location, colocation and order",
+                        "stonith create | update | delete | show | list   fence devices",
+                        "alert create | update | delete | show | list   alerts and their recipients",
+                        "property set | unset | show | list   cluster options",
                         "move RESOURCE NODE          move a resource; keeps a constraint only if one is needed",
                         "standby NODE | online NODE  put a node in standby, or bring it back online",
                         "drain NODE | --all          stop the resources of a node, or of all, and leave the cluster",
@@ -88,7 +97,8 @@ final class Systole implements Command {
                         "diagnose                    list problems and how to fix them",
                         "report                      create a support archive with data from all nodes",
                         "version"),
-                options(),
+                Stream.concat(options().stream(), ObjectCommand.OPTIONS.stream())
+                        .toList(),
                 List.of("systole status", "systole why server1", "systole move server1 node5 --dry-run"));
     }
 
@@ -133,12 +143,25 @@ final class Systole implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         String verb = session.words().operand(0, "the subcommand (" + String.join(", ", VERBS.keySet()) + ")");
-        Task task = VERBS.get(verb);
+        Task task = verb.equals("complete") ? ObjectCommand::complete : VERBS.get(verb);
         if (task == null) {
             throw new UsageError(
                     "unknown subcommand '" + verb + "'." + DidYouMean.hint(verb, List.copyOf(VERBS.keySet())));
         }
+        for (Option option : ObjectCommand.OPTIONS) {
+            if (session.words().has(option.name()) && !ObjectCommand.NAMES.contains(verb)) {
+                throw new UsageError("--" + option.name() + " does not apply to " + verb);
+            }
+        }
         return task.run(session);
+    }
+
+    @Override
+    public Optional<String> subcommandHelp(Session session) {
+        return session.words().operands().stream()
+                .findFirst()
+                .filter(ObjectCommand.NAMES::contains)
+                .map(name -> new ObjectCommand(session).help());
     }
 
     private static ExitCode why(Session session) throws Refusal, UsageError {

@@ -1,5 +1,6 @@
 package org.systole.core.command.session;
 
+import java.util.Optional;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
@@ -15,4 +16,9 @@ public interface Command {
      * @throws UsageError when the words make no sense
      */
     ExitCode run(Session session) throws Refusal, UsageError;
+
+    /** The help of the subcommand that the arguments name, if it has its own. */
+    default Optional<String> subcommandHelp(Session session) {
+        return Optional.empty();
+    }
 }

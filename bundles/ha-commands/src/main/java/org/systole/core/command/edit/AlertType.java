@@ -1,0 +1,74 @@
+package org.systole.core.command.edit;
+
+import java.util.List;
+import java.util.Optional;
+import org.systole.cib.Element;
+import org.systole.cib.settings.Scope;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.words.UsageError;
+
+/** {@code systole alert}. */
+final class AlertType implements ObjectType {
+    private static final String CLAUSES = "[PARAMETER=VALUE...] [meta OPTION=VALUE...] [recipient ADDRESS]...";
+
+    @Override
+    public String noun() {
+        return "alert";
+    }
+
+    @Override
+    public List<Element> objects(Draft draft) {
+        return draft.section("alerts").children();
+    }
+
+    @Override
+    public List<Subcommand> subcommands() {
+        return List.of(
+                new Subcommand("create NAME TYPE|PATH " + CLAUSES, AlertType::create),
+                new Subcommand(
+                        "update NAME " + CLAUSES,
+                        (draft, arguments) -> draft.update(readClauses(draft, next(draft, arguments), arguments))),
+                new Subcommand("remove-recipient NAME ADDRESS", this::removeRecipient),
+                new Subcommand("delete NAME", (draft, arguments) -> draft.replace(next(draft, arguments), List.of())));
+    }
+
+    private static void create(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        String id = draft.claimId(arguments.next("the name"));
+        String path = arguments.next("the notifier's type, such as email, or the path of an alert agent");
+        draft.append("alerts", readClauses(draft, Element.of("alert", "id", id, "path", path), arguments));
+    }
+
+    private static Element readClauses(Draft draft, Element alert, Arguments arguments) throws Refusal, UsageError {
+        Element result = NameValueSets.PARAMETERS.write(draft, alert, arguments.assignments());
+        while (true) {
+            if (arguments.accept("meta")) {
+                result = NameValueSets.META.write(draft, result, arguments.settings(Scope.ALERT));
+            } else if (arguments.accept("recipient")) {
+                String address = arguments.nextText("the recipient's address");
+                if (recipient(result, address).isEmpty()) {
+                    result = result.and(Element.of(
+                            "recipient", "id", draft.generateId(alert.id() + "-recipient"), "value", address));
+                }
+            } else {
+                return result;
+            }
+        }
+    }
+
+    private static Optional<Element> recipient(Element alert, String address) {
+        return alert.children("recipient")
+                .filter(recipient -> recipient.attribute("value", "").equals(address))
+                .findFirst();
+    }
+
+    private void removeRecipient(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        Element alert = next(draft, arguments);
+        draft.replace(
+                recipient(alert, arguments.nextText("the recipient's address"))
+                        .orElseThrow(() -> new Refusal(
+                                ExitCode.NO_SUCH_OBJECT,
+                                alert.id() + " has no such recipient; see systole alert show " + alert.id() + ".")),
+                List.of());
+    }
+}

@@ -1,0 +1,176 @@
+package org.systole.core.command.edit;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.systole.cib.Nearest;
+import org.systole.cib.XmlCharacters;
+import org.systole.cib.settings.Scope;
+import org.systole.cib.settings.SettingsTable;
+import org.systole.cib.verify.Secrets;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Terminal;
+import org.systole.core.command.session.Texts;
+import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.UsageError;
+
+/** Reads a subcommand's operands from left to right. No message repeats a value, which may be a secret. */
+public final class Arguments {
+    static final int MAX_OPERANDS = 1000;
+
+    private final Parsed parsed;
+    private final Terminal terminal;
+    private final Deque<String> remaining;
+    private String previous = "";
+    private boolean inputRead;
+
+    /** The first two operands are the object type and the subcommand. */
+    public Arguments(Parsed parsed, Terminal terminal) throws UsageError {
+        if (parsed.operands().size() > MAX_OPERANDS) {
+            throw new UsageError("a command takes at most " + MAX_OPERANDS + " arguments; use systole apply");
+        }
+        this.parsed = parsed;
+        this.terminal = terminal;
+        this.remaining = new ArrayDeque<>(parsed.operands().stream().skip(2).toList());
+        for (String operand : remaining) {
+            requireLegal(operand);
+        }
+    }
+
+    private static String requireLegal(String text) throws UsageError {
+        if (!XmlCharacters.areLegal(text)) {
+            throw new UsageError("an argument contains a control character, which cannot be stored; remove it");
+        }
+        return text;
+    }
+
+    boolean hasOption(String name) {
+        return parsed.has(name);
+    }
+
+    Optional<String> option(String name) {
+        return parsed.value(name);
+    }
+
+    Optional<String> peek() {
+        return Optional.ofNullable(remaining.peek());
+    }
+
+    /** Whether the next operand is a name: neither an assignment nor one of these keywords. */
+    boolean hasName(String... keywords) {
+        return peek().filter(next -> !next.contains("=") && !List.of(keywords).contains(next))
+                .isPresent();
+    }
+
+    /** Whether the operand after the next is a name other than these keywords. */
+    boolean hasSecondName(String... keywords) {
+        return remaining.stream()
+                .skip(1)
+                .limit(1)
+                .anyMatch(next -> !next.contains("=") && !List.of(keywords).contains(next));
+    }
+
+    String next(String description) throws UsageError {
+        if (!hasName()) {
+            throw new UsageError(description + " is missing");
+        }
+        return nextText(description);
+    }
+
+    /** The next operand, which may contain an equals sign. */
+    String nextText(String description) throws UsageError {
+        if (remaining.isEmpty()) {
+            throw new UsageError(description + " is missing");
+        }
+        previous = remaining.remove();
+        return previous;
+    }
+
+    /** Consumes the keyword if it comes next. */
+    boolean accept(String keyword) {
+        boolean found = keyword.equals(remaining.peek());
+        if (found) {
+            previous = remaining.remove();
+        }
+        return found;
+    }
+
+    void expect(String keyword) throws UsageError {
+        if (!accept(keyword)) {
+            throw new UsageError("the keyword '" + keyword + "' is missing");
+        }
+    }
+
+    /** The {@code NAME=VALUE} operands that come next, in their order. */
+    Map<String, String> assignments() throws UsageError, Refusal {
+        Map<String, String> all = new LinkedHashMap<>();
+        while (!remaining.isEmpty() && !hasName()) {
+            String[] parts = nextText("an assignment").split("=", 2);
+            if (!parts[0].matches("[A-Za-z_][\\w.-]{0,254}")) {
+                throw new UsageError("an assignment has no valid name; write NAME=VALUE without spaces around the =");
+            }
+            if (all.put(parts[0], value(parts[0], parts[1])) != null) {
+                throw new UsageError(parts[0] + " is given twice; remove one");
+            }
+        }
+        return all;
+    }
+
+    private String value(String name, String given) throws Refusal, UsageError {
+        if (!Secrets.inClear(name, given)) {
+            return given;
+        }
+        if (!given.equals("-")) {
+            terminal.remark("Warning: other users can read a command's arguments; " + name
+                    + "=- reads the value from standard input.\n");
+            return given;
+        }
+        if (inputRead) {
+            throw new UsageError("only one value can come from standard input; set " + name + " with update");
+        }
+        inputRead = true;
+        String secret = Texts.read(terminal, "-").replaceFirst("\\R$", "");
+        if (secret.isEmpty()) {
+            throw new UsageError("standard input has no value for " + name);
+        }
+        return requireLegal(secret);
+    }
+
+    /** As {@link #assignments}, for names in the table of settings. An unknown name can be removed, or forced. */
+    Map<String, String> settings(Scope scope, String... otherNames) throws UsageError, Refusal {
+        Map<String, String> all = assignments();
+        SortedSet<String> known = new TreeSet<>(SettingsTable.names(scope));
+        known.addAll(List.of(otherNames));
+        for (Map.Entry<String, String> setting : all.entrySet()) {
+            if (!known.contains(setting.getKey()) && !setting.getValue().isEmpty()) {
+                refuseUnlessForced("There is no " + scope.noun() + " '" + setting.getKey() + "'; "
+                        + Nearest.hint(setting.getKey(), known, "see docs/options.md."));
+            }
+        }
+        return all;
+    }
+
+    void refuseUnlessForced(String reason) throws Refusal {
+        if (!hasOption("force")) {
+            throw new Refusal(ExitCode.CONFIGURATION, reason + " Nothing was changed; --force skips this check.");
+        }
+    }
+
+    /** Refuses operands that nothing has consumed. */
+    public void end() throws UsageError {
+        if (remaining.isEmpty()) {
+            return;
+        }
+        throw new UsageError(
+                previous.contains("=")
+                        ? "the argument after " + previous.split("=", 2)[0]
+                                + "=... is unexpected; quote a value that contains spaces"
+                        : "the argument '" + remaining.peek().replaceFirst("(?s)=.*", "=...") + "' is unexpected");
+    }
+}

@@ -1,0 +1,147 @@
+package org.systole.core.command.edit;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.systole.cib.Element;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.UsageError;
+
+/** {@code systole constraint}. The verifier checks the resources, and the names and values of options. */
+final class ConstraintType implements ObjectType {
+    static final List<String> KINDS = List.of("location", "colocation", "order");
+
+    private static final String SCORE = "[+-]?(INFINITY|\\d+)";
+
+    @Override
+    public String noun() {
+        return "constraint";
+    }
+
+    @Override
+    public List<Element> objects(Draft draft) {
+        return draft.section("constraints").children();
+    }
+
+    @Override
+    public List<Subcommand> subcommands() {
+        return List.of(
+                new Subcommand("location RESOURCE prefers|avoids NODE[=SCORE]...", ConstraintType::location),
+                new Subcommand(
+                        "colocation [ROLE] RESOURCE with [ROLE] RESOURCE [score=SCORE] [OPTION=VALUE...]",
+                        ConstraintType::colocation),
+                new Subcommand(
+                        "order [ACTION] RESOURCE then [ACTION] RESOURCE [OPTION=VALUE...]", ConstraintType::order),
+                new Subcommand("create location|colocation|order ...", ConstraintType::create),
+                new Subcommand("update NAME OPTION=VALUE...", this::update),
+                new Subcommand("delete NAME", (draft, arguments) -> draft.replace(next(draft, arguments), List.of())));
+    }
+
+    private static void create(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        String kind = arguments.next("the kind of constraint");
+        switch (kind) {
+            case "location" -> location(draft, arguments);
+            case "colocation" -> colocation(draft, arguments);
+            case "order" -> order(draft, arguments);
+            default -> throw new UsageError(
+                    "unknown kind of constraint '" + kind + "'." + DidYouMean.hint(kind, KINDS));
+        }
+    }
+
+    private void update(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        Element constraint = next(draft, arguments);
+        draft.replace(constraint, List.of(NameValueSets.writeAttributes(constraint, arguments.assignments())));
+    }
+
+    private static void location(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        String resource = arguments.next("the resource");
+        boolean avoids = arguments.accept("avoids");
+        if (!avoids && !arguments.accept("prefers")) {
+            throw new UsageError("the keyword 'prefers' or 'avoids' is missing");
+        }
+        do {
+            String[] parts = arguments.nextText("the node").split("=", 2);
+            String node = parts[0];
+            String score = parts.length == 1 ? "INFINITY" : parts[1];
+            if (!score.matches(SCORE)) {
+                throw new UsageError("the score for " + node + " must be a whole number or INFINITY");
+            }
+            List<String> nodes = draft.resources().nodes();
+            if (!nodes.contains(node)) {
+                arguments.refuseUnlessForced("There is no node '" + node + "'." + DidYouMean.hint(node, nodes));
+            }
+            String signed = (avoids == score.startsWith("-") ? "" : "-") + score.replaceFirst("^[+-]", "");
+            add(
+                    draft,
+                    Element.of("rsc_location", "rsc", resource, "node", node, "score", signed),
+                    "location-" + resource + "-" + node);
+        } while (arguments.peek().isPresent());
+    }
+
+    private static void colocation(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        if (arguments.hasSecondName("with")) {
+            arguments.accept("add");
+        } // as pcs writes it
+        Map<String, String> values = new LinkedHashMap<>();
+        readRole(arguments, "rsc-role", values);
+        values.put("rsc", arguments.next("the dependent resource"));
+        arguments.expect("with");
+        readRole(arguments, "with-rsc-role", values);
+        values.put("with-rsc", arguments.next("the resource after 'with'"));
+        values.put("score", arguments.peek().orElse("").matches(SCORE) ? arguments.next("the score") : "INFINITY");
+        values.putAll(arguments.assignments());
+        add(
+                draft,
+                NameValueSets.writeAttributes(Element.of("rsc_colocation"), values),
+                "colocation-" + values.get("rsc") + "-" + values.get("with-rsc"));
+    }
+
+    private static void readRole(Arguments arguments, String attribute, Map<String, String> values) throws UsageError {
+        if (arguments.hasSecondName("with")
+                && arguments.peek().orElse("").matches("(?i)started|stopped|(un)?promoted|master|slave")) {
+            values.put(attribute, OperationEditor.role(arguments.next("the role")));
+        }
+    }
+
+    private static void order(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        Map<String, String> values = new LinkedHashMap<>();
+        readStep(arguments, "first", values);
+        arguments.expect("then");
+        readStep(arguments, "then", values);
+        values.putAll(arguments.assignments());
+        add(
+                draft,
+                NameValueSets.writeAttributes(Element.of("rsc_order"), values),
+                "order-" + values.get("first") + "-" + values.get("then"));
+    }
+
+    /** The action is always written, because an absent {@code then-action} would mean the first action. */
+    private static void readStep(Arguments arguments, String attribute, Map<String, String> values) throws UsageError {
+        boolean hasAction =
+                arguments.hasSecondName("then") && arguments.peek().orElse("").matches("start|stop|promote|demote");
+        values.put(attribute + "-action", hasAction ? arguments.next("the action") : "start");
+        values.put(attribute, arguments.next("a resource"));
+    }
+
+    /** The scores of duplicate constraints would add up, so a repeated command is refused. */
+    private static void add(Draft draft, Element constraint, String defaultId) throws Refusal {
+        for (Element existing : draft.section("constraints").children()) {
+            if (!existing.id().startsWith("cli-")
+                    && existing.without("id")
+                            .without("score")
+                            .equals(constraint.without("id").without("score"))) {
+                throw new Refusal(
+                        ExitCode.EXISTS,
+                        "This constraint already exists; change it with systole constraint update " + existing.id()
+                                + ".");
+            }
+        }
+        draft.append(
+                "constraints",
+                constraint.with(
+                        "id",
+                        constraint.id().isEmpty() ? draft.generateId(defaultId) : draft.claimId(constraint.id())));
+    }
+}

@@ -1,0 +1,187 @@
+package org.systole.core.command.edit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.systole.cib.Element;
+import org.systole.cib.settings.Scope;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.words.UsageError;
+
+/** {@code systole resource} and {@code systole stonith}: resources, or fence devices. */
+record ResourceType(AgentCatalog agents, boolean fenceDevices) implements ObjectType {
+    private static final String CLAUSES = "[PARAMETER=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...]";
+
+    @Override
+    public String noun() {
+        return fenceDevices ? "fence device" : "resource";
+    }
+
+    @Override
+    public List<Element> objects(Draft draft) {
+        return draft.resourcesNamed("primitive", "group", "clone", "master", "bundle").stream()
+                .filter(resource -> agentOf(draft, resource).startsWith(AgentCatalog.STONITH) == fenceDevices)
+                .toList();
+    }
+
+    /** Empty for a group, a clone or a bundle. */
+    static String agentOf(Draft draft, Element resource) {
+        return AgentNames.of(resource.attribute("template")
+                .flatMap(id -> draft.section("resources")
+                        .children("template")
+                        .filter(template -> template.id().equals(id))
+                        .findFirst())
+                .orElse(resource));
+    }
+
+    @Override
+    public List<Subcommand> subcommands() {
+        String placement = fenceDevices
+                ? ""
+                : "\n[clone|promotable [OPTION=VALUE...]] [--group GROUP [--before|--after RESOURCE]]";
+        return List.of(
+                new Subcommand(
+                        "create NAME AGENT " + CLAUSES + placement + "\n[--disabled] [--no-default-ops]", this::create),
+                new Subcommand("update NAME " + CLAUSES, this::update),
+                new Subcommand("remove-op NAME ACTION [interval=TIME] [role=ROLE]", this::removeOperation),
+                new Subcommand("enable NAME", this::enable),
+                new Subcommand("disable NAME", this::disable),
+                new Subcommand("delete NAME", this::delete));
+    }
+
+    private void create(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        String id = draft.claimId(arguments.next("the name"));
+        String agent = agents.next(arguments, fenceDevices);
+        Element primitive =
+                NameValueSets.PARAMETERS.write(draft, AgentNames.primitive(id, agent), arguments.assignments());
+        OperationEditor operations = new OperationEditor(draft, primitive);
+        if (!arguments.hasOption("no-default-ops")) {
+            agents.describe(agent).ifPresent(operations::addRecommended);
+        }
+        primitive = readClauses(draft, primitive, operations, arguments);
+        if (arguments.hasOption("disabled")) {
+            primitive = NameValueSets.META.write(draft, primitive, Map.of("target-role", "Stopped"));
+        }
+        operations.ensureMonitor(arguments.peek().equals(Optional.of("promotable")));
+        place(draft, operations.applyTo(primitive), arguments);
+        arguments.end();
+        check(agent, primitive, name -> true, arguments);
+    }
+
+    private static Element readClauses(Draft draft, Element resource, OperationEditor operations, Arguments arguments)
+            throws Refusal, UsageError {
+        Element result = resource;
+        while (true) {
+            if (arguments.accept("meta")) {
+                result = NameValueSets.META.write(draft, result, arguments.settings(Scope.RESOURCE));
+            } else if (resource.name().equals("primitive") && arguments.accept("op")) {
+                do {
+                    operations.set(arguments);
+                } while (arguments.hasName("op", "meta", "clone", "promotable"));
+            } else {
+                return result;
+            }
+        }
+    }
+
+    private static void place(Draft draft, Element primitive, Arguments arguments) throws Refusal, UsageError {
+        boolean promotable = arguments.accept("promotable");
+        boolean cloned = promotable || arguments.accept("clone");
+        if (arguments.hasOption("group")) {
+            if (cloned) {
+                throw new UsageError("a group cannot contain a clone; clone the group with systole clone create");
+            }
+            GroupType.insert(draft, primitive, arguments);
+        } else if (arguments.hasOption("before") || arguments.hasOption("after")) {
+            throw new UsageError("--before and --after require --group");
+        } else {
+            draft.append("resources", cloned ? CloneType.wrap(draft, primitive, promotable, arguments) : primitive);
+        }
+    }
+
+    private void check(String agent, Element primitive, Predicate<String> affected, Arguments arguments)
+            throws Refusal {
+        Optional<String> problem = agents.problem(agent, NameValueSets.PARAMETERS.read(primitive), affected);
+        if (problem.isPresent()) {
+            arguments.refuseUnlessForced(problem.get());
+        }
+    }
+
+    private void update(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        Element resource = next(draft, arguments);
+        Map<String, String> parameters = arguments.assignments();
+        Element changed = NameValueSets.PARAMETERS.write(draft, resource, parameters);
+        OperationEditor operations = new OperationEditor(draft, resource);
+        draft.update(operations.applyTo(readClauses(draft, changed, operations, arguments)));
+        arguments.end();
+        if (parameters.isEmpty()) {
+            return;
+        }
+        if (resource.name().equals("primitive")) {
+            check(agentOf(draft, resource), changed, parameters::containsKey, arguments);
+        } else {
+            arguments.refuseUnlessForced(
+                    resource.id() + " is a " + resource.name() + " and has no agent; write 'meta' before its options.");
+        }
+    }
+
+    private void removeOperation(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        Element resource = next(draft, arguments);
+        OperationEditor operations = new OperationEditor(draft, resource);
+        operations.remove(arguments);
+        draft.update(operations.applyTo(resource));
+    }
+
+    private void disable(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        draft.update(withTargetRole(draft, next(draft, arguments), "Stopped"));
+    }
+
+    private void enable(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        Element resource = next(draft, arguments);
+        List<Element> path = draft.resources().need(resource.id());
+        for (Element parent : path.subList(0, path.size() - 1)) {
+            if (isDisabled(parent)) {
+                throw new Refusal(
+                        ExitCode.CONFIGURATION,
+                        resource.id() + " is part of " + parent.id() + ", which is disabled; enable that instead.");
+            }
+        }
+        draft.update(withTargetRole(draft, resource, isDisabled(draft.section("rsc_defaults")) ? "Started" : ""));
+    }
+
+    private static boolean isDisabled(Element resource) {
+        return "stopped".equalsIgnoreCase(NameValueSets.META.read(resource).get("target-role"));
+    }
+
+    /** A member's own target role would override that of its parent, so it is removed. */
+    private static Element withTargetRole(Draft draft, Element resource, String role) throws Refusal {
+        List<Element> children = new ArrayList<>();
+        for (Element child : resource.children()) {
+            children.add(Containers.isMember(child) ? withTargetRole(draft, child, "") : child);
+        }
+        return NameValueSets.META.write(draft, resource.withChildren(children), Map.of("target-role", role));
+    }
+
+    /** A group or a clone cannot be empty, so it is deleted with its last member. */
+    private void delete(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        List<Element> path = draft.resources().need(next(draft, arguments).id());
+        int index = path.size() - 1;
+        while (index > 0
+                && !path.get(index - 1).name().equals("bundle")
+                && Containers.members(path.get(index - 1)).size() == 1) {
+            index--;
+        }
+        draft.replace(path.get(index), List.of());
+        References.remove(
+                draft,
+                path.get(index)
+                        .descendants()
+                        .map(Element::id)
+                        .filter(id -> !id.isEmpty())
+                        .collect(Collectors.toSet()));
+    }
+}

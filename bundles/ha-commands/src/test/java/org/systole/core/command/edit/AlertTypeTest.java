@@ -1,0 +1,25 @@
+package org.systole.core.command.edit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class AlertTypeTest {
+    private final EditedCluster cluster = new EditedCluster().withUnits("a", "b", "c");
+
+    @Test
+    void recipientsAreAddedOnceAndRemoved() {
+        cluster.run(
+                "alert create chat webhook format=slack recipient x recipient http://localhost/?a=b",
+                "alert update chat meta timeout=5s recipient x",
+                "alert remove-recipient chat x");
+        assertThat(cluster.run("alert show").lines())
+                .containsExactly(
+                        "alert chat path=webhook",
+                        "  parameters format=slack",
+                        "  recipient value='http://localhost/?a=b'",
+                        "  meta timeout=5s");
+        assertThat(cluster.refusal("alert remove-recipient chat x")).contains("no such recipient");
+        assertThat(cluster.run("alert delete chat", "alert list")).isEmpty();
+    }
+}

@@ -1,0 +1,45 @@
+package org.systole.core.command.edit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConstraintTypeTest {
+    private final EditedCluster cluster = new EditedCluster().withUnits("a", "b", "c");
+
+    @ParameterizedTest
+    @CsvSource({
+        "location a prefers node1=50, rsc=a node=node1 score=50",
+        "create location a avoids node1, score=-INFINITY",
+        "location a avoids node1=-5, score=5",
+        "colocation add a with master b 7, rsc=a with-rsc-role=Promoted with-rsc=b score=7",
+        "colocation a with b score=-INFINITY, with-rsc=b score=-INFINITY",
+        "order promote a then b kind=Optional, first-action=promote first=a then-action=start then=b kind=Optional"
+    })
+    void isCreatedOnce(String line, String expected) {
+        assertThat(cluster.run("constraint " + line, "constraint list")).contains(expected);
+        assertThat(cluster.refusal("constraint " + line)).contains("already exists");
+    }
+
+    @Test
+    void isUpdatedAndDeletedByItsName() {
+        assertThat(cluster.run(
+                        "constraint colocation a with b id=x", "constraint update x score=3", "constraint show x"))
+                .contains("score=3");
+        assertThat(cluster.run("constraint delete x", "constraint list")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "location a prefers nod1, node1",
+        "location a prefers node1=x, whole number",
+        "order a b, then",
+        "order a then absent, does not exist",
+        "order a then b knd=Optional, kind"
+    })
+    void badInputChangesNothing(String line, String message) {
+        assertThat(cluster.refusal("constraint " + line)).contains(message);
+    }
+}

@@ -1,0 +1,127 @@
+package org.systole.core.command.edit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.systole.cib.Element;
+import org.systole.cib.Xml;
+import org.systole.core.command.ClusterAccess;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.program.Commands;
+import org.systole.core.command.program.PlanForecast;
+import org.systole.core.command.session.FakeCluster;
+import org.systole.core.command.session.FakeTerminal;
+import org.systole.core.command.session.Session;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
+
+/** Runs {@code systole} commands against the real verifier and patch code, with a few agents. */
+final class EditedCluster implements ClusterAccess {
+    private static final Map<String, String> AGENTS = Map.of(
+            "ocf:a:Address",
+                    """
+        <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd"><resource-agent><parameters>
+        <parameter name="ip" required="1"><longdesc>text</longdesc></parameter>
+        <parameter name="nic" required="1"><content default="eth0"/></parameter>
+        <parameter name="old" required="1"><deprecated/></parameter><parameter name="password"/>
+        </parameters><actions><action name="start" timeout="90s"/><action name="meta-data" timeout="5"/>
+        <action name="monitor" interval="60" depth="10"/><action name="monitor" interval="10" timeout="40"/>
+        </actions></resource-agent> trailing text""",
+            "ocf:a:Database",
+                    """
+        <resource-agent><actions><action name="monitor" interval="10s" role="Master"/>
+        <action name="monitor" interval="10s" role="Slave"/></actions></resource-agent>""",
+            "ocf:b:Database", "<resource-agent>",
+            "systemd:unit", "<resource-agent/>",
+            "stonith:fence_x", "<resource-agent/>");
+
+    final List<String> audit = new ArrayList<>();
+    private final FakeCluster cluster;
+
+    EditedCluster() {
+        this("<resources/><constraints/>");
+    }
+
+    EditedCluster(String sections) {
+        this(assertDoesNotThrow(() -> Xml.parse(
+                "test",
+                "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0'><configuration>"
+                        + "<crm_config/><nodes><node id='1' uname='node1'/></nodes>" + sections
+                        + "</configuration><status/></cib>")));
+    }
+
+    EditedCluster(Element cib) {
+        cluster = FakeCluster.of(cib);
+    }
+
+    EditedCluster withUnits(String... ids) {
+        List.of(ids).forEach(id -> run("resource create " + id + " unit"));
+        return this;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+        Snapshot now = cluster.snapshot();
+        return new Snapshot(
+                now.self(),
+                now.cib(),
+                now.leadership(),
+                true,
+                now.present(),
+                now.plan(),
+                new TreeMap<>(Map.of(now.self(), new TreeSet<>(AGENTS.keySet()))),
+                List.of(),
+                List.of());
+    }
+
+    @Override
+    public CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
+        return cluster.submit(verb, timeout);
+    }
+
+    @Override
+    public Optional<String> describe(String agent) {
+        return Optional.ofNullable(AGENTS.get(agent));
+    }
+
+    ExitCode execute(String line, FakeTerminal terminal) {
+        Session.Surroundings surroundings = new Session.Surroundings(
+                this,
+                entry -> audit.add(entry.toString()),
+                PlanForecast.withScheduler(FakeCluster.CLOCK),
+                FakeCluster.CLOCK);
+        return new Commands(surroundings, (program, bug) -> {
+                    throw new AssertionError(line, bug);
+                })
+                .run(List.of(("systole " + line).split(" ", -1)), terminal);
+    }
+
+    /** Returns the output of the last line. All must succeed. */
+    String run(String... lines) {
+        FakeTerminal terminal = new FakeTerminal().file("-", "from input\r\n");
+        for (String line : lines) {
+            terminal.clear();
+            assertThat(execute(line, terminal))
+                    .as("%s: %s", line, terminal.err())
+                    .isEqualTo(ExitCode.OK);
+        }
+        return terminal.out();
+    }
+
+    /** Returns the error of a command that must fail and change nothing. */
+    String refusal(String line) {
+        Element before = snapshot().cib();
+        FakeTerminal terminal = new FakeTerminal();
+        assertThat(execute(line, terminal)).as(line).isNotEqualTo(ExitCode.OK);
+        assertThat(snapshot().cib()).isEqualTo(before);
+        return terminal.err();
+    }
+}
