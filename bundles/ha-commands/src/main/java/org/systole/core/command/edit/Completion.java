@@ -14,7 +14,7 @@ import org.systole.core.command.session.Refusal;
 public record Completion(AgentCatalog agents, Draft draft) {
     private static final Set<String> KEYWORDS = Set.of("op", "meta", "clone", "promotable");
 
-    /** @param typed the complete arguments after {@code systole}, with or without the values of assignments */
+    /** What can follow these arguments of {@code systole}. Their assignments need no values. */
     public Collection<String> candidates(List<String> typed) throws Refusal {
         if (typed.equals(List.of("agent"))) {
             return concat(List.of("list", "describe"), agents.names(false));
