@@ -36,7 +36,7 @@ final class Watching {
     /** Of what was watched, what may be news to the state. */
     private final SortedMap<MonitorKey, Event.Execution> unsaid = new TreeMap<>();
 
-    /** Since when each monitor has returned a non-zero exit code that may not be recorded, in monotonic time. */
+    /** Since when each monitor has had a result that may not be recorded, in monotonic time. */
     private final SortedMap<MonitorKey, Long> unrecordedSince = new TreeMap<>();
 
     private ClusterState followed;
@@ -59,9 +59,7 @@ final class Watching {
         if (keys(e.key().resource()).contains(e.key())) {
             watched.put(e.key(), e.execution());
             unsaid.put(e.key(), e.execution());
-            if (e.execution().rc() != 0) {
-                unrecordedSince.putIfAbsent(e.key(), known.nowMillis);
-            }
+            unrecordedSince.putIfAbsent(e.key(), known.nowMillis);
         }
     }
 
@@ -224,8 +222,8 @@ final class Watching {
     Optional<String> problem() {
         unrecordedSince
                 .keySet()
-                .removeIf(key ->
-                        !unsaid.containsKey(key) || news(key, unsaid.get(key)).isEmpty());
+                .removeIf(key -> !unsaid.containsKey(key)
+                        || news(key, unsaid.get(key)).map(this::isAsExpected).orElse(true));
         return unrecordedSince.entrySet().stream()
                 .filter(since -> known.quorate() && known.nowMillis - since.getValue() >= OVERDUE_MILLIS)
                 .findFirst()
