@@ -31,7 +31,7 @@ final class AddressRule implements Rule {
             if (type.startsWith("Filesystem")
                     && !SHARED.contains(parameter(document, p, "fstype").orElse(""))) {
                 parameter(document, p, "device")
-                        .ifPresent(d -> mounted(devices.putIfAbsent(d.strip(), p), p, d, report));
+                        .ifPresent(d -> mounted(devices.putIfAbsent(diskName(d), p), p, d, report));
             }
         });
     }
@@ -41,6 +41,16 @@ final class AddressRule implements Rule {
                 .or(() -> Document.parameter(document.definition(primitive), name))
                 .map(n -> n.attribute("value", ""))
                 .filter(v -> !v.isBlank());
+    }
+
+    /** One spelling for each label or UUID. Whether a label and a path are the same disk is known only on a node. */
+    private static String diskName(String device) {
+        return device.strip()
+                .replace("\"", "")
+                .replaceFirst("^(LABEL=|-L\\s*|--label[=\\s]\\s*)", "/dev/disk/by-label/")
+                .replaceFirst("^(UUID=|-U\\s*|--uuid[=\\s]\\s*)", "/dev/disk/by-uuid/")
+                .replaceFirst("^PARTLABEL=", "/dev/disk/by-partlabel/")
+                .replaceFirst("^PARTUUID=", "/dev/disk/by-partuuid/");
     }
 
     private static String address(String text) {

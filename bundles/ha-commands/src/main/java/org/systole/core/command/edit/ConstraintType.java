@@ -52,7 +52,16 @@ final class ConstraintType implements ObjectType {
 
     private void update(Draft draft, Arguments arguments) throws Refusal, UsageError {
         Element constraint = next(draft, arguments);
-        draft.replace(constraint, List.of(NameValueSets.writeAttributes(constraint, arguments.assignments())));
+        draft.replace(
+                constraint, List.of(NameValueSets.writeAttributes(constraint, options(constraint.name(), arguments))));
+    }
+
+    private static Map<String, String> options(String elementName, Arguments arguments) throws Refusal, UsageError {
+        Map<String, String> options = arguments.assignments();
+        if (elementName.equals("rsc_colocation") && "".equals(options.get("score"))) {
+            throw new UsageError("a colocation needs a score to have an effect; specify a number or INFINITY");
+        }
+        return options;
     }
 
     private static void location(Draft draft, Arguments arguments) throws Refusal, UsageError {
@@ -91,7 +100,7 @@ final class ConstraintType implements ObjectType {
         readRole(arguments, "with-rsc-role", values);
         values.put("with-rsc", arguments.next("the resource after 'with'"));
         values.put("score", arguments.peek().orElse("").matches(SCORE) ? arguments.next("the score") : "INFINITY");
-        values.putAll(arguments.assignments());
+        values.putAll(options("rsc_colocation", arguments));
         add(
                 draft,
                 NameValueSets.writeAttributes(Element.of("rsc_colocation"), values),

@@ -72,6 +72,8 @@ final class GroupType implements ObjectType {
         Optional<Element> clone = draft.parent(group);
         for (Element former : Containers.members(group)) {
             if (!members.contains(former)) {
+                arguments.refuseUnlessForced("The list omits " + former.id() + ", which would leave " + group.id()
+                        + " and could run on another node; list all members.");
                 Element released = Containers.withInherited(draft, group, former);
                 draft.append(
                         "resources",

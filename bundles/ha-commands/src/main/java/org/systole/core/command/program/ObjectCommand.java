@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
+import org.systole.cib.verify.Finding;
+import org.systole.cib.verify.Verifier;
+import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.edit.AgentCatalog;
 import org.systole.core.command.edit.Arguments;
@@ -33,7 +36,7 @@ final class ObjectCommand {
             Option.value(' ', "after", "RESOURCE", "resource create: place it after this member of the group"),
             Option.flag(' ', "disabled", "resource create: do not start it"),
             Option.flag(' ', "no-default-ops", "resource create: omit the agent's recommended operations"),
-            Option.flag(' ', "force", "resource, group, ...: skip the checks of names and parameters"));
+            Option.flag(' ', "force", "resource, group, ...: skip the name, parameter and safety checks"));
 
     private static final Set<String> COMMON_OPTIONS =
             Set.of("dry-run", "safe", "force", "reason", "timeout", "quiet", "verbose", "output-as", "output-to");
@@ -89,6 +92,10 @@ final class ObjectCommand {
         } catch (UsageError e) {
             throw new UsageError(e.getMessage() + "\nUsage: " + usage(subcommand));
         }
+        if (given.equals("enable") || given.equals("disable")) {
+            warnIfUnmanaged(
+                    new ResourceTree(cib).resource(session.words().operands().get(2)));
+        }
         return queries().stream().anyMatch(query -> query.name().equals(given))
                 ? ExitCode.OK
                 : submit(cib, cib.replacing(draft.configuration()));
@@ -123,7 +130,40 @@ final class ObjectCommand {
         if (!deleted.isEmpty() && !session.words().has("force")) {
             requireStopped(deleted);
         }
+        if (!session.words().has("force")) {
+            refuseNewDuplicates(before, after);
+        }
         return session.change(CibRequest.Operation.PATCH, ConfigurationEdit.patch(before, after));
+    }
+
+    /** The verifier only warns of these, but by then the second resource is starting. */
+    private static void refuseNewDuplicates(Element before, Element after) throws Refusal {
+        for (Finding finding :
+                Verifier.added(Finding.Severity.WARNING, Verifier.verify(after), Verifier.verify(before))) {
+            if (finding.code().equals("duplicate-device") || finding.code().equals("duplicate-address")) {
+                throw new Refusal(
+                        ExitCode.UNSAFE,
+                        finding.sentence() + "; " + finding.fix() + ". Nothing was changed; --force skips this check.");
+            }
+        }
+    }
+
+    private void warnIfUnmanaged(Element resource) {
+        ClusterAccess.Snapshot snapshot = session.snapshot();
+        if (snapshot.excerpt().isEmpty()) {
+            List<String> ids = ResourceTree.primitivesIn(resource);
+            Reports.of(snapshot).instances().stream()
+                    .filter(instance -> !instance.managed())
+                    .map(ObjectCommand::resourceId)
+                    .filter(ids::contains)
+                    .distinct()
+                    .forEach(id -> session.warn("Warning: " + id
+                            + " is unmanaged or in maintenance, so the cluster does not start or stop it."));
+        }
+    }
+
+    private static String resourceId(ClusterReport.Instance instance) {
+        return instance.id().replaceFirst(":\\d+$", "");
     }
 
     /** A deleted resource has lost its constraints, so it would stop while its dependents still use it. */
@@ -131,7 +171,7 @@ final class ObjectCommand {
         for (ClusterReport.Instance instance : Reports.of(session.snapshot()).instances()) {
             if (instance.active()
                     && !instance.agent().startsWith("stonith")
-                    && deleted.contains(instance.id().replaceFirst(":\\d+$", ""))) {
+                    && deleted.contains(resourceId(instance))) {
                 throw new Refusal(
                         ExitCode.UNSAFE,
                         instance.id() + " is active on "

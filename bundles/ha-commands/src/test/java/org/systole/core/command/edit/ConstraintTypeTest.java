@@ -42,4 +42,11 @@ class ConstraintTypeTest {
     void badInputChangesNothing(String line, String message) {
         assertThat(cluster.refusal("constraint " + line)).contains(message);
     }
+
+    @Test
+    void aColocationNeedsAScore() {
+        assertThat(cluster.refusal("constraint colocation a with b score=")).contains("needs a score");
+        cluster.run("constraint colocation a with b id=x");
+        assertThat(cluster.refusal("constraint update x score=")).contains("needs a score");
+    }
 }

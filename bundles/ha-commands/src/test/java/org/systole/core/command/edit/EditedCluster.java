@@ -27,7 +27,7 @@ import org.systole.core.request.Verb;
 final class EditedCluster implements ClusterAccess {
     private static final Map<String, String> AGENTS = Map.of(
             "ocf:a:Address",
-                    """
+            """
         <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd"><resource-agent><parameters>
         <parameter name="ip" required="1"><longdesc>text</longdesc></parameter>
         <parameter name="nic" required="1"><content default="eth0"/></parameter>
@@ -36,12 +36,19 @@ final class EditedCluster implements ClusterAccess {
         <action name="monitor" interval="60" depth="10"/><action name="monitor" interval="10" timeout="40"/>
         </actions></resource-agent> trailing text""",
             "ocf:a:Database",
-                    """
+            """
         <resource-agent><actions><action name="monitor" interval="10s" role="Master"/>
         <action name="monitor" interval="10s" role="Slave"/></actions></resource-agent>""",
-            "ocf:b:Database", "<resource-agent>",
-            "systemd:unit", "<resource-agent/>",
-            "stonith:fence_x", "<resource-agent/>");
+            "ocf:b:Database",
+            "<resource-agent>",
+            "ocf:heartbeat:Filesystem",
+            "<resource-agent><parameter name='device'/></resource-agent>",
+            "ocf:heartbeat:IPaddr2",
+            "<resource-agent><parameter name='ip'/><parameter name='nic'/></resource-agent>",
+            "systemd:unit",
+            "<resource-agent/>",
+            "stonith:fence_x",
+            "<resource-agent/>");
 
     final List<String> audit = new ArrayList<>();
     private final FakeCluster cluster;

@@ -11,13 +11,14 @@ class GroupTypeTest {
     void membersAreInsertedReorderedAndReleased() {
         assertThat(cluster.run("group create g b a", "resource create d unit --group g --before a", "group list"))
                 .isEqualTo("group g: b d a\n");
-        assertThat(cluster.run("group update g a c b", "group list")).isEqualTo("group g: a c b\n");
+        assertThat(cluster.run("group update g a c b --force", "group list")).isEqualTo("group g: a c b\n");
         assertThat(cluster.run("group delete g", "resource list")).hasLineCount(4);
     }
 
     @Test
     void aMemberOfADisabledGroupStaysDisabled() {
-        assertThat(cluster.run("group create g a b meta target-role=Stopped", "group update g a", "resource show b"))
+        assertThat(cluster.run(
+                        "group create g a b meta target-role=Stopped", "group update g a --force", "resource show b"))
                 .contains("target-role=Stopped");
         assertThat(cluster.run("group delete g", "resource show a")).contains("target-role=Stopped");
     }
@@ -37,5 +38,11 @@ class GroupTypeTest {
         assertThat(cluster.refusal("group create h")).contains("at least one");
         assertThat(cluster.refusal("resource create d unit --group g --after b"))
                 .contains("no member 'b'");
+    }
+
+    @Test
+    void anIncompleteListDoesNotReleaseMembers() {
+        cluster.run("group create g a b");
+        assertThat(cluster.refusal("group update g c")).contains("omits a");
     }
 }

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.core.command.session.FakeCluster;
+import org.systole.core.command.session.FakeTerminal;
 
 class ResourceTypeTest {
     private final EditedCluster cluster = new EditedCluster().withUnits("a", "b", "c");
@@ -94,5 +95,40 @@ class ResourceTypeTest {
     @Test
     void helpNamesTheSubcommands() {
         assertThat(cluster.run("resource --help")).contains("systole resource create NAME AGENT");
+    }
+
+    @Test
+    void aDiskOrAddressOfAnotherResourceIsRefused() {
+        cluster.run(
+                "resource create f Filesystem device=/dev/x",
+                "resource create g Filesystem device=/dev/y",
+                "resource create i IPaddr2 ip=192.0.2.1 nic=eth0");
+        assertThat(cluster.refusal("resource create h Filesystem device=/dev/x"))
+                .contains("same device");
+        assertThat(cluster.refusal("resource update g device=/dev/x")).contains("same device");
+        assertThat(cluster.refusal("resource create j IPaddr2 ip=192.0.2.1")).contains("same address");
+        assertThat(cluster.run("resource create j IPaddr2 ip=192.0.2.1 nic=eth1 --force", "resource disable j"))
+                .contains("changed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "resource update a meta is-managed=false, true",
+        "property set maintenance-mode=true, true",
+        "resource update b meta is-managed=false, false"
+    })
+    void disablingAnUnmanagedResourceWarns(String preparation, boolean warns) {
+        cluster.run(preparation);
+        FakeTerminal terminal = new FakeTerminal();
+        cluster.execute("resource disable a", terminal);
+        assertThat(terminal.err().contains("is unmanaged")).isEqualTo(warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/dev/disk/by-label/x, LABEL=x", "LABEL=x, -Lx", "/dev/disk/by-uuid/1a, UUID=1a", "UUID=1a, -U1a"})
+    void anotherSpellingOfALabelOrUuidIsTheSameDisk(String first, String second) {
+        cluster.run("resource create f Filesystem device=" + first);
+        assertThat(cluster.refusal("resource create g Filesystem device=" + second))
+                .contains("same device");
     }
 }
