@@ -132,6 +132,44 @@ class FilesystemSafetyIT {
         assertThat(holders(disk)).hasSize(1);
     }
 
+    @Test
+    void neverMountsOneDiskThatTwoResourcesNameDifferently() throws IOException {
+        String disk = sharedDisk("aliased");
+        for (String node : cluster.bed().nodes()) {
+            cluster.ask(node, "ln -s " + disk + " /dev/alias");
+        }
+        String disabled = "<meta_attributes id='%1$s-meta'><nvpair id='%1$s-role' name='target-role'"
+                + " value='Stopped'/></meta_attributes>";
+        cluster.configure(
+                "resources",
+                filesystem("node1-fs", disabled.formatted("a") + parameters("a", disk, "/var/a", "ext4"))
+                        + filesystem(
+                                "node2-fs", disabled.formatted("b") + parameters("b", "/dev/alias", "/var/b", "ext4")));
+        cluster.ask("node1", "crm_resource -r node1-fs --move -N node1; crm_resource -r node2-fs --move -N node2");
+        cluster.ask("node1", "crm_resource --wait");
+
+        cluster.ask("node1", "cibadmin --delete-all --force --xpath '//primitive/meta_attributes'");
+
+        await().atMost(SOON).until(() -> {
+            assertThat(holders(disk)).hasSizeLessThan(2);
+            return holders(disk).size() == 1
+                    && cluster.bed()
+                            .exec(SOON, "node3", "systole", "status")
+                            .text()
+                            .contains("is using the file system");
+        });
+        assertThat(Programs.require(List.of("dumpe2fs", "-h", disk))).containsPattern("Mount count: +1\n");
+        String first = holders(disk).get(0);
+        String second = first.equals("node1") ? "node2" : "node1";
+
+        cluster.ask("node1", "crm_resource -r " + first + "-fs --meta -p target-role -v Stopped");
+
+        await().atMost(SOON).until(() -> holders(disk).contains(second));
+        assertThat(holders(disk)).containsExactly(second);
+        cluster.ask("node1", "crm_resource -r " + second + "-fs --meta -p target-role -v Stopped; crm_resource --wait");
+        cluster.configure("constraints", "");
+    }
+
     private static String sharedDisk(String name) {
         String image = images.resolve(name).toString();
         Programs.require(List.of("mkfs.ext4", "-q", image, "16m"));

@@ -29,13 +29,17 @@ final class CloneCheck {
         return applies(call.settings(), source) ? checkType(call, mount.fsType()) : Optional.empty();
     }
 
+    static boolean isShareable(Settings settings, String type) {
+        return SHAREABLE.contains(type) && !settings.options().contains("lockproto=lock_nolock");
+    }
+
     private static boolean applies(Settings settings, Source source) {
         return settings.isCloned() && !settings.forcesClones() && source.isExclusive();
     }
 
     private static Optional<Result> checkType(Call call, String type) {
         Settings settings = call.settings();
-        if (SHAREABLE.contains(type) && !settings.options().contains("lockproto=lock_nolock")) {
+        if (isShareable(settings, type)) {
             return Optional.empty();
         }
         return Optional.of(call.steps()

@@ -3,6 +3,8 @@ package org.systole.agent.filesystem;
 import java.util.function.BooleanSupplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.systole.api.agent.Checked;
+import org.systole.api.agent.ExclusiveAccess;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.ShowsLife;
 
@@ -13,7 +15,7 @@ import org.systole.api.agent.ShowsLife;
 @Component(
         service = ResourceAgent.class,
         property = {ResourceAgent.TYPE + "=ocf:heartbeat:Filesystem", ResourceAgent.TYPE + "=ocf:external:Filesystem"})
-public final class FilesystemAgent implements ResourceAgent, ShowsLife {
+public final class FilesystemAgent implements ResourceAgent, ShowsLife, ExclusiveAccess {
     private final MountAgent agent;
 
     @Activate
@@ -39,5 +41,10 @@ public final class FilesystemAgent implements ResourceAgent, ShowsLife {
     @Override
     public BooleanSupplier signOfLife(Request request) throws InterruptedException {
         return agent.signOfLife(request);
+    }
+
+    @Override
+    public Checked<String> identify(Request request) throws InterruptedException {
+        return agent.identify(request);
     }
 }

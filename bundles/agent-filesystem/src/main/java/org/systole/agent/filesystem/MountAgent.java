@@ -61,6 +61,17 @@ final class MountAgent {
         };
     }
 
+    /** Invalid parameters are left to the operation to report. A slow disk must not make a monitor time out. */
+    Checked<String> identify(Request request) throws InterruptedException {
+        Settings settings = new Settings(request);
+        if (metadata.refusal(request).or(settings::problem).isPresent()) {
+            return Checked.of("");
+        }
+        Duration limit = request.timeout().dividedBy(request.operation() == Operation.START ? 1 : 4);
+        return DiskIdentity.of(
+                new Call(machine, settings, Deadline.in(limit, machine.ticker()), new Steps(machine.ticker())));
+    }
+
     /** Of what a monitor has just found mounted. */
     BooleanSupplier signOfLife(Request request) throws InterruptedException {
         Deadline deadline = Deadline.in(request.timeout(), machine.ticker());

@@ -54,7 +54,7 @@ record Settings(Request request) {
                 Parameter.optional(
                         "force_clones",
                         "false",
-                        "true: allow a local file system in a clone; only if each node has its own disk"),
+                        "true: allow a local file system, or its UUID, on several nodes; only if each has its own disk"),
                 Parameter.optional(
                         "term_signals", "TERM", "signals that are sent first to processes that use the file system"),
                 Parameter.optional("kill_signals", "KILL", "signals for the processes that remain after term_signals"),

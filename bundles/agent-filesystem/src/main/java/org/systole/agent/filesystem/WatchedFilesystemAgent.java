@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.systole.api.agent.Checked;
+import org.systole.api.agent.ExclusiveAccess;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.ShowsLife;
 
@@ -13,7 +15,7 @@ import org.systole.api.agent.ShowsLife;
  * project's agent did. A lost disk is a failure with a reason here; the node never resets itself over it.
  */
 @Component(service = ResourceAgent.class, property = ResourceAgent.TYPE + "=ocf:external:Filesystem-qla-monitor")
-public final class WatchedFilesystemAgent implements ResourceAgent, ShowsLife {
+public final class WatchedFilesystemAgent implements ResourceAgent, ShowsLife, ExclusiveAccess {
     private final MountAgent agent;
 
     @Activate
@@ -43,5 +45,10 @@ public final class WatchedFilesystemAgent implements ResourceAgent, ShowsLife {
     @Override
     public BooleanSupplier signOfLife(Request request) throws InterruptedException {
         return agent.signOfLife(request);
+    }
+
+    @Override
+    public Checked<String> identify(Request request) throws InterruptedException {
+        return agent.identify(request);
     }
 }

@@ -284,7 +284,7 @@ record Settings(Request request) {
     }
 
     boolean asksNetwork() {
-        return !is(YES, "nodad");
+        return !is(YES, "nodad") && !request.meta().containsKey(Request.MOVED_FROM);
     }
 
     boolean isOn(String name) {

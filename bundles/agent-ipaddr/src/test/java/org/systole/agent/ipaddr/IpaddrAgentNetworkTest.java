@@ -121,6 +121,8 @@ class IpaddrAgentNetworkTest implements ResourceAgentContract {
         assertThat(result.status()).isEqualTo(Status.GENERIC_ERROR);
         assertThat(result.reason()).containsIgnoringCase(hosts.mac(hosts.peer)).contains("in use");
         assertThat(hosts.addresses()).doesNotContain(ip + "/");
+        assertThat(calls(ip).withMeta("moved_from", "node2").start().reason()).isEmpty();
+        assertThat(calls(ip).stop().reason()).isEmpty();
         assertThat(calls(ip).with("nodad", "true").start().reason()).isEmpty();
     }
 

@@ -106,6 +106,9 @@ public interface ResourceAgent {
         /** In {@link #meta}: {@code true} if the process ends after the call, and with it whatever goes on in it. */
         public static final String ONCE = "once";
 
+        /** In {@link #meta} of the start of an IP address: the node that has just released it in a planned move. */
+        public static final String MOVED_FROM = "moved_from";
+
         public Request {
             Objects.requireNonNull(operation);
             Objects.requireNonNull(resource);

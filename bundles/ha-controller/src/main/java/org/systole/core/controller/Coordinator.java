@@ -13,6 +13,7 @@ import org.systole.cib.Element;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.ExclusiveClaims;
 import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
@@ -107,6 +108,7 @@ final class Coordinator {
             all.add(planning.trouble());
         }
         all.addAll(planning.blocked());
+        planning.waiting().stream().filter(ExclusiveClaims::isConflict).forEach(all::add);
         return all;
     }
 
@@ -114,7 +116,8 @@ final class Coordinator {
     private List<String> leftovers() {
         if (leftoversIn != known.state) {
             leftoversIn = known.state;
-            leftovers = Leftovers.problems(known.state);
+            leftovers = new ArrayList<>(Leftovers.problems(known.state));
+            leftovers.addAll(ExclusiveClaims.problems(known.state));
         }
         return leftovers;
     }

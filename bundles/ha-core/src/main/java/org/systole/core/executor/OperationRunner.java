@@ -57,6 +57,7 @@ public final class OperationRunner implements AutoCloseable {
     private final Lines lines = new Lines(this::waits);
     private final List<Call> running = new ArrayList<>();
     private final Room room;
+    private volatile OperationGuard guard = OperationGuard.NONE;
     private boolean looksAgain;
     private boolean closed;
 
@@ -80,12 +81,19 @@ public final class OperationRunner implements AutoCloseable {
                 task -> new EssentialThread(task, "systole-agent-" + number.incrementAndGet()));
     }
 
+    /** Sets the guard of all later calls. */
+    public void guardWith(OperationGuard next) {
+        guard = next;
+    }
+
     /** The ways a call can end. */
     public enum End {
         /** The agent answered, or failed with an exception. */
         DONE,
         /** No answer within the limit; what it was doing may or may not be done. */
         TIMED_OUT,
+        /** The {@link OperationGuard} did not permit it; nothing was done. */
+        DEFERRED,
         /** No deployed bundle offers the agent; nothing was done. */
         AGENT_MISSING
     }
@@ -328,13 +336,17 @@ public final class OperationRunner implements AutoCloseable {
                 ledger.begin(call.toString(), call.request.resource().value())) {
             Metadata metadata = service.metadata();
             Request request = withDefaults(metadata, call.request);
-            Result result = OperationMark.during(line.mark(), () -> call.own.run(service, metadata, request));
+            Result result = OperationMark.during(
+                    line.mark(), () -> guard.run(service, request, () -> call.own.run(service, metadata, request)));
             log.trace("{}: {}", call, result.steps());
             return new Said(End.DONE, result, metadata.restartOnly(), signOfLife(service, request, result));
         } catch (GivenUp e) {
             return Said.failed(e.evidence());
         } catch (InterruptedException e) {
             return Said.failed("");
+        } catch (OperationGuard.DeferredException e) {
+            log.info("The {} is deferred: {}", call, e.getMessage());
+            return new Said(End.DEFERRED, Result.failed(e.getMessage()));
         } catch (AgentGone e) {
             return new Said(End.AGENT_MISSING, new Result(Status.NOT_INSTALLED, e.getMessage()));
         } catch (Exception | Error e) {

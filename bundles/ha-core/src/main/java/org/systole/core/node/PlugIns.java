@@ -7,16 +7,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.fencing.FencingDriver;
+import org.systole.api.model.NodeId;
 import org.systole.api.notify.Notifier;
 import org.systole.core.alert.AlertWorker;
 import org.systole.core.executor.OperationLedger;
 import org.systole.core.executor.OperationRunner;
+import org.systole.core.executor.SignsOfLife;
 import org.systole.core.fencing.FencingWorker;
+import org.systole.core.node.operation.ClaimGuard;
+import org.systole.core.node.operation.LocalOperations;
+import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.registry.AgentDocument;
 import org.systole.core.registry.Offers;
 import org.systole.core.secret.DeclaredSecrets;
+import org.systole.core.state.ClusterState;
 
 /** The plug-ins of this node and what calls them. */
 public final class PlugIns implements AutoCloseable {
@@ -56,6 +63,12 @@ public final class PlugIns implements AutoCloseable {
 
     OperationRunner runner() {
         return runner;
+    }
+
+    /** Connects the agents to the cluster. */
+    LocalOperations operations(NodeId self, SignsOfLife signs, Supplier<ClusterState> state, Dispatch dispatch) {
+        runner.guardWith(new ClaimGuard(self, state, dispatch::submit));
+        return new LocalOperations(self, runner, fencing, signs, state);
     }
 
     /** What is under way of operations on resources. */

@@ -57,7 +57,6 @@ import org.systole.core.node.history.VersionFiles;
 import org.systole.core.node.membership.Hosting;
 import org.systole.core.node.membership.Outliving;
 import org.systole.core.node.operation.AgentAttributes;
-import org.systole.core.node.operation.LocalOperations;
 import org.systole.core.node.operation.NodeAgents;
 import org.systole.core.node.plugin.PluginService;
 import org.systole.core.node.report.LiveFacts;
@@ -209,7 +208,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private NodeEdge.Parts edgeParts() {
         return new NodeEdge.Parts(
                 dispatch,
-                new LocalOperations(settings.self(), plugIns.runner(), plugIns.fencing(), signs, () -> now.state()),
+                plugIns.operations(settings.self(), signs, () -> now.state(), dispatch),
                 plugIns.fencing(),
                 new TakeoverExecutor(plugIns.fencing(), link, this::now),
                 MachineReset.local(),

@@ -68,7 +68,10 @@ public final class Admission {
     private static Optional<String> refusalToShare(ClusterState state, Intent intent) {
         boolean concerned = intent.isProbe() || intent.operation().equals("start");
         return concerned && state.level() >= LogLevel.DEFINITIONS
-                ? Claims.refusal(state, intent).flatMap(other -> because(intent, other))
+                ? Claims.refusal(state, intent)
+                        .or(() -> ExclusiveClaims.refusal(state, intent))
+                        .or(() -> AddressStarts.refusal(state, intent))
+                        .flatMap(other -> because(intent, other))
                 : Optional.empty();
     }
 

@@ -197,6 +197,11 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                 next.counted(history.lines(), entry.at()), new Verdict(true, String.join("\n", history.refusals())));
     }
 
+    @Override
+    public Applied claim(Entry.Claim entry) {
+        return ExclusiveClaims.apply(state, entry);
+    }
+
     /** A rule about fencing. */
     @FunctionalInterface
     private interface Rule {

@@ -40,6 +40,8 @@ public sealed interface Entry {
 
         R results(Results entry);
 
+        R claim(Claim entry);
+
         R fenceIntent(FenceIntent entry);
 
         R fenceResult(FenceResult entry);
@@ -139,6 +141,15 @@ public sealed interface Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.drained(this);
+        }
+    }
+
+    /** Identifies what a resource uses exclusively on a node; from {@link LogLevel#EXCLUSIVE_CLAIMS} on. */
+    record Claim(NodeId node, Incarnation incarnation, ResourceId resource, IntentId intent, String identity, long at)
+            implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.claim(this);
         }
     }
 

@@ -97,6 +97,11 @@ public final class EntryCodec {
         }
 
         @Override
+        public Element claim(Entry.Claim e) {
+            return ClaimCodec.write(e);
+        }
+
+        @Override
         public Element agents(Entry.Agents e) {
             return of("agents", "node", e.node(), "life", e.incarnation(), "at", e.at())
                     .with("offered", String.join(" ", e.offered()));
@@ -358,6 +363,7 @@ public final class EntryCodec {
                     number(e, "term"), node(e, "leader"), at, Boolean.parseBoolean(e.attribute("sets-back", "false")));
             case "joined" -> new Entry.Joined(number(e, "term"), node(e, "node"), life(e), at);
             case "lost" -> readLost(e, at);
+            case "claim" -> ClaimCodec.read(e, at);
             case "drained" -> new Entry.Drained(number(e, "term"), node(e, "node"), life(e), at);
             case "agents" -> new Entry.Agents(node(e, "node"), life(e), new TreeSet<>(words(need(e, "offered"))), at);
             case "intents" -> new Entry.Intents(

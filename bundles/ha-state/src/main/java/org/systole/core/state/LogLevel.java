@@ -102,6 +102,9 @@ public final class LogLevel {
     /** Nodes of a larger cluster can be without a vote. */
     public static final int DYNAMIC_VOTERS = 4;
 
+    /** Different resources exclude each other from one disk or address. */
+    public static final int EXCLUSIVE_CLAIMS = 4;
+
     /** What this version knows. */
     public static final int NEWEST = 4;
 
@@ -158,6 +161,9 @@ public final class LogLevel {
         boolean all = next.nodes().values().stream().noneMatch(n -> isForgotten(n, known));
         ClusterState settled = all ? next : next.mapNodes(n -> isForgotten(n, known) ? n.withLevel(known) : n);
         int now = settled.level();
+        if (known >= EXCLUSIVE_CLAIMS && now < EXCLUSIVE_CLAIMS) {
+            settled = ExclusiveClaims.cleared(settled);
+        }
         ClusterState agreed = known < DEFINITIONS && now >= DEFINITIONS ? Orphans.agreed(settled) : settled;
         return known < SHUTDOWN_LOCKS == now < SHUTDOWN_LOCKS
                 ? agreed

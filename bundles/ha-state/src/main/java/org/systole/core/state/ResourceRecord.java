@@ -23,6 +23,7 @@ import org.systole.cib.view.Definition;
  * @param definition what it was started with, or found with, and is watched and stopped with; empty while it does not
  *     run, and where an earlier version did not write it down
  * @param lockedSince when the node was shut down that it waits for, in seconds; 0 while it waits for none
+ * @param claim what it uses exclusively, or is waiting to use; see {@link ExclusiveClaims}
  */
 public record ResourceRecord(
         String agent,
@@ -31,7 +32,8 @@ public record ResourceRecord(
         Optional<Pending> pending,
         SortedMap<String, OperationRecord> history,
         Optional<Definition> definition,
-        long lockedSince) {
+        long lockedSince,
+        Optional<Claim> claim) {
     public ResourceRecord {
         Objects.requireNonNull(definition);
         Objects.requireNonNull(agent);
@@ -59,7 +61,7 @@ public record ResourceRecord(
             Optional<Pending> pending,
             SortedMap<String, OperationRecord> history,
             Optional<Definition> definition) {
-        this(agent, known, last, pending, history, definition, 0);
+        this(agent, known, last, pending, history, definition, 0, Optional.empty());
     }
 
     /**
@@ -68,6 +70,23 @@ public record ResourceRecord(
      * @param definition what it is carried out with; empty where that is not known
      */
     public record Pending(IntentId id, Intent intent, Optional<Definition> definition) {}
+
+    /**
+     * Something that only one node may use.
+     *
+     * @param identity as the agent reports it
+     * @param digest of the parameters of the operation that reported it; empty for a recurring monitor
+     */
+    public record Claim(String identity, String digest) {}
+
+    ResourceRecord withClaim(Optional<Claim> next) {
+        return new ResourceRecord(agent, known, last, pending, history, definition, lockedSince, next);
+    }
+
+    /** Whether a start is pending. */
+    public boolean isStarting() {
+        return pending.filter(p -> p.intent().operation().equals("start")).isPresent();
+    }
 
     /** Nothing known yet in this boot. */
     public static ResourceRecord unheard(String agent) {
@@ -92,7 +111,7 @@ public record ResourceRecord(
         Optional<Definition> with = pending.filter(p -> !p.intent().isReload())
                 .flatMap(Pending::definition)
                 .or(() -> definition);
-        return new ResourceRecord(agent, now, IntentId.NONE, Optional.empty(), new TreeMap<>(), with);
+        return new ResourceRecord(agent, now, IntentId.NONE, Optional.empty(), new TreeMap<>(), with, 0, claim);
     }
 
     /** Whether it can be taken for certain that the resource is not active on a node that is online. */
@@ -160,7 +179,8 @@ public record ResourceRecord(
                 Optional.of(new Pending(id, intent, with)),
                 history,
                 definition,
-                lockedSince);
+                lockedSince,
+                certainlyInactive() ? Optional.empty() : claim);
     }
 
     /**
@@ -176,7 +196,14 @@ public record ResourceRecord(
                 .or(() -> definition);
         boolean ended = now.certainlyInactive();
         return new ResourceRecord(
-                agent, now, id, Optional.empty(), lines, ended ? Optional.empty() : with, ended ? lockedSince : 0);
+                agent,
+                now,
+                id,
+                Optional.empty(),
+                lines,
+                ended ? Optional.empty() : with,
+                ended ? lockedSince : 0,
+                ended ? Optional.empty() : claim);
     }
 
     /** The same while another node sends it here, where it runs with this. */
@@ -186,7 +213,7 @@ public record ResourceRecord(
 
     /** The same, where it was not written down what it was started with. */
     ResourceRecord startedWith(Definition known) {
-        return new ResourceRecord(agent, this.known, last, pending, history, Optional.of(known), lockedSince);
+        return new ResourceRecord(agent, this.known, last, pending, history, Optional.of(known), lockedSince, claim);
     }
 
     /**
@@ -203,7 +230,8 @@ public record ResourceRecord(
                 pending.map(p -> new Pending(p.id(), p.intent(), with)),
                 history,
                 mayRun() ? began : definition,
-                lockedSince);
+                lockedSince,
+                claim);
     }
 
     /** Whether it runs for all that is known, or may have run since before that. */
@@ -214,33 +242,33 @@ public record ResourceRecord(
     ResourceRecord withLine(String line, OperationRecord record) {
         TreeMap<String, OperationRecord> lines = new TreeMap<>(history);
         lines.put(line, record);
-        return new ResourceRecord(agent, known, last, pending, lines, definition, lockedSince);
+        return new ResourceRecord(agent, known, last, pending, lines, definition, lockedSince, claim);
     }
 
     ResourceRecord mapHistory(UnaryOperator<OperationRecord> function) {
         TreeMap<String, OperationRecord> lines = new TreeMap<>(history);
         lines.replaceAll((id, line) -> function.apply(line));
-        return new ResourceRecord(agent, known, last, pending, lines, definition, lockedSince);
+        return new ResourceRecord(agent, known, last, pending, lines, definition, lockedSince, claim);
     }
 
     ResourceRecord withKnown(Known now) {
-        return new ResourceRecord(agent, now, last, pending, history, definition, lockedSince);
+        return new ResourceRecord(agent, now, last, pending, history, definition, lockedSince, claim);
     }
 
     /** The same, waiting for its node since then. */
     ResourceRecord locked(long since) {
-        return new ResourceRecord(agent, known, last, pending, history, definition, since);
+        return new ResourceRecord(agent, known, last, pending, history, definition, since, claim);
     }
 
     ResourceRecord withoutPending() {
-        return new ResourceRecord(agent, known, last, Optional.empty(), history, definition, lockedSince);
+        return new ResourceRecord(agent, known, last, Optional.empty(), history, definition, lockedSince, claim);
     }
 
     /** The same without what happened while it ran: after a stop or another start that says nothing any more. */
     ResourceRecord withoutPassing(ResourceId resource) {
         TreeMap<String, OperationRecord> lines = new TreeMap<>(history);
         List.of("reload-agent", "migrate_to", "migrate_from").forEach(o -> lines.remove(resource + "_" + o + "_0"));
-        return new ResourceRecord(agent, known, last, pending, lines, definition, lockedSince);
+        return new ResourceRecord(agent, known, last, pending, lines, definition, lockedSince, claim);
     }
 
     /** The same after a reload: what this line says began with the parameters that were reloaded. */
@@ -256,6 +284,6 @@ public record ResourceRecord(
         TreeMap<String, OperationRecord> lines = new TreeMap<>(history);
         lines.entrySet()
                 .removeIf(l -> l.getValue().intervalMillis() > 0 && !l.getKey().equals(kept));
-        return new ResourceRecord(agent, known, last, pending, lines, definition, lockedSince);
+        return new ResourceRecord(agent, known, last, pending, lines, definition, lockedSince, claim);
     }
 }

@@ -159,6 +159,10 @@ public final class StateCodec {
         Stream<Element> pending = r.pending().stream().map(StateCodec::write);
         Stream<Element> history = r.history().entrySet().stream().map(l -> write(l.getKey(), l.getValue()));
         element = r.lockedSince() == 0 ? element : element.with("locked-since", String.valueOf(r.lockedSince()));
+        if (r.claim().isPresent()) {
+            element = element.with("claim", r.claim().get().identity())
+                    .with("claim-digest", r.claim().get().digest());
+        }
         return EntryCodec.with(
                 element.withChildren(Stream.concat(pending, history).toList()), r.definition());
     }
@@ -188,7 +192,8 @@ public final class StateCodec {
                 e.child("intent").map(StateCodec::pending),
                 history,
                 EntryCodec.definition(e),
-                e.attribute("locked-since").map(Long::parseLong).orElse(0L));
+                e.attribute("locked-since").map(Long::parseLong).orElse(0L),
+                e.attribute("claim").map(identity -> new ResourceRecord.Claim(identity, need(e, "claim-digest"))));
     }
 
     private static Element write(String id, OperationRecord o) {

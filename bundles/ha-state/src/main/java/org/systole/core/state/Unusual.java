@@ -11,11 +11,17 @@ public enum Unusual {
     UNCONFIGURED,
 
     /** It may run, or is being started, with something else than is configured. */
-    OUTDATED;
+    OUTDATED,
+    /** Its start is pending. */
+    STARTING,
+    /** It may be active, and has an exclusive claim. */
+    CLAIMING;
 
     boolean holds(ResourceFacts facts, ResourceId id, ResourceRecord record) {
         return switch (this) {
             case MIGRATING -> record.known() == Known.SENT || record.known() == Known.ARRIVING || record.sends();
+            case STARTING -> record.isStarting();
+            case CLAIMING -> record.claim().isPresent() && !record.certainlyInactive();
             case UNCONFIGURED -> facts.of(id).isEmpty();
             case OUTDATED -> !record.certainlyInactive()
                     && Claims.outdated(facts, id, record).findAny().isPresent();

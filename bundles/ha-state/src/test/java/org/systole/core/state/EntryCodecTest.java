@@ -140,6 +140,7 @@ class EntryCodecTest {
                 attribute,
                 new Entry.SetAttributes(List.of(attribute), 100),
                 new Entry.Ticket(ticket, 100),
+                new Entry.Claim(NODE, StateBuilder.life("n1", 1, 1), WEB, IntentId.NONE, text, 100),
                 new Entry.Secret(WEB, text, Optional.of(text), 100),
                 new Entry.Plugins(new PluginChange.Progress(text, 1, PluginChange.Step.FAILED, text), 100),
                 new Entry.User(text, Optional.of(new ClusterUsers.User(Role.OPERATOR, text)), 100));

@@ -18,11 +18,15 @@ final class StateBuilder {
     private Verdict last = Verdict.DONE;
 
     static StateBuilder cluster(String... nodes) {
+        return cluster(cib(), nodes);
+    }
+
+    static StateBuilder cluster(Element cib, String... nodes) {
         StateBuilder builder = new StateBuilder();
         builder.apply(new Entry.Barrier(TERM, new NodeId(nodes[0]), 100));
         builder.apply(new Entry.Seed(
                 "11111111-2222-3333-4444-555555555555",
-                cib(),
+                cib,
                 List.of(nodes).stream().map(NodeId::new).toList(),
                 100));
         return builder;

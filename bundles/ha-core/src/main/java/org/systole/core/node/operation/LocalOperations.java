@@ -24,6 +24,7 @@ import org.systole.core.executor.OperationRunner;
 import org.systole.core.executor.SignsOfLife;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.state.AddressStarts;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Notice;
 import org.systole.core.state.OperationRecord.Ended;
@@ -183,6 +184,11 @@ public final class LocalOperations {
         Operation kind = Operation.of(call.operation())
                 .orElseThrow(() -> new IllegalArgumentException(call.operation() + " is not an agent operation"));
         int checkLevel = call.settings(configuration).map(o -> o.checkLevel()).orElse(0);
+        Map<String, String> meta = CallMeta.of(configuration, self, call);
+        if (kind == Operation.START) {
+            AddressStarts.movedFrom(state.get(), self, call.resource())
+                    .ifPresent(source -> meta.put(ResourceAgent.Request.MOVED_FROM, source.value()));
+        }
         return new ResourceAgent.Request(
                 kind,
                 call.resource(),
@@ -191,7 +197,7 @@ public final class LocalOperations {
                 call.timeout(),
                 checkLevel,
                 call.probe(),
-                CallMeta.of(configuration, self, call));
+                meta);
     }
 
     /** The operation's instance attributes, except the check level, which has a place of its own in the request. */
@@ -216,8 +222,10 @@ public final class LocalOperations {
                     case DONE -> ended(result.status());
                     case TIMED_OUT -> Ended.TIMEOUT;
                     case AGENT_MISSING -> Ended.NOT_INSTALLED;
+                    case DEFERRED -> Ended.CANCELLED;
                 };
-        boolean notRun = outcome.end() == OperationRunner.End.AGENT_MISSING;
+        boolean notRun =
+                outcome.end() == OperationRunner.End.AGENT_MISSING || outcome.end() == OperationRunner.End.DEFERRED;
         return new Execution(
                 notRun,
                 ended,

@@ -112,6 +112,7 @@ public final class NodeAgents implements LocalAgents {
                     case DONE -> End.DONE;
                     case TIMED_OUT -> End.TIMED_OUT;
                     case AGENT_MISSING -> End.MISSING;
+                    case DEFERRED -> End.REFUSED;
                 };
         return new Outcome(end, o.result().status().code(), o.result().reason(), "");
     }

@@ -1,0 +1,33 @@
+package org.systole.core.state;
+
+import static org.systole.core.state.EntryCodec.need;
+
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.core.model.Incarnation;
+
+/** The serialized form of {@link Entry.Claim}. */
+final class ClaimCodec {
+    private ClaimCodec() {}
+
+    static Element write(Entry.Claim claim) {
+        return Element.of("claim")
+                .with("node", claim.node().value())
+                .with("life", claim.incarnation().toString())
+                .with("resource", claim.resource().value())
+                .with("intent", claim.intent().toString())
+                .with("identity", claim.identity())
+                .with("at", String.valueOf(claim.at()));
+    }
+
+    static Entry.Claim read(Element element, long at) {
+        return new Entry.Claim(
+                new NodeId(need(element, "node")),
+                Incarnation.parse(need(element, "life")),
+                new ResourceId(need(element, "resource")),
+                IntentId.parse(need(element, "intent")),
+                need(element, "identity"),
+                at);
+    }
+}
