@@ -41,7 +41,8 @@ final class Absences {
      * new process in the same boot takes over what runs. It is given up when the maintenance ends.
      */
     boolean isWaitedFor(NodeRecord record) {
-        return record.life() == Life.ONLINE && !isPresent(record.node()) && known.inMaintenance();
+        boolean mayRunResources = record.life() == Life.ONLINE || record.life() == Life.UNSEEN;
+        return mayRunResources && !isPresent(record.node()) && known.inMaintenance();
     }
 
     /** Whether it said that it leaves only to begin a new life, and has not taken too long yet. */

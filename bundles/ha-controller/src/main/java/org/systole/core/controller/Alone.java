@@ -64,6 +64,10 @@ final class Alone {
         return displayed.result();
     }
 
+    boolean executes() {
+        return !running.isEmpty();
+    }
+
     void drainSelf() {
         drain = true;
     }

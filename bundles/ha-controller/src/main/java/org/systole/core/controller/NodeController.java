@@ -137,7 +137,8 @@ public final class NodeController {
     }
 
     private void leaveIfDrained() {
-        Optional<String> why = participant.mayLeave().or(alone::mayLeave);
+        Optional<String> why =
+                participant.mayLeave().filter(reason -> !alone.executes()).or(alone::mayLeave);
         if (why.isPresent() && twoNodes.handOver()) {
             leaving = true;
             known.effect(new Effect.Leave(why.get()));

@@ -397,6 +397,10 @@ final class Participant {
                 && me.certainlyOffMillis().isEmpty()) {
             return Optional.of("shut down in maintenance mode; its resources keep running");
         }
+        // Without quorum a watchdog cannot be withdrawn, and the others might wait for a reset that never comes.
+        if (draining && !known.inMajority() && known.inMaintenance() && !executes() && !promise.mayBePublished()) {
+            return Optional.of("shut down in maintenance mode without quorum; its resources keep running");
+        }
         return me.drained(known.incarnation) && !isNeeded() ? Optional.of("drained") : Optional.empty();
     }
 

@@ -11,6 +11,7 @@ final class WatchdogPromise {
     private final Knowledge known;
     private long given;
     private long takenBack;
+    private boolean everOffered;
 
     WatchdogPromise(Knowledge known) {
         this.known = known;
@@ -28,6 +29,7 @@ final class WatchdogPromise {
      * a clean member, for whose end nobody waits yet.
      */
     Knowledge.TicketHolder offering(SortedSet<String> offered, Knowledge.TicketHolder then) {
+        everOffered |= hasWatchdog(offered);
         if (promises(offered)) {
             given++;
             return then;
@@ -52,6 +54,11 @@ final class WatchdogPromise {
         return SelfFencing.isCountedOn(known.state)
                 || given > takenBack
                 || promises(known.me().agents());
+    }
+
+    /** Whether the log may say that this node has a watchdog, which SBD also relies on. */
+    boolean mayBePublished() {
+        return everOffered || hasWatchdog(known.me().agents());
     }
 
     private static boolean promises(SortedSet<String> words) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.View;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.Life;
@@ -142,5 +143,29 @@ class AbsencesTest {
         alone.lifeBegan();
         alone.decide();
         assertThat(unfenced.effects()).noneMatch(Effect.NewLife.class::isInstance);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, UNSEEN", "false, UNCLEAN"})
+    void aNodeThatHasNeverStartedIsNotLostDuringMaintenance(boolean maintenance, Life expected) {
+        members.known.state = ClusterState.empty();
+        members.apply(new Entry.Barrier(1, SELF, 100));
+        members.apply(new Entry.Seed(
+                "id",
+                Members.xml(
+                        """
+                <cib><configuration><crm_config><cluster_property_set id='o'>
+                <nvpair id='m' name='maintenance-mode' value='%s'/>
+                </cluster_property_set></crm_config></configuration></cib>"""
+                                .formatted(maintenance)),
+                NODES,
+                100));
+
+        for (int minute = 0; minute < 3; minute++) {
+            sees(List.of(NODE1, SELF));
+            members.known.nowMillis += 60_000;
+        }
+
+        assertThat(life2()).isEqualTo(expected);
     }
 }

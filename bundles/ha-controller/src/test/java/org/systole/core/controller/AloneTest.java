@@ -210,6 +210,19 @@ class AloneTest {
     }
 
     @Test
+    void theLastNodeShutsDownInMaintenanceUnlessItHasAWatchdog() throws Xml.Malformed {
+        withoutMajority("stop", true);
+        participant.drainSelf();
+        assertThat(participant.mayLeave()).isEmpty();
+
+        beginMaintenance();
+        assertThat(participant.mayLeave()).isPresent();
+
+        apply(new Entry.Agents(SELF, life(SELF), new TreeSet<>(List.of(NodeRecord.WATCHDOG + 5000)), 100));
+        assertThat(participant.mayLeave()).isEmpty();
+    }
+
+    @Test
     void nobodyResetsAMachineInMaintenance() throws Xml.Malformed {
         withoutMajority("suicide", true);
         beginMaintenance();

@@ -137,6 +137,7 @@ class MaintenanceTest {
 
         assertThat(losses(effects)).isEmpty();
         assertThat(controller.problems())
+                .filteredOn(problem -> problem.startsWith("n2"))
                 .singleElement()
                 .asString()
                 .contains("n2 is absent", "maintenance-mode -v false");

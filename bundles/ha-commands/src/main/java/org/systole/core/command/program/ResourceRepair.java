@@ -140,6 +140,7 @@ final class ResourceRepair {
         return !(action instanceof Action.Pseudo)
                 && !(action instanceof Action.ResourceAction o
                         && (o.operation() == Action.Operation.DELETE
+                                || o.operation() == Action.Operation.CANCEL
                                 || leftOut.contains(o.resource().value())));
     }
 

@@ -109,4 +109,13 @@ class ResourceRepairTest {
         elsewhere(healthy);
         assertThat(waiting.get()).isEqualTo(ExitCode.OK);
     }
+
+    /** Nodes cancel their monitors by themselves and record nothing, so those steps stay in the plan. */
+    @Test
+    void waitingEndsInMaintenanceMode() {
+        assertThat(run("crm_attribute", "-n", "maintenance-mode", "-v", "true")).isEqualTo(ExitCode.OK);
+        elsewhere(cluster.snapshot().cib());
+
+        assertThat(run("crm_resource", "--wait", "--timeout", "30")).isEqualTo(ExitCode.OK);
+    }
 }
