@@ -435,7 +435,7 @@ public final class EntryCodec {
     }
 
     /** Findings print an element's location, and a position inside an entry or a snapshot means nothing to a user. */
-    static Element withoutLocations(Element e) {
+    public static Element withoutLocations(Element e) {
         Element[] children = new Element[e.children().size()];
         for (int i = 0; i < children.length; i++) {
             children[i] = withoutLocations(e.children().get(i));

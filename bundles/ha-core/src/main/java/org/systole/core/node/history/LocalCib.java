@@ -203,7 +203,8 @@ public final class LocalCib implements AutoCloseable {
     /** Empty if the cluster may have started from this file. */
     private static Optional<String> difference(Element cib, ClusterState state) {
         CibVersion version = CibVersion.of(cib);
-        if (version.compareTo(state.version()) > 0) {
+        // A new cluster counts its status updates from zero, whatever its initial file says.
+        if (new CibVersion(version.adminEpoch(), version.epoch(), 0).compareTo(state.version()) > 0) {
             return Optional.of(" has version " + version + ", higher than the cluster's");
         }
         boolean unchanged = version.adminEpoch() == state.version().adminEpoch()

@@ -17,6 +17,7 @@ import org.systole.core.plugin.PluginCodec;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
+import org.systole.core.state.EntryCodec;
 
 /** Verbs and answers as they travel from the node an operator is on to the coordinator and back. */
 public final class VerbCodec {
@@ -289,6 +290,7 @@ public final class VerbCodec {
     private static Element parse(byte[] bytes) {
         try {
             return Optional.ofNullable(Xml.parseStored("message", new String(bytes, StandardCharsets.UTF_8)))
+                    .map(EntryCodec::withoutLocations)
                     .orElseThrow(() -> new IllegalArgumentException("empty message"));
         } catch (Xml.Malformed e) {
             throw new IllegalArgumentException("unreadable message: " + e.getMessage(), e);

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.cib.CibRequest;
+import org.systole.cib.Element;
 import org.systole.cib.change.Increment;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
@@ -56,5 +58,15 @@ class VerbCodecTest {
                 NODE, "c", Optional.of("2"), "root crm_attribute", 0, Optional.of(new Increment(-3)));
 
         assertThat(VerbCodec.verb(VerbCodec.encode(verb))).isEqualTo(verb);
+    }
+
+    @Test
+    void aPositionInTheMessageDoesNotReachTheFindings() {
+        CibRequest request =
+                new CibRequest(CibRequest.Operation.PATCH, "", Optional.of(Element.of("diff")), "", "", "");
+        Verb decoded = VerbCodec.verb(VerbCodec.encode(new Verb.ChangeConfiguration(request, "test")));
+
+        assertThat(((Verb.ChangeConfiguration) decoded).request().payload().map(Element::location))
+                .contains(Element.Location.NONE);
     }
 }
