@@ -16,6 +16,8 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.text.FileText;
+import org.systole.cib.Element;
+import org.systole.cib.Xml;
 import org.systole.core.model.Times;
 import org.systole.core.settings.HaCf.Medium;
 
@@ -72,7 +74,9 @@ public final class Configure {
         try {
             ConfigureWords asked = ConfigureWords.parse(words);
             refuseToOverwrite(asked);
-            if (asked.from().isPresent()) {
+            if (asked.from().filter(Configure::isCorosync).isPresent()) {
+                importCorosync(asked, asked.from().get());
+            } else if (asked.from().isPresent()) {
                 importFrom(asked, asked.from().get());
             } else {
                 makeNew(asked);
@@ -246,7 +250,54 @@ public final class Configure {
         }
     }
 
+    private static boolean isCorosync(Path old) {
+        return !Files.exists(old.resolve("ha.cf")) && Files.exists(old.resolve("corosync.conf"));
+    }
+
+    private void importCorosync(ConfigureWords asked, Path old) throws Stop {
+        Path file = old.resolve("corosync.conf");
+        if (asked.key().isEmpty()) {
+            throw new Stop(
+                    USAGE, file + " has no usable cluster key; add --key @FILE, with the same key on every node");
+        }
+        try {
+            Element conf = CorosyncConf.parse(file.toString(), SettingsFiles.lines(file));
+            List<String> names = CorosyncConf.nodeNames(conf);
+            CorosyncImport converted = new CorosyncImport(conf, network);
+            String media = converted.media(asked.port()) + (asked.physical() ? "physical\n" : "");
+            String text = haCf("systole configure --import " + old, media, names, converted.times());
+            HaCf.parse("the converted " + file, text.lines().toList());
+            write(asked, text, "auth 1\n1 sha1 " + key(asked.key()) + "\n");
+            converted.notes().forEach(this::note);
+            report(asked.directory(), names);
+        } catch (BadSettings e) {
+            throw new Stop(BAD_SETTINGS, e.getMessage());
+        }
+    }
+
+    private Optional<Element> importResources(Path directory, Path old, List<String> names) throws BadSettings {
+        Path file = old.resolve("haresources");
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        String haCf = String.join("\n", SettingsFiles.lines(old.resolve("ha.cf")));
+        if (haCf.matches("(?ims).*^\\h*(crm|pacemaker)\\h+(on|y|yes|true|1|respawn)\\b.*")
+                || Files.exists(directory.resolve("cib.xml"))) {
+            note(file + " was not imported, because ha.cf enables the CRM or " + directory + " has a cib.xml");
+            return Optional.empty();
+        }
+        boolean failback = !haCf.matches("(?ims).*^\\h*auto_failback\\h+(off|n|no|false|0)\\b.*");
+        HaResourcesImport resources = new HaResourcesImport(
+                names, name -> Files.exists(old.resolve("resource.d").resolve(name)));
+        Optional<Element> cib = resources.convert(file.toString(), SettingsFiles.lines(file), failback);
+        resources.notes().forEach(this::note);
+        return cib;
+    }
+
     private void importFrom(ConfigureWords asked, Path old) throws Stop {
+        if (!asked.key().isEmpty()) {
+            throw new Stop(USAGE, "--key applies only to a directory that has a corosync.conf and no ha.cf");
+        }
         try {
             HaCf haCf = HaCf.parse(old.resolve("ha.cf").toString(), SettingsFiles.lines(old.resolve("ha.cf")));
             AuthKeys.read(old.resolve("authkeys"));
@@ -255,7 +306,11 @@ public final class Configure {
             List<String> times = Stream.of(haCf.keepalive(), haCf.deadtime(), haCf.initdead())
                     .map(Times::format)
                     .toList();
-            write(asked, haCf("systole configure --import " + old, media(haCf), names, times), keys);
+            write(
+                    asked,
+                    haCf("systole configure --import " + old, media(haCf), names, times),
+                    keys,
+                    importResources(asked.directory(), old, names));
             haCf.notes().forEach(this::note);
             report(asked.directory(), names);
         } catch (BadSettings e) {
@@ -289,8 +344,12 @@ public final class Configure {
     }
 
     private void write(ConfigureWords asked, String haCf, String authKeys) throws Stop {
+        write(asked, haCf, authKeys, Optional.empty());
+    }
+
+    private void write(ConfigureWords asked, String haCf, String authKeys, Optional<Element> cib) throws Stop {
         try {
-            new NodeDirectory(asked.directory()).write(haCf, authKeys);
+            new NodeDirectory(asked.directory()).write(haCf, authKeys, cib.map(Xml::print));
         } catch (IOException e) {
             throw new Stop(
                     CANNOT_WRITE, asked.directory() + " cannot be prepared: " + why(e) + "; nothing was changed");
@@ -323,8 +382,10 @@ public final class Configure {
                     "A new cluster of two nodes uses two-node mode. It survives a failure only with power fencing or SBD.");
         }
         out.println(directory + " is ready for one of " + names.size() + " nodes: " + String.join(" ", names));
-        out.println("Next: save the configuration there as cib.xml (check it with: crm_verify -x " + directory
-                + "/cib.xml),");
+        out.println((Files.exists(directory.resolve("cib.xml"))
+                        ? "Next: review cib.xml"
+                        : "Next: if you have a configuration, save it there as cib.xml")
+                + " (check it with: crm_verify -x " + directory + "/cib.xml),");
         boolean usedByUnit = directory.toString().equals("/var/lib/systole");
         out.println("then start the node: "
                 + (usedByUnit ? "systemctl enable --now systole" : "systole node --base " + directory));

@@ -13,7 +13,7 @@ import java.util.Optional;
  * What {@code systole configure} was told.
  *
  * @param group the multicast group; empty for unicast and for an import
- * @param key the key as written: itself, {@code -} or {@code @FILE}; empty for an import
+ * @param key the key as written: itself, {@code -} or {@code @FILE}; empty for an import from Heartbeat
  * @param nodes node names in order; with unicast their addresses, else empty strings
  * @param devices the network devices, the cluster's own first; empty to find it
  * @param physical whether all nodes are machines of their own
@@ -37,7 +37,7 @@ record ConfigureWords(
             """
             systole configure DIR MCAST-ADDRESS KEY NODE...
             systole configure DIR --unicast KEY NODE=ADDRESS...
-            systole configure DIR --import OLD-DIR
+            systole configure DIR --import OLD-DIR [--key KEY]
             Prepares DIR for one node of a cluster: writes ha.cf and authkeys, and creates deploy, var and run. Run the same
             command on every node, or copy ha.cf and authkeys (mode 600).
 
@@ -46,7 +46,9 @@ record ConfigureWords(
                                 it from standard input, or @FILE to read it from a file
               NODE              the output of 'uname -n' on each node, including this one
               --unicast         use unicast instead of multicast; specify each node with its address
-              --import OLD-DIR  import Heartbeat's ha.cf and authkeys, and list the settings that are dropped
+              --import OLD-DIR  import Heartbeat's ha.cf, authkeys and haresources, or a corosync.conf, and list
+                                the settings that are dropped
+              --key KEY         the cluster key for an import of corosync.conf
               --port N          UDP port for multicast, TCP port for unicast (default: 3335)
               --interface DEV   network device (default: the one that has this node's address); with multicast, repeat the
                                 option for each additional network, which is a fallback for the first
@@ -80,6 +82,7 @@ record ConfigureWords(
         private int port = DEFAULT_PORT;
         private final List<String> devices = new ArrayList<>();
         private boolean physical;
+        private String importKey = "";
         private Optional<Path> from = Optional.empty();
 
         void options(Deque<String> words) throws Wrong {
@@ -87,6 +90,7 @@ record ConfigureWords(
                 String word = words.pop();
                 switch (word) {
                     case "--unicast" -> unicast = true;
+                    case "--key" -> importKey = value(word, words);
                     case "--force" -> force = true;
                     case "--physical" -> physical = true;
                     case "--port" -> port = port(value(word, words));
@@ -126,7 +130,10 @@ record ConfigureWords(
                             + (unicast ? "--unicast" : positional.peek()) + "' cannot be combined with it");
                 }
                 return new ConfigureWords(
-                        directory, Optional.empty(), "", Map.of(), port, devices, physical, from, force);
+                        directory, Optional.empty(), importKey, Map.of(), port, devices, physical, from, force);
+            }
+            if (!importKey.isEmpty()) {
+                throw new Wrong("--key applies only to --import");
             }
             if (unicast && devices.size() > 1) {
                 throw new Wrong(

@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -31,6 +32,11 @@ public final class NodeDirectory {
 
     /** Writes everything; the marks, empty files, before the two others. */
     public void write(String haCf, String authKeys, Path... marks) throws IOException {
+        write(haCf, authKeys, Optional.empty(), marks);
+    }
+
+    /** Also writes an initial configuration. */
+    void write(String haCf, String authKeys, Optional<String> cib, Path... marks) throws IOException {
         try {
             for (Path missing = base; missing != null && !Files.exists(missing); missing = missing.getParent()) {
                 made.addLast(missing); // innermost first; made below, outermost first
@@ -44,6 +50,9 @@ public final class NodeDirectory {
             directory(base.resolve("run"), DIRECTORY_MODE);
             directory(base.resolve("var"), STATE_MODE);
             directory(base.resolve("var/log"), STATE_MODE);
+            if (cib.isPresent()) {
+                file(base.resolve("cib.xml"), cib.get().getBytes(StandardCharsets.UTF_8), "rw-------");
+            }
             for (Path mark : marks) {
                 file(mark, new byte[0], "rw-------");
             }

@@ -310,4 +310,35 @@ class ConfigureTest {
         assertThat(configure("--help")).isZero();
         assertThat(out).contains("systole configure DIR MCAST-ADDRESS KEY NODE...");
     }
+
+    @Test
+    void importsACorosyncConfThatWasSavedOnWindows() throws IOException {
+        Files.writeString(
+                directory.resolve("corosync.conf"),
+                "\uFEFF" + CorosyncImportTest.CONF.replace("ring1", "#").replace("\n", "\r\n"));
+
+        assertThat(configure(base.toString(), "--import", directory.toString())).isEqualTo(64);
+        assertThat(err).contains("corosync.conf", "--key");
+        assertThat(configure(base.toString(), "--import", directory.toString(), "--key", "-"))
+                .as(err)
+                .isZero();
+        assertThat(base.resolve("ha.cf")).content().contains("ucast eth0 10.0.0.2", "node node2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"crm no, true", "crm respawn, false"})
+    void importsHaresourcesUnlessTheCrmWasEnabled(String directive, boolean imported) throws IOException {
+        Files.writeString(directory.resolve("ha.cf"), "bcast eth0\nnode node1 node2\n" + directive);
+        Files.setPosixFilePermissions(
+                Files.writeString(directory.resolve("authkeys"), "auth 1\n1 sha1 " + KEY),
+                PosixFilePermissions.fromString("rw-------"));
+        Files.writeString(directory.resolve("haresources"), "node1 192.0.2.30 apache2");
+
+        assertThat(configure(base.toString(), "--import", directory.toString()))
+                .as(err)
+                .isZero();
+
+        assertThat(Files.exists(base.resolve("cib.xml"))).isEqualTo(imported);
+        assertThat(err).contains("haresources");
+    }
 }
