@@ -1,13 +1,13 @@
 package org.systole.agent.pvfs2;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.systole.support.Pvfs2Setting;
 
 /**
  * The configuration of a PVFS2 file system: sections in angle brackets, one option and its value per line. Only what
@@ -26,19 +26,8 @@ record FsConfig(
 
     static FsConfig parse(String text) {
         FsConfig config = new FsConfig(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
-        String section = "";
-        String server = "";
-        for (List<String> words : lines(text)) {
-            String first = words.get(0);
-            if (first.startsWith("<")) {
-                section = first.replaceAll("[</>]", "").toLowerCase(java.util.Locale.ROOT);
-                server = "";
-            } else if (section.equals("serveroptions") && first.equals("Server") && words.size() > 1) {
-                server = words.get(1);
-            } else if (words.size() > 1) {
-                config.take(section, server, words);
-            }
-        }
+        Pvfs2Setting.parse(text.lines().toList())
+                .forEach(setting -> config.take(setting.section(), setting.server(), setting.fields()));
         return config;
     }
 
@@ -55,14 +44,6 @@ record FsConfig(
         }
     }
 
-    private static List<List<String>> lines(String text) {
-        return text.lines()
-                .map(line -> line.split("#", 2)[0].replace('"', ' ').strip())
-                .filter(line -> !line.isEmpty())
-                .map(line -> Arrays.asList(line.split("\\s+")))
-                .toList();
-    }
-
     /** The server of this alias; empty when the alias is not there or has no tcp address or no storage space. */
     Optional<ServerConfig> server(String alias) {
         return server(alias, servers.getOrDefault(alias, new TreeMap<>()));
@@ -71,9 +52,8 @@ record FsConfig(
     /** The server a file of its own describes, as up to PVFS2 2.6: found by its HostID among the aliases. */
     Optional<ServerConfig> serverOf(String serverConfigText) {
         Map<String, String> own = new TreeMap<>();
-        lines(serverConfigText).stream()
-                .filter(words -> words.size() > 1)
-                .forEach(words -> own.put(words.get(0), words.get(words.size() - 1)));
+        Pvfs2Setting.parse(serverConfigText.lines().toList())
+                .forEach(setting -> own.put(setting.name(), setting.value()));
         String hostId = own.getOrDefault("HostID", "");
         return aliases.keySet().stream()
                 .filter(alias -> urls(alias).anyMatch(hostId::equals))

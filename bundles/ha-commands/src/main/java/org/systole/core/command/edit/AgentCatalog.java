@@ -9,7 +9,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
+import org.systole.api.fencing.FencingDriver;
 import org.systole.cib.Nearest;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
@@ -95,7 +97,9 @@ public final class AgentCatalog {
         if (agent.startsWith(STONITH)) {
             String type = agent.substring(STONITH.length());
             return session.fencing().metadata(type).stream()
-                    .flatMap(metadata -> FencingParameters.problems(type, metadata, parameters).stream())
+                    .flatMap(metadata -> Stream.concat(
+                            FencingParameters.problems(type, metadata, parameters).stream(),
+                            missingAddress(metadata, parameters)))
                     .filter(problem -> affected.test(problem.parameter()))
                     .findFirst()
                     .map(problem -> ("The " + problem).replaceFirst("(?<![.?])$", "."));
@@ -115,5 +119,22 @@ public final class AgentCatalog {
                         ? Optional.empty()
                         : Optional.of(
                                 agent + " requires a value for " + String.join(", ", missing) + "; " + reference));
+    }
+
+    /** Metadata cannot mark the address as required, because it has two names and may come from the node's plug. */
+    private static Stream<FencingParameters.Problem> missingAddress(
+            FencingDriver.Metadata metadata, Map<String, String> parameters) {
+        Map<String, String> values = FencingParameters.told(metadata, parameters);
+        boolean missing = metadata.parameters().stream()
+                                .filter(parameter -> parameter.name().matches("ip|ipaddr"))
+                                .count()
+                        == 2
+                && Stream.of("ip", "ipaddr", "plug", "port")
+                        .allMatch(name -> values.getOrDefault(name, "").isBlank())
+                && !parameters.containsKey("port_as_ip")
+                && !parameters.containsKey("pcmk_host_argument");
+        return missing
+                ? Stream.of(new FencingParameters.Problem("ip", false, "device has no address", "set the parameter ip"))
+                : Stream.empty();
     }
 }

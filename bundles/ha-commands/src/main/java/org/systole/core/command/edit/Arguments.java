@@ -25,13 +25,13 @@ public final class Arguments {
     static final int MAX_OPERANDS = 1000;
 
     private final Parsed parsed;
-    private final Terminal terminal;
+    private final Optional<Terminal> terminal;
     private final Deque<String> remaining;
     private String previous = "";
     private boolean inputRead;
 
-    /** The first two operands are the object type and the subcommand. */
-    public Arguments(Parsed parsed, Terminal terminal) throws UsageError {
+    /** The first two operands are the object type and the subcommand. A line of a batch has no terminal. */
+    public Arguments(Parsed parsed, Optional<Terminal> terminal) throws UsageError {
         if (parsed.operands().size() > MAX_OPERANDS) {
             throw new UsageError("a command takes at most " + MAX_OPERANDS + " arguments; use systole apply");
         }
@@ -127,15 +127,17 @@ public final class Arguments {
             return given;
         }
         if (!given.equals("-")) {
-            terminal.remark("Warning: other users can read a command's arguments; " + name
-                    + "=- reads the value from standard input.\n");
+            terminal.ifPresent(user -> user.remark("Warning: other users can read a command's arguments; " + name
+                    + "=- reads the value from standard input.\n"));
             return given;
         }
         if (inputRead) {
             throw new UsageError("only one value can come from standard input; set " + name + " with update");
         }
         inputRead = true;
-        String secret = Texts.read(terminal, "-").replaceFirst("\\R$", "");
+        Terminal input =
+                terminal.orElseThrow(() -> new UsageError("in a batch, write the value of " + name + " itself"));
+        String secret = Texts.read(input, "-").replaceFirst("\\R$", "");
         if (secret.isEmpty()) {
             throw new UsageError("standard input has no value for " + name);
         }

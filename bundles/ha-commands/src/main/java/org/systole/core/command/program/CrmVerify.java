@@ -120,9 +120,22 @@ final class CrmVerify implements Command {
 
     private static ExitCode print(Session session, Verdict verdict) {
         if (!session.words().has("quiet")) {
-            verdict.lines().forEach(session::remark);
+            verdict.lines().forEach(line -> print(session, verdict, line));
         }
         return ExitCode.of(verdict.exitCode()).orElse(ExitCode.ERROR);
+    }
+
+    /** crmsh passes -VV -p, and shows each line of standard error as an error unless it contains "warning:". */
+    private static void print(Session session, Verdict verdict, String line) {
+        if (verdict.exitCode() != Verdict.CLEAN
+                || !verbose(session.words())
+                || !session.words().has("xml-pipe")) {
+            session.remark(line);
+        } else if (line.contains("warning [")) {
+            session.remark("warning: " + line.substring(line.indexOf("warning [") + "warning ".length()));
+        } else {
+            session.println(line);
+        }
     }
 
     /** Writes the mended text, says what was changed, and gives the verdict on the result. */

@@ -1,15 +1,13 @@
 package org.systole.core.command.program;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
-import org.systole.cib.verify.Finding;
-import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.edit.AgentCatalog;
@@ -21,8 +19,10 @@ import org.systole.core.command.edit.ObjectType;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
+import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.Option;
+import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 
 /** {@code systole resource}, {@code systole constraint} and the like. Each run submits at most one patch. */
@@ -42,12 +42,18 @@ final class ObjectCommand {
             Set.of("dry-run", "safe", "force", "reason", "timeout", "quiet", "verbose", "output-as", "output-to");
 
     private final Session session;
+    private final Parsed parsed;
     private final String name;
     private final ObjectType type;
 
     ObjectCommand(Session session) {
+        this(session, session.words());
+    }
+
+    ObjectCommand(Session session, Parsed parsed) {
         this.session = session;
-        this.name = session.words().operands().get(0);
+        this.parsed = parsed;
+        this.name = parsed.operands().get(0);
         this.type = ObjectType.all(new AgentCatalog(session)).get(name);
     }
 
@@ -71,34 +77,40 @@ final class ObjectCommand {
     }
 
     ExitCode run() throws Refusal, UsageError {
+        Element cib = session.cib();
+        Draft draft = new Draft(cib.childOrEmpty("configuration"));
+        return edit(draft, Optional.of(session.terminal()))
+                ? new DraftSubmitter(session).submit(cib, cib.replacing(draft.configuration()))
+                : ExitCode.OK;
+    }
+
+    /** Applies the subcommand to the draft. Returns false if it is a query. */
+    boolean edit(Draft draft, Optional<Terminal> terminal) throws Refusal, UsageError {
         List<String> names =
                 subcommands().stream().map(ObjectType.Subcommand::name).toList();
-        String given = session.words().operand(1, "the subcommand (" + String.join(", ", names) + ")");
+        String given = parsed.operand(1, "the subcommand (" + String.join(", ", names) + ")");
         if (!names.contains(given)) {
             throw new UsageError("unknown " + name + " subcommand '" + given + "'." + DidYouMean.hint(given, names));
         }
         ObjectType.Subcommand subcommand = subcommands().get(names.indexOf(given));
-        Element cib = session.cib();
-        Draft draft = new Draft(cib.childOrEmpty("configuration"));
+
         try {
-            for (String option : new TreeSet<>(session.words().options().keySet())) {
+            for (String option : new TreeSet<>(parsed.options().keySet())) {
                 if (!COMMON_OPTIONS.contains(option) && !subcommand.usage().contains("--" + option)) {
                     throw new UsageError("--" + option + " does not apply here");
                 }
             }
-            Arguments arguments = new Arguments(session.words(), session.terminal());
+            Arguments arguments = new Arguments(parsed, terminal);
             subcommand.action().run(draft, arguments);
             arguments.end();
         } catch (UsageError e) {
             throw new UsageError(e.getMessage() + "\nUsage: " + usage(subcommand));
         }
         if (given.equals("enable") || given.equals("disable")) {
-            warnIfUnmanaged(
-                    new ResourceTree(cib).resource(session.words().operands().get(2)));
+            warnIfUnmanaged(new ResourceTree(Element.of("cib").and(draft.configuration()))
+                    .resource(parsed.operands().get(2)));
         }
-        return queries().stream().anyMatch(query -> query.name().equals(given))
-                ? ExitCode.OK
-                : submit(cib, cib.replacing(draft.configuration()));
+        return queries().stream().noneMatch(query -> query.name().equals(given));
     }
 
     private void list(Draft draft, Arguments arguments) throws UsageError {
@@ -109,7 +121,7 @@ final class ObjectCommand {
 
     private void show(Draft draft, Arguments arguments) throws Refusal, UsageError {
         List<Element> objects =
-                session.words().operands().size() > 2 ? List.of(type.next(draft, arguments)) : type.objects(draft);
+                parsed.operands().size() > 2 ? List.of(type.next(draft, arguments)) : type.objects(draft);
         arguments.end();
         Set<String> nested = objects.stream()
                 .flatMap(object -> object.children().stream())
@@ -118,34 +130,6 @@ final class ObjectCommand {
         objects.stream()
                 .filter(object -> objects.size() == 1 || !nested.contains(object.id()))
                 .forEach(object -> session.answer(ObjectListing.details(object), ObjectListing.structured(object)));
-    }
-
-    private ExitCode submit(Element before, Element after) throws Refusal {
-        if (before.equals(after)) {
-            session.println("Nothing to do: the configuration is already up to date.");
-            return ExitCode.OK;
-        }
-        Set<String> deleted = new TreeSet<>(new ResourceTree(before).primitives());
-        new ResourceTree(after).primitives().forEach(deleted::remove);
-        if (!deleted.isEmpty() && !session.words().has("force")) {
-            requireStopped(deleted);
-        }
-        if (!session.words().has("force")) {
-            refuseNewDuplicates(before, after);
-        }
-        return session.change(CibRequest.Operation.PATCH, ConfigurationEdit.patch(before, after));
-    }
-
-    /** The verifier only warns of these, but by then the second resource is starting. */
-    private static void refuseNewDuplicates(Element before, Element after) throws Refusal {
-        for (Finding finding :
-                Verifier.added(Finding.Severity.WARNING, Verifier.verify(after), Verifier.verify(before))) {
-            if (finding.code().equals("duplicate-device") || finding.code().equals("duplicate-address")) {
-                throw new Refusal(
-                        ExitCode.UNSAFE,
-                        finding.sentence() + "; " + finding.fix() + ". Nothing was changed; --force skips this check.");
-            }
-        }
     }
 
     private void warnIfUnmanaged(Element resource) {
@@ -162,24 +146,8 @@ final class ObjectCommand {
         }
     }
 
-    private static String resourceId(ClusterReport.Instance instance) {
+    static String resourceId(ClusterReport.Instance instance) {
         return instance.id().replaceFirst(":\\d+$", "");
-    }
-
-    /** A deleted resource has lost its constraints, so it would stop while its dependents still use it. */
-    private void requireStopped(Set<String> deleted) throws Refusal {
-        for (ClusterReport.Instance instance : Reports.of(session.snapshot()).instances()) {
-            if (instance.active()
-                    && !instance.agent().startsWith("stonith")
-                    && deleted.contains(resourceId(instance))) {
-                throw new Refusal(
-                        ExitCode.UNSAFE,
-                        instance.id() + " is active on "
-                                + instance.places().get(0).node()
-                                + ", so nothing was deleted. Stop it in order with systole resource disable "
-                                + session.words().operands().get(2) + ", or add --force.");
-            }
-        }
     }
 
     /** {@code systole complete -- ARGUMENT...}, which the shell completion calls. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest.Operation;
@@ -49,6 +50,7 @@ final class PlannedMove {
             return ExitCode.OK;
         }
         Element wish = Element.of("rsc_location", "id", constraint, "rsc", id, "node", node, "score", "INFINITY");
+        warnOfMissingAgents();
         ResourceMoves.allow(session, id, node);
         ResourceMoves.put(session, wish);
         if (session.words().has("dry-run")) {
@@ -65,6 +67,16 @@ final class PlannedMove {
         session.change(Operation.DELETE, "", Optional.of(Element.of("rsc_location", "id", constraint)));
         session.println("It stays there without a constraint, so the temporary constraint was removed.");
         return ExitCode.OK;
+    }
+
+    private void warnOfMissingAgents() throws Refusal {
+        SortedSet<String> offered = session.snapshot().agents().getOrDefault(new NodeId(node), new TreeSet<>());
+        ResourceQueries.instances(session, id).stream()
+                .map(instance -> instance.agent())
+                .distinct()
+                .filter(agent -> !offered.isEmpty() && !AgentTemplate.covers(offered, agent))
+                .forEach(agent -> session.warn("Warning: " + node + " lacks the agent " + agent + ", so " + id
+                        + " cannot run there; install it first."));
     }
 
     private void waitUntilThere() throws Refusal, UsageError {

@@ -46,6 +46,8 @@ final class Systole implements Command {
         VERBS.put("config", ConfigurationHistory::run);
         VERBS.put("apply", Apply::run);
         ObjectCommand.NAMES.forEach(name -> VERBS.put(name, session -> new ObjectCommand(session).run()));
+        VERBS.put("batch", BatchCommand::run);
+        VERBS.put("pvfs2", session -> new Pvfs2Setup(session).run());
         VERBS.put("notify", NotifyTest::run);
         VERBS.put("user", UserAccounts::run);
         VERBS.put("plugin", PluginCommand::run);
@@ -63,6 +65,7 @@ final class Systole implements Command {
                         "node --base DIR             run a node in the foreground",
                         "configure DIR MCAST KEY NODE...   prepare a node's directory",
                         "join TOKEN                  join this machine to a running cluster",
+                        "migrate check | takeover | back   replace a running Pacemaker; see migrate --help",
                         "fence-device TYPE ...       operate a fence device manually; see fence-device --help",
                         "agent CLASS:PROVIDER:TYPE ACTION...   call a resource agent manually; see agent --help",
                         "status                      show cluster health and pending actions",
@@ -74,6 +77,8 @@ final class Systole implements Command {
                         "stonith create | update | delete | show | list   fence devices",
                         "alert create | update | delete | show | list   alerts and their recipients",
                         "property set | unset | show | list   cluster options",
+                        "batch [-f FILE]             apply lines of those commands as one change",
+                        "pvfs2 setup FS_CONF ALIAS=DEVICE...   create the groups of a PVFS2 file system",
                         "move RESOURCE NODE          move a resource; keeps a constraint only if one is needed",
                         "standby NODE | online NODE  put a node in standby, or bring it back online",
                         "drain NODE | --all          stop the resources of a node, or of all, and leave the cluster",
@@ -110,7 +115,9 @@ final class Systole implements Command {
                         "all",
                         "drain: all nodes (shuts down the cluster); config"
                                 + " history, history plans and audit: all entries"),
-                Option.value('f', "file", "FILE", "apply: a configuration or one section; - for stdin"),
+                Option.value(
+                        'f', "file", "FILE", "apply: a configuration or one section; batch: commands; - for stdin"),
+                Option.flag(' ', "create-storage", "pvfs2 setup: let the servers initialize empty disks"),
                 Option.flag(' ', "prune", "apply: remove objects missing from the file's sections"),
                 Option.value(
                         ' ',
@@ -149,7 +156,9 @@ final class Systole implements Command {
                     "unknown subcommand '" + verb + "'." + DidYouMean.hint(verb, List.copyOf(VERBS.keySet())));
         }
         for (Option option : ObjectCommand.OPTIONS) {
-            if (session.words().has(option.name()) && !ObjectCommand.NAMES.contains(verb)) {
+            boolean applies = ObjectCommand.NAMES.contains(verb)
+                    || (option.name().equals("force") && verb.matches("batch|pvfs2"));
+            if (session.words().has(option.name()) && !applies) {
                 throw new UsageError("--" + option.name() + " does not apply to " + verb);
             }
         }
@@ -160,8 +169,8 @@ final class Systole implements Command {
     public Optional<String> subcommandHelp(Session session) {
         return session.words().operands().stream()
                 .findFirst()
-                .filter(ObjectCommand.NAMES::contains)
-                .map(name -> new ObjectCommand(session).help());
+                .filter(name -> name.equals("pvfs2") || ObjectCommand.NAMES.contains(name))
+                .map(name -> name.equals("pvfs2") ? Pvfs2Setup.HELP : new ObjectCommand(session).help());
     }
 
     private static ExitCode why(Session session) throws Refusal, UsageError {

@@ -81,7 +81,7 @@ final class CapturedTerminal implements Terminal {
 
     @Override
     public byte[] read(String path) throws IOException {
-        if (path.equals("-") && !input.isEmpty()) {
+        if ((path.equals("-") || path.equals(PASSWORD)) && !input.isEmpty()) {
             return input.getBytes(StandardCharsets.UTF_8);
         }
         throw new IOException("Files cannot be read over " + way + "; pass the XML with --xml-text.");

@@ -1,0 +1,50 @@
+package org.systole.core.command.edit;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.systole.core.command.words.UsageError;
+
+/** Splits a line into arguments with the quoting rules of a shell. Nothing is expanded. */
+public final class CommandLines {
+    private CommandLines() {}
+
+    /** Returns no arguments for a blank line or a comment. */
+    public static List<String> split(String line) throws UsageError {
+        List<String> arguments = new ArrayList<>();
+        StringBuilder argument = new StringBuilder();
+        boolean begun = false;
+        char quote = 0;
+        for (int i = 0; i < line.length(); i++) {
+            char c = line.charAt(i);
+            if (!begun && c == '#') {
+                break;
+            }
+            if (quote == 0 && Character.isWhitespace(c)) {
+                if (begun) {
+                    arguments.add(argument.toString());
+                }
+                argument.setLength(0);
+                begun = false;
+                continue;
+            }
+            begun = true;
+            if (c == '\\' && quote != '\'') {
+                if (i + 1 == line.length()) {
+                    throw new UsageError("the line ends with a backslash; write each command on one line");
+                }
+                argument.append(quote == 0 || "\"\\$`".indexOf(line.charAt(i + 1)) >= 0 ? line.charAt(++i) : c);
+            } else if (quote == 0 ? c == '\'' || c == '"' : c == quote) {
+                quote = quote == 0 ? c : 0;
+            } else {
+                argument.append(c);
+            }
+        }
+        if (quote != 0) {
+            throw new UsageError("a quotation mark is not closed; write each command on one line");
+        }
+        if (begun) {
+            arguments.add(argument.toString());
+        }
+        return arguments;
+    }
+}

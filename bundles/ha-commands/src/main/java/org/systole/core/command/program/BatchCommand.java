@@ -1,0 +1,74 @@
+package org.systole.core.command.program;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.systole.cib.Element;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.edit.CommandLines;
+import org.systole.core.command.edit.Draft;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.session.Texts;
+import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.Syntax;
+import org.systole.core.command.words.UsageError;
+
+/** {@code systole batch}: applies the lines of a file, each an {@link ObjectCommand}, as one change. */
+final class BatchCommand {
+    private static final int MAX_LINES = 1000;
+    private static final Syntax LINE = new Syntax("systole", "", List.of(), ObjectCommand.OPTIONS, List.of());
+
+    private BatchCommand() {}
+
+    static ExitCode run(Session session) throws Refusal, UsageError {
+        if (session.words().operands().size() > 1) {
+            throw new UsageError("batch reads standard input, or the file that --file names");
+        }
+        String file = session.words().value("file").orElse("-");
+        List<String> lines = Texts.read(session.terminal(), file)
+                .lines()
+                .limit(MAX_LINES + 1)
+                .toList();
+        if (lines.size() > MAX_LINES) {
+            throw new Refusal(
+                    ExitCode.DATA, "A batch has at most " + MAX_LINES + " lines; split it, or use systole apply.");
+        }
+        Element before = session.cib();
+        return new DraftSubmitter(session)
+                .submit(before, edit(session, before, file.equals("-") ? "Line " : file + ":", lines));
+    }
+
+    /** Returns the CIB after all lines. An error begins with the prefix and the line number. */
+    static Element edit(Session session, Element cib, String prefix, List<String> lines) throws Refusal {
+        Draft draft = new Draft(cib.childOrEmpty("configuration"));
+        for (int number = 1; number <= lines.size(); number++) {
+            try {
+                List<String> arguments = CommandLines.split(lines.get(number - 1)).stream()
+                        .dropWhile("systole"::equals)
+                        .toList();
+                if (!arguments.isEmpty()) {
+                    new ObjectCommand(session, parse(arguments)).edit(draft, Optional.empty());
+                }
+            } catch (UsageError e) {
+                throw new Refusal(ExitCode.USAGE, prefix + number + ": " + e.getMessage());
+            } catch (Refusal e) {
+                throw new Refusal(e.code(), prefix + number + ": " + e.getMessage());
+            }
+        }
+        return cib.replacing(draft.configuration());
+    }
+
+    private static Parsed parse(List<String> arguments) throws UsageError {
+        if (!ObjectCommand.NAMES.contains(arguments.get(0))) {
+            throw new UsageError("a line must begin with one of: " + String.join(", ", ObjectCommand.NAMES));
+        }
+        Parsed parsed = LINE.parse(arguments);
+        for (String given : new TreeSet<>(parsed.options().keySet())) {
+            if (ObjectCommand.OPTIONS.stream().noneMatch(option -> option.name().equals(given))) {
+                throw new UsageError("--" + given + " applies to the whole batch; move it to the command line");
+            }
+        }
+        return parsed;
+    }
+}

@@ -1,0 +1,149 @@
+package org.systole.core.command.program;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.systole.api.model.NodeId;
+import org.systole.cib.CibRequest;
+import org.systole.cib.Element;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Primitive;
+import org.systole.cib.view.Resource;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.session.Texts;
+import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
+import org.systole.core.state.NodeRecord;
+
+/** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
+record Pvfs2Setup(Session session) {
+    static final String HELP =
+            """
+            Usage:
+              systole pvfs2 setup FS_CONF ALIAS=DEVICE[,MOUNT-POINT]... [--create-storage] [--force] [--dry-run]
+
+            Creates a group of an address, a disk and a server for each alias of FS_CONF that has none yet, and shows the plan.
+            FS_CONF is the file's absolute path on all nodes. --create-storage lets the servers initialize empty disks.
+            --force accepts settings that are unsafe for failover.
+            """;
+
+    private static final int MAX_SERVERS = 200;
+
+    ExitCode run() throws Refusal, UsageError {
+        List<String> operands = session.words().operands();
+        if (operands.size() < 3
+                || !operands.get(1).equals("setup")
+                || !operands.get(2).startsWith("/")) {
+            throw new UsageError(
+                    "specify 'setup' and the absolute path of the file system's configuration\n" + HELP.strip());
+        }
+        String file = operands.get(2);
+        Element before = session.cib();
+        Pvfs2Layout layout = new Pvfs2Layout(
+                file, Texts.read(session.terminal(), file).lines().toList(), nodes(before), Pvfs2Setup::resolve);
+        if (layout.aliases().isEmpty() || layout.aliases().size() > MAX_SERVERS) {
+            throw new Refusal(
+                    ExitCode.DATA,
+                    file + " must have 1 to " + MAX_SERVERS + " Alias lines; is it the file system's configuration?");
+        }
+        List<String> commands = commands(layout, disks(layout, operands.subList(3, operands.size())), file);
+        Element after = BatchCommand.edit(session, before, "Generated command ", commands);
+        List<String> problems = new ArrayList<>(layout.unsafeSettings());
+        RetryBudget.findings(after, session.terminal()).stream()
+                .filter(finding -> finding.sentence().contains(file + " "))
+                .forEach(finding -> problems.add(finding.sentence() + "; " + finding.fix()));
+        if (!problems.isEmpty() && !session.words().has("force")) {
+            throw new Refusal(
+                    ExitCode.CONFIGURATION,
+                    String.join("\n", problems) + "\nNothing was changed; --force skips these checks.");
+        }
+        problems.forEach(session::warn);
+        commands.forEach(command -> session.println("systole " + command));
+        if (!commands.isEmpty() && !session.words().has("dry-run")) {
+            CibRequest request = new CibRequest(
+                    CibRequest.Operation.PATCH,
+                    "",
+                    Optional.of(ConfigurationEdit.patch(before, after)),
+                    session.terminal().user(),
+                    session.program(),
+                    "");
+            session.forecast()
+                    .of(session.snapshot(), new Verb.ChangeConfiguration(request, session.origin()))
+                    .lines()
+                    .filter(line -> !line.startsWith("Dry run"))
+                    .forEach(session::println);
+        }
+        return new DraftSubmitter(session).submit(before, after);
+    }
+
+    private List<String> commands(Pvfs2Layout layout, Map<String, String> disks, String file)
+            throws Refusal, UsageError {
+        Set<String> configured = Configuration.of(session.cib()).resources().stream()
+                .flatMap(Resource::primitives)
+                .map(Primitive::parameters)
+                .filter(parameters -> file.equals(parameters.get("fsconfig")))
+                .map(parameters -> parameters.getOrDefault("alias", ""))
+                .collect(Collectors.toSet());
+        List<String> commands = new ArrayList<>();
+        for (String alias : layout.aliases()) {
+            if (configured.contains(alias)) {
+                session.println("The server " + alias + " is already configured, and is left unchanged.");
+            } else if (disks.containsKey(alias)) {
+                commands.addAll(
+                        layout.commands(alias, disks.get(alias), session.words().has("create-storage")));
+            } else {
+                throw new UsageError("the server " + alias + " has no disk; add ALIAS=DEVICE for each of: "
+                        + String.join(" ", layout.aliases()));
+            }
+        }
+        return commands;
+    }
+
+    private static Map<String, String> disks(Pvfs2Layout layout, List<String> assignments) throws UsageError {
+        Map<String, String> disks = new TreeMap<>();
+        for (String assignment : assignments) {
+            String[] parts = assignment.split("=", 2);
+            if (!layout.aliases().contains(parts[0])) {
+                throw new UsageError(
+                        "the file has no alias '" + parts[0] + "'." + DidYouMean.hint(parts[0], layout.aliases()));
+            }
+            if (parts.length < 2 || !parts[1].matches("\\P{Cntrl}+") || disks.put(parts[0], parts[1]) != null) {
+                throw new UsageError("specify exactly one device for the server, as " + parts[0] + "=DEVICE");
+            }
+        }
+        return disks;
+    }
+
+    private List<String> nodes(Element cib) throws Refusal {
+        var offered = session.snapshot().agents();
+        List<String> nodes = cib.childOrEmpty("configuration")
+                .childOrEmpty("nodes")
+                .children("node")
+                .map(node -> node.attribute("uname", node.id()))
+                .filter(node ->
+                        !offered.getOrDefault(new NodeId(node), new TreeSet<>()).contains(NodeRecord.WITNESS))
+                .toList();
+        if (nodes.isEmpty()) {
+            throw new Refusal(ExitCode.CONFIGURATION, "The cluster has no nodes yet; start it first.");
+        }
+        return nodes;
+    }
+
+    private static Optional<String> resolve(String host) {
+        try {
+            return Optional.of(InetAddress.getAllByName(host)[0].getHostAddress());
+        } catch (UnknownHostException e) {
+            return Optional.empty();
+        }
+    }
+}
