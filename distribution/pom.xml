@@ -214,6 +214,7 @@
                   <name>(java-headless &gt;= 1:17 or java-17-openjdk-headless or java-21-openjdk-headless or java-25-openjdk-headless)</name>
                 </require>
                 <require>/usr/bin/perl</require>
+                <require><name>(procps-ng or procps)</name></require>
                 <require><name>(iproute or iproute2)</name></require>
                 <require>iputils</require>
                 <require>util-linux</require>

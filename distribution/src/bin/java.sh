@@ -4,6 +4,7 @@
 #   systole agent ...       calls one resource agent by hand, without a cluster
 #   systole configure ...   prepares a node's directory
 #   systole join ...        makes this machine a node of a running cluster
+#   systole migrate ...     switches a running cluster between Pacemaker and Systole
 #   systole archive         once after unpacking: lets nodes on this machine start with less work
 #   systole clients         lets programs written for Pacemaker work with this node
 #   systole fence-device ...   drives one fencing device by hand
@@ -191,7 +192,7 @@ if [ "$name" = systole ]; then
             $SYSTOLE_JAVA_OPTS -cp "$platform" \
             org.systole.launcher.Main "$home" "$@"
         ;;
-    agent)
+    agent | migrate)
         # shellcheck disable=SC2086
         SYSTOLE_HOME=$home SYSTOLE_LOG=${SYSTOLE_LOG:-WARN} exec "$java" $common -Djava.awt.headless=true \
             -cp "$client:$platform" org.systole.cli.Main systole "$@"

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.systole.api.linux.KernelFile;
 import org.systole.cli.agent.AgentCommand;
 import org.systole.cli.device.DeployedTools;
+import org.systole.cli.migrate.MigrateCommand;
 import org.systole.cli.shadow.CrmShadow;
 import org.systole.cli.shadow.Shadows;
 import org.systole.core.command.ClusterAccess;
@@ -80,6 +81,13 @@ public final class Main {
         }
         if (line.size() > 1 && line.get(0).equals("systole") && line.get(1).equals("agent")) {
             return agent(line.subList(2, line.size()), given);
+        }
+        if (line.size() > 1 && line.get(0).equals("systole") && line.get(1).equals("migrate")) {
+            Path home = Path.of(environment.getOrDefault("SYSTOLE_HOME", "/opt/systole"));
+            Path base = Path.of(given.orElseGet(() -> environment.getOrDefault("SYSTOLE_BASE", DEFAULT_BASE)));
+            return new MigrateCommand(home, base, hostName(), terminal)
+                    .run(line.subList(2, line.size()))
+                    .number();
         }
         if (!line.isEmpty() && line.get(0).equals("crm_shadow")) {
             ClusterItself cluster = new ClusterItself(environment, given);

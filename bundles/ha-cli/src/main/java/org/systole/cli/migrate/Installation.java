@@ -1,0 +1,48 @@
+package org.systole.cli.migrate;
+
+import static org.systole.cli.migrate.NodeShell.quote;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.systole.api.text.FileText;
+import org.systole.cib.Element;
+import org.systole.core.settings.BadSettings;
+import org.systole.core.settings.CorosyncConf;
+
+/** The nodes of a migration. Systole has the same directories on all of them. */
+record Installation(NodeShell shell, Path home, Path base, List<String> nodes, Map<String, String> quorumOptions) {
+    static Installation read(NodeShell shell, Path home, Path base) {
+        String file = "/etc/corosync/corosync.conf";
+        byte[] text = shell.require(shell.self(), "cat " + original(file)).getBytes(StandardCharsets.UTF_8);
+        try {
+            Element conf = CorosyncConf.parse(file, FileText.lines(text));
+            List<String> nodes = CorosyncConf.nodeNames(conf);
+            if (!nodes.contains(shell.self())) {
+                throw new MigrationException(
+                        file + " does not list " + shell.self() + "; node names must be the output of 'uname -n'");
+            }
+            return new Installation(shell, home, base, nodes, CorosyncConf.clusterOptions(conf));
+        } catch (BadSettings e) {
+            throw new MigrationException(e.getMessage(), e);
+        }
+    }
+
+    /** The shell text for a file of Pacemaker or Corosync that {@code systole clients} may have renamed. */
+    static String original(String path) {
+        return "$(ls %1$s.pacemaker 2>/dev/null || echo %1$s)".formatted(path);
+    }
+
+    String systoleTool(String name) {
+        return "SYSTOLE_BASE=" + quote(base) + " " + quote(home.resolve("bin").resolve(name));
+    }
+
+    void onAllNodes(String script) {
+        onAllNodes(script, "");
+    }
+
+    void onAllNodes(String script, String input) {
+        nodes.forEach(node -> shell.require(node, script, input));
+    }
+}

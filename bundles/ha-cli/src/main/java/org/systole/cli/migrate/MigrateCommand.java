@@ -1,0 +1,134 @@
+package org.systole.cli.migrate;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Terminal;
+
+/** The arguments and exit codes of {@code systole migrate}. */
+public final class MigrateCommand {
+    private static final String HELP =
+            """
+            systole migrate: switch between Pacemaker and Systole without stopping a service
+
+            Usage, as root on one node:
+              systole migrate check      report what a takeover would change; changes nothing
+              systole migrate takeover   replace Pacemaker and Corosync with Systole on all nodes
+              systole migrate back       return to Pacemaker, with the current configuration
+
+            After an interruption, repeat the command on the same node, or run the opposite one.
+
+            Options:
+              --ssh COMMAND       how root logs in to the other nodes (default: ssh -o BatchMode=yes)
+              --timeout SECONDS   the limit for each wait (default: 180)
+              --force             continue although services would be moved, restarted or stopped
+
+            Exit codes: 0 success; 1 not possible, or not finished; 64 invalid arguments
+            """;
+
+    private final Path home;
+    private final Path base;
+    private final String self;
+    private final Terminal terminal;
+    private String subcommand = "";
+    private String ssh = "ssh -o BatchMode=yes";
+    private Duration timeout = Duration.ofMinutes(3);
+    private boolean force;
+
+    public MigrateCommand(Path home, Path base, String self, Terminal terminal) {
+        this.home = home;
+        this.base = base.toAbsolutePath();
+        this.self = self;
+        this.terminal = terminal;
+    }
+
+    /** Runs the command with the arguments that follow {@code migrate}. */
+    public ExitCode run(List<String> arguments) {
+        if (arguments.contains("--help") || arguments.contains("-h")) {
+            terminal.out(HELP);
+            return ExitCode.OK;
+        }
+        Optional<String> invalid = parse(new ArrayDeque<>(arguments));
+        if (invalid.isPresent()) {
+            terminal.err("systole migrate: " + invalid.get() + "; see: systole migrate --help\n");
+            return ExitCode.USAGE;
+        }
+        try {
+            execute();
+            return ExitCode.OK;
+        } catch (MigrationException | IOException e) {
+            terminal.err("systole migrate: " + (e instanceof IOException ? e.toString() : e.getMessage()) + "\n");
+            if (Files.exists(base.resolve(JournalStore.FILE_NAME))) {
+                terminal.err(
+                        "The migration is unfinished, so the services may be unprotected. Finish it on this node with"
+                                + " 'systole migrate takeover' or 'systole migrate back'.\n");
+            }
+            return ExitCode.ERROR;
+        }
+    }
+
+    private Optional<String> parse(Deque<String> arguments) {
+        while (!arguments.isEmpty()) {
+            String argument = arguments.pop();
+            if (argument.matches("--(ssh|timeout)=.*")) {
+                arguments.push(argument.substring(argument.indexOf('=') + 1));
+                argument = argument.substring(0, argument.indexOf('='));
+            }
+            String next = Objects.requireNonNullElse(arguments.peek(), "");
+            if (argument.equals("--force")) {
+                force = true;
+            } else if (argument.equals("--ssh") && !next.isBlank()) {
+                ssh = arguments.pop();
+            } else if (argument.equals("--timeout") && next.matches("[1-9][0-9]{0,4}")) {
+                timeout = Duration.ofSeconds(Long.parseLong(arguments.pop()));
+            } else if (argument.matches("check|takeover|back") && subcommand.isEmpty()) {
+                subcommand = argument;
+            } else {
+                return Optional.of("'" + argument + "' is not expected, or lacks a valid value");
+            }
+        }
+        return subcommand.isEmpty() ? Optional.of("specify check, takeover or back") : Optional.empty();
+    }
+
+    private void execute() throws IOException {
+        NodeShell shell = new NodeShell(self, ssh, timeout);
+        requireRoot(shell, self);
+        Installation installation = Installation.read(shell, home, base);
+        PacemakerManager pacemaker = new PacemakerManager(installation);
+        SystoleManager systole = new SystoleManager(installation);
+        MigrationCheck check = new MigrationCheck(pacemaker, systole);
+        Consumer<String> out = line -> terminal.out(line + "\n");
+        if (subcommand.equals("check")) {
+            check.toSystole().report(out, false);
+            out.accept("Systole would not move or restart any service. Continue with: systole migrate takeover");
+            return;
+        }
+        installation.nodes().forEach(node -> requireRoot(shell, node));
+        try (JournalStore store = new JournalStore(installation)) {
+            if (subcommand.equals("takeover")) {
+                new Migration(pacemaker, systole, store, out)
+                        .run(() -> check.toSystole().report(out, force), force);
+            } else {
+                new Migration(systole, pacemaker, store, out)
+                        .run(() -> check.toPacemaker().report(out, force), force);
+            }
+        }
+    }
+
+    /** A name that leads to another machine would leave the old manager running on the real node. */
+    private static void requireRoot(NodeShell shell, String node) {
+        String login = shell.require(node, "echo \"$(id -un)@$(uname -n)\"").strip();
+        if (!login.equals("root@" + node)) {
+            throw new MigrationException(
+                    "commands must run as root@" + node + " and print nothing else, but the login gave: " + login);
+        }
+    }
+}
