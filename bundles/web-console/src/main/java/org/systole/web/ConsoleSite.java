@@ -42,6 +42,7 @@ final class ConsoleSite implements WebServer.Site {
     private final ConsoleSettings settings;
     private final Screens screens;
     private final Path reports;
+    private final Path logFile;
 
     ConsoleSite(
             Console console,
@@ -52,6 +53,7 @@ final class ConsoleSite implements WebServer.Site {
             ConsoleSettings settings,
             Path base) {
         this.reports = base.resolve("var/reports");
+        this.logFile = base.resolve("var/log/systole.log");
         this.console = console;
         this.insight = insight;
         this.live = live;
@@ -127,6 +129,7 @@ final class ConsoleSite implements WebServer.Site {
         return switch (path) {
             case "/api/resource" -> Response.json(OK, Stories.of(insight.story(request.query("id"))));
             case "/api/report" -> report(Screens.archive(request.query("name")));
+            case "/api/log" -> Response.json(OK, Json.HTML_SAFE.write(LogTail.of(logFile)));
             case "/api/events" -> Response.json(OK, Stories.of(events.since(since(request))));
             case "/api/events.csv" -> Response.of(
                             OK,

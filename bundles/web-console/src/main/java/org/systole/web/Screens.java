@@ -5,14 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.systole.core.console.Accounts.Account;
+import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.Console.Reply;
 import org.systole.core.console.Insight;
 import org.systole.core.console.Order;
 import org.systole.core.model.Role;
 import org.systole.management.event.EventLog;
 import org.systole.support.Json;
+import org.systole.support.SecretNames;
 import org.systole.web.show.Configurations;
 import org.systole.web.show.Failover;
 import org.systole.web.show.PluginsJson;
@@ -35,11 +38,12 @@ final class Screens {
             "standby", "--node-standby");
 
     /** The whole configuration, with the secrets in it, and the logs of all nodes. */
-    private static final Set<String> WITH_SECRETS = Set.of("/api/configuration", "/api/review", "/api/report");
+    private static final Set<String> WITH_SECRETS =
+            Set.of("/api/configuration", "/api/review", "/api/report", "/api/log");
 
     static final String CLOSED =
-            "Only administrators can create reports and edit the configuration in the console. Other users can run"
-                    + " 'cibadmin --query' to see the part that they may read.";
+            "Only administrators can create reports, read the node's log and edit the configuration in the console."
+                    + " Other users can run 'cibadmin --query' to see the part that they may read.";
 
     private final Insight insight;
     private final EventLog events;
@@ -67,12 +71,25 @@ final class Screens {
             case "/api/fencing" -> Optional.of(Configurations.of(
                     insight.fencing(), insight.overview().view().fencing()));
             case "/api/plugins" -> Optional.of(PluginsJson.of(insight.plugins()));
+            case "/api/failovers" -> Optional.of(Json.HTML_SAFE.write(
+                    Failover.recent(events.since(0), insight.overview().view()).stream()
+                            .map(failover -> new Json.Raw(failover.json()))
+                            .toList()));
+            case "/api/nodes" -> Optional.of(Json.HTML_SAFE.write(insight.overview().view().nodes().stream()
+                    .map(Screens::node)
+                    .toList()));
             case "/api/failover" -> Optional.of(
                     Failover.last(events.since(0), insight.overview().view())
                             .map(Failover::json)
                             .orElse("{}"));
             default -> Optional.empty();
         };
+    }
+
+    private static Map<String, Object> node(NodeView node) {
+        Map<String, String> attributes = new TreeMap<>(node.attributes());
+        attributes.replaceAll((name, value) -> SecretNames.matches(name) ? "***" : value);
+        return Json.object("name", node.name(), "resources", node.resources(), "attributes", attributes);
     }
 
     /** What needs a form; empty if there is nothing at this path. */
@@ -90,7 +107,7 @@ final class Screens {
                 List<String> words = List.of("systole", "config", "diff", version(form));
                 yield Optional.of(answer(Order.line(words), runner.run(words, "")));
             }
-            default -> Optional.empty();
+            default -> new AdministrationRoutes(runner).answer(path, form);
         };
     }
 
@@ -129,7 +146,7 @@ final class Screens {
     }
 
     /** Does it, or says what it would lead to; services stop only if the form says so. */
-    private static String carry(List<String> command, String input, Map<String, String> form, Runner runner) {
+    static String carry(List<String> command, String input, Map<String, String> form, Runner runner) {
         List<String> words = new ArrayList<>(command);
         String reason = form.getOrDefault("reason", "").strip();
         if (!reason.isEmpty()) {

@@ -18,7 +18,8 @@ public record Order(Kind kind, String object, String verb, String node) {
     public enum Kind {
         CLUSTER("maintain", "resume", "drill"),
         NODE("standby", "online", "drain", "fence", "reboot", "confirmDown", "maintain", "resume"),
-        RESOURCE("start", "stop", "move", "clear", "cleanup", "manage", "unmanage", "ban", "refresh", "fail");
+        RESOURCE(
+                "start", "stop", "move", "clear", "cleanup", "manage", "unmanage", "ban", "refresh", "fail", "restart");
 
         private final List<String> verbs;
 

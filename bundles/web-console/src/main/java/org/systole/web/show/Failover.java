@@ -24,6 +24,7 @@ public record Failover(String node, long noticed, List<Phase> phases, Map<String
     /** What starts so much later than everything before it has nothing to do with the loss. */
     private static final long GAP_MILLIS = 120_000;
 
+    private static final int RECENT = 10;
     private static final String PREFIX = "org.systole.";
 
     public Failover {
@@ -41,6 +42,33 @@ public record Failover(String node, long noticed, List<Phase> phases, Map<String
             }
         }
         return Optional.empty();
+    }
+
+    /** The last ten, newest first. */
+    public static List<Failover> recent(List<Event> events, ClusterView view) {
+        List<Failover> found = new ArrayList<>();
+        for (int i = events.size() - 1; i >= 0 && found.size() < RECENT; i--) {
+            if (is(events.get(i), "node.lost")) {
+                found.add(untilNextLoss(events.subList(i, events.size()), view));
+            }
+        }
+        return found;
+    }
+
+    /** A later loss ends a failover, unless another node is lost while it is still in progress. */
+    private static Failover untilNextLoss(List<Event> events, ClusterView view) {
+        for (int end = 1; end < events.size(); end++) {
+            if (is(events.get(end), "node.lost")) {
+                Failover failover = of(events.get(0), belonging(events.subList(0, end)), view);
+                boolean complete = !failover.services.containsValue(0L)
+                        && failover.phases.stream()
+                                .anyMatch(phase -> phase.name().matches("fenced|started"));
+                if (complete || events.get(end).object().equals(failover.node)) {
+                    return failover;
+                }
+            }
+        }
+        return of(events.get(0), belonging(events), view);
     }
 
     private static boolean is(Event event, String type) {

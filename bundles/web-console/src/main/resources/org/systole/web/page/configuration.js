@@ -7,6 +7,7 @@ import { read } from "./read.js";
 import { ago, clock, plural } from "./words.js";
 
 export const title = "Configuration";
+export const role = "administrator";
 
 const PAUSE = 700; // milliseconds without a key before the text is checked
 const FINDINGS = 30;

@@ -1,8 +1,10 @@
 // One service or node in full: what can be done with it, and what is known of it.
 
 import { byId, command, el, fill, line, long, quoted, table } from "./dom.js";
+import { load } from "./forms.js";
 import { part, resource, whoAmI } from "./live.js";
 import { button, logIn, show } from "./orders.js";
+import { parameterSection } from "./parameters.js";
 import { read } from "./read.js";
 import { ago, clock, plural, span, state } from "./words.js";
 
@@ -11,6 +13,8 @@ const wish = (kind, object, verb, node = "") => ({ kind, object, verb, node });
 function orders(service) {
   const verbs = [service.disabled ? "start" : "stop", "cleanup", service.managed ? "unmanage" : "manage"];
   const here = Object.keys(service.places);
+  if (here.length) verbs.splice(1, 0, "restart");
+  if (!service.parent) verbs.push("clear");
   const others = (part("nodes") ?? []).filter((n) => n.online && !here.includes(n.name));
   const to = el("select", { "aria-label": "Move to" }, others.map((n) => el("option", {}, n.name)));
   const move = el("span", { class: "together" }, to);
@@ -18,6 +22,7 @@ function orders(service) {
   const place = () => move.replaceChildren(button(wish("RESOURCE", service.id, "move", to.value)), to);
   if (others.length) place();
   return el("div", { class: "buttons left" }, verbs.map((v) => button(wish("RESOURCE", service.id, v))),
+    here.length === 1 && !service.parent ? button(wish("RESOURCE", service.id, "ban", here[0])) : "",
     service.kind !== "clone" && !service.parent && others.length ? move : "");
 }
 
@@ -26,7 +31,8 @@ function story(told) {
     el("td", {}, el("time", { title: clock(o.at) }, o.at ? `${ago(o.at)} ago` : "")),
     el("td", {}, `${o.task} of ${o.resource}`, o.every ? ` every ${span(o.every / 1000)}` : ""),
     el("td", {}, o.node), el("td", {}, o.outcome, ` in ${(o.took / 1000).toFixed(1)} s`, o.reason ? el("br") : "", o.reason ? long(o.reason) : "")));
-  const causes = told.causes.map((c) => line(c.node || "all nodes", c.score, c.sentence));
+  const distinct = new Map(told.causes.map((c) => [`${c.node} ${c.score} ${c.sentence}`, c]));
+  const causes = [...distinct.values()].map((c) => line(c.node || "all nodes", c.score, c.sentence));
   const ties = told.constraints.map((c) => el("li", {}, el("strong", {}, c.id), ` (${c.kind}${c.leftover ? ", left by a move" : ""})`, el("pre", {}, c.says)));
   return [
     el("h3", {}, "Placement scores"), causes.length ? table(["Node", "Score", "Reason"], causes) : el("p", { class: "quiet" }, "No scores apply to any node."),
@@ -53,11 +59,25 @@ export async function service(id) {
       el("button", { type: "button", class: "link", onclick: () => logIn(() => service(id)) }, "Log in")), command(`systole why ${quoted(id)}`));
     return;
   }
+  const parameters = el("div", {});
+  more.before(parameters);
+  load(parameters, () => parameterSection(known));
   try {
     more.replaceChildren(...story(await read(`api/resource?id=${encodeURIComponent(id)}`)));
   } catch (refusal) {
     more.replaceChildren(el("p", { class: "problem" }, refusal.message));
   }
+}
+
+function nodeDetails(node) {
+  const content = el("div", {});
+  show(node.name, el("p", {}, `State: ${node.state}`), content);
+  load(content, async () => {
+    const { resources, attributes } = (await read("api/nodes")).find(({ name }) => name === node.name);
+    const rows = Object.entries(attributes).map(([name, value]) => line(name, long(value)));
+    return [el("h3", {}, "Resources"), el("p", {}, resources.join(", ") || "None."),
+      el("h3", {}, "Attributes"), rows.length ? table(["Name", "Value"], rows) : el("p", {}, "None.")];
+  });
 }
 
 /** The nodes, each with what can be done with it. */
@@ -69,7 +89,8 @@ export function drawNodes() {
       : !node.online ? ["fence"]
         : [node.standby ? "online" : "standby", node.maintenance ? "resume" : "maintain", "fence"];
     return el("li", {},
-      el("div", { class: "who" }, el("strong", {}, node.name), el("span", { class: `chip ${look}` }, node.state)),
+      el("div", { class: "who" }, el("button", { type: "button", class: "link", "data-key": `details ${node.name}`, onclick: () => nodeDetails(node) }, el("strong", {}, node.name)),
+        el("span", { class: `chip ${look}` }, node.state)),
       el("p", { class: "quiet" }, `${node.running} running`, cluster?.coordinator === node.name ? ", coordinator" : "", cluster?.node === node.name ? ", serves this page" : ""),
       el("div", { class: "buttons left" }, verbs.map((verb) => button(wish("NODE", node.name, verb)))));
   }));

@@ -1,10 +1,10 @@
-// The last failover as a timeline: what happened to the node, and when each service was back.
+// The last failovers as timelines: what happened to the node, and when each service was back.
 
 import { el } from "./dom.js";
 import { read } from "./read.js";
 import { clock } from "./words.js";
 
-export const title = "Last failover";
+export const title = "Failovers";
 
 const NAMES = { noticed: "stopped responding", decided: "the cluster planned the recovery", fenced: "was confirmed down", started: "all its services were recovered" };
 let box;
@@ -39,9 +39,12 @@ export function open(content) {
 async function draw() {
   const here = box;
   try {
-    const told = await read("api/failover");
-    here.replaceChildren(...(told.node
-      ? [el("p", {}, `${told.node} was lost on ${clock(told.noticed / 1000)}.`), ...timeline(told, true)]
+    const [last, ...earlier] = await read("api/failovers");
+    const heading = (failover) => `${failover.node} was lost on ${clock(failover.noticed / 1000)}.`;
+    const unfolded = [...here.querySelectorAll("details[open] summary")].map((summary) => summary.textContent);
+    const folded = (failover) => el("details", { open: unfolded.includes(heading(failover)) }, el("summary", {}, heading(failover)), timeline(failover, true));
+    here.replaceChildren(...(last
+      ? [el("p", {}, heading(last)), ...timeline(last, true), earlier.length ? el("h2", {}, "Earlier failovers") : "", ...earlier.map(folded)]
       : [el("p", {}, "This node has seen no failover since it started.")]));
   } catch (refusal) {
     here.replaceChildren(el("p", { class: "problem" }, refusal.message));

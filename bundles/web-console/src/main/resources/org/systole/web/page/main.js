@@ -6,6 +6,7 @@ import { drawEvents } from "./events.js";
 import { cameFrom, connect, part, told, watch, whoAmI } from "./live.js";
 import * as matrix from "./matrix.js";
 import { button, logIn, logOut, report, testMessage } from "./orders.js";
+import { updateRestrictions } from "./roles.js";
 import * as screens from "./screens.js";
 import { ago, plural } from "./words.js";
 
@@ -86,12 +87,13 @@ function changed(names) {
 }
 
 function who() {
-  const { node, token } = whoAmI();
+  const { node, token, user, role } = whoAmI();
+  updateRestrictions();
   const login = byId("login");
   login.hidden = false;
   login.textContent = token ? "Log out" : "Log in";
   const from = cameFrom();
-  byId("seen").textContent = `Connected to ${node}${from && from !== node ? `; ${from} stopped responding` : ""}`;
+  byId("seen").textContent = `${token ? `${user} (${role}) · ` : ""}Connected to ${node}${from && from !== node ? `; ${from} stopped responding` : ""}`;
 }
 
 byId("login").addEventListener("click", () => (whoAmI().token ? logOut() : logIn()));

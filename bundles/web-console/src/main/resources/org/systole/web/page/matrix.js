@@ -101,6 +101,6 @@ export function draw() {
   const more = found.length > shown.length
     && el("button", { type: "button", onclick: () => { all = true; draw(); } }, `Show all ${plural(found.length, "service")}`);
   const none = found.length === 0
-    && el("p", { class: "quiet" }, ids.length ? "No matching services." : "No services are configured.");
+    && el("p", { class: "quiet" }, ids.length ? "No matching services." : ["No services are configured. ", el("a", { href: "#create" }, "Create one")]);
   fill(byId("matrix"), found.length ? el("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": "Services by node" }, table) : "", more || "", none || "");
 }

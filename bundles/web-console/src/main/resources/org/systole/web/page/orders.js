@@ -2,11 +2,13 @@
 
 import { byId, command, el } from "./dom.js";
 import { connect, whoAmI } from "./live.js";
+import { restrict } from "./roles.js";
 
 const LABELS = {
   start: "Start", stop: "Stop", move: "Move", clear: "Clear move or ban", cleanup: "Clean up", manage: "Manage",
   unmanage: "Unmanage", standby: "Standby", online: "Bring online", drain: "Drain", fence: "Fence", reboot: "Fence and reboot",
   confirmDown: "Confirm node is down", maintain: "Start maintenance", resume: "End maintenance", drill: "Check all devices",
+  restart: "Restart", ban: "Ban",
 };
 const GRAVE = new Set(["fence", "reboot", "confirmDown"]);
 
@@ -71,9 +73,9 @@ const UNSAFE = 107; // the exit code of a command that would stop services, and 
 
 /**
  * Shows a command and what it would do, and does it when asked to; "done" follows when it was done, "failed" says what it
- * means when it was not.
+ * means when it was not. "shown" replaces the command that the node reports.
  */
-export async function propose(title, path, values, { grave = false, done = () => {}, failed = "The command failed; see the reason above." } = {}) {
+export async function propose(title, path, values, { shown, grave = false, done = () => {}, failed = "The command failed; see the reason above." } = {}) {
   const plan = el("pre", { tabindex: "0", "aria-label": "Preview" }, "Computing the plan…");
   const status = el("p", { role: "status" });
   const go = el("button", { type: "button", class: grave ? "main grave" : "main", disabled: true }, "Execute");
@@ -82,7 +84,7 @@ export async function propose(title, path, values, { grave = false, done = () =>
   show(title, line, plan, status, el("div", { class: "buttons" }, cancel, go));
   const ask = async (run) => {
     const said = await post(path, { ...values, run });
-    line.replaceChildren(command(said.command));
+    line.replaceChildren(command(shown ?? said.command));
     plan.textContent = said.text;
     return said.exit;
   };
@@ -118,7 +120,7 @@ export async function propose(title, path, values, { grave = false, done = () =>
 
 /** Shows what the order would do, and does it when asked to. */
 export function order(wish, more = {}) {
-  const title = `${label(wish.verb)}${wish.object ? `: ${wish.object}` : ""}${wish.node ? ` to ${wish.node}` : ""}`;
+  const title = `${label(wish.verb)}${wish.object ? `: ${wish.object}` : ""}${wish.node ? ` ${wish.verb === "ban" ? "from" : "to"} ${wish.node}` : ""}`;
   const values = { kind: wish.kind, object: wish.object ?? "", verb: wish.verb, node: wish.node ?? "" };
   return propose(title, "api/order", values, { grave: GRAVE.has(wish.verb), ...more });
 }
@@ -127,7 +129,7 @@ export function order(wish, more = {}) {
 export function button(wish, more = {}, outcome = {}) {
   const press = () => (whoAmI().token ? order(wish, outcome) : logIn(() => order(wish, outcome)));
   const grave = GRAVE.has(wish.verb) ? "small grave" : "small";
-  return el("button", { type: "button", class: grave, "data-key": `${wish.verb} ${wish.object}`, onclick: press, ...more }, label(wish.verb));
+  return restrict(el("button", { type: "button", class: grave, "data-key": `${wish.verb} ${wish.object}`, onclick: press, ...more }, label(wish.verb)), "operator");
 }
 
 export const testMessage = () => propose("Send test alert", "api/test-message", {}, { failed: "The test alert was not delivered to all recipients; see the reason above." });

@@ -1,16 +1,20 @@
 // The screens behind the first one. The address names the one that is shown.
 
 import * as configuration from "./configuration.js";
+import * as create from "./create.js";
 import { byId, el } from "./dom.js";
 import * as failover from "./failover.js";
 import * as fencing from "./fencing.js";
 import { whoAmI } from "./live.js";
+import * as logs from "./logs.js";
 import { logIn } from "./orders.js";
 import * as plugins from "./plugins.js";
+import { permits } from "./roles.js";
+import * as users from "./users.js";
 import * as whatif from "./whatif.js";
 
 const SCREENS = new Map([["what-if", whatif], ["configuration", configuration], ["fencing", fencing], ["plugins", plugins],
-  ["last-failover", failover]]);
+  ["last-failover", failover], ["create", create], ["logs", logs], ["users", users]]);
 let shown = "";
 
 const named = () => (SCREENS.has(location.hash.slice(1)) ? location.hash.slice(1) : "");
@@ -41,7 +45,9 @@ export function route() {
 function open(box, screen, admitted) {
   const content = el("div", { class: "content" });
   box.replaceChildren(el("h1", { id: "screen-title" }, screen.title), content);
-  if (admitted) {
+  if (!permits(screen.role ?? "viewer")) {
+    content.append(el("p", {}, `This screen requires the role ${screen.role}.`));
+  } else if (admitted) {
     screen.open(content);
   } else {
     content.append(el("p", {}, "This screen requires a login."),
@@ -52,7 +58,8 @@ function open(box, screen, admitted) {
 /** Tells the screen that is shown which parts of the cluster changed. */
 export function changed(names) {
   route();
-  if (whoAmI().token) SCREENS.get(named())?.changed?.(names);
+  const screen = SCREENS.get(named());
+  if (whoAmI().token && permits(screen?.role ?? "viewer")) screen?.changed?.(names);
 }
 
 addEventListener("hashchange", route);

@@ -100,4 +100,19 @@ class FailoverTest {
 
         assertThat(last().services()).containsEntry("mail", 1_002_000L);
     }
+
+    @Test
+    void listsTheLastTenWithTheirOwnTimes() {
+        for (int i = 1; i <= 12; i++) {
+            at(i * 10L, "node.lost", "node" + i % 3);
+            at(i * 10L + 2, "resource.started", "mail");
+        }
+
+        List<Failover> recent = Failover.recent(events, view());
+
+        assertThat(recent)
+                .hasSize(10)
+                .startsWith(last())
+                .allMatch(failover -> failover.services().get("mail") == failover.noticed() + 2000);
+    }
 }

@@ -1,0 +1,63 @@
+package org.systole.web;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.systole.core.console.Console;
+import org.systole.support.Json;
+
+/** The routes behind the forms, the logs and the user list. Each runs a command with the rights of the user. */
+record AdministrationRoutes(Screens.Runner runner) {
+    /** Empty if the path is not one of these routes. */
+    Optional<String> answer(String path, Map<String, String> form) {
+        return switch (path) {
+            case "/api/agents" -> Optional.of(lines("crm_resource", "--list-agents"));
+            case "/api/agent" -> Optional.of(
+                    AgentForm.json(output("crm_resource", "--show-metadata", name(form, "agent"))));
+            case "/api/definition" -> Optional.of(output(
+                    "systole", choice(form, "type", "resource|stonith"), "show", name(form, "id"), "--output-as=json"));
+            case "/api/audit" -> Optional.of(lines("systole", "history", "audit"));
+            case "/api/users" -> Optional.of(lines("systole", "user", "list"));
+            case "/api/user" -> Optional.of(user(form));
+            case "/api/batch" -> Optional.of(
+                    Screens.carry(List.of("systole", "batch"), form.getOrDefault("text", "") + "\n", form, runner));
+            default -> Optional.empty();
+        };
+    }
+
+    private String user(Map<String, String> form) {
+        String action = choice(form, "action", "add|role|password|remove");
+        List<String> command = new ArrayList<>(List.of("systole", "user", action, name(form, "name")));
+        if (action.matches("add|role")) {
+            command.add(name(form, "role"));
+        }
+        return Screens.carry(command, form.getOrDefault("password", "") + "\n", form, runner);
+    }
+
+    private String lines(String... command) {
+        return Json.HTML_SAFE.write(output(command).lines().toList());
+    }
+
+    private String output(String... command) {
+        Console.Reply reply = runner.run(List.of(command), "");
+        if (reply.exitCode() != 0) {
+            throw new IllegalArgumentException(
+                    reply.errors().isBlank() ? reply.output() : reply.errors().strip());
+        }
+        return reply.output();
+    }
+
+    /** A leading hyphen would make it an option. */
+    private static String name(Map<String, String> form, String field) {
+        return choice(form, field, "[^-].*");
+    }
+
+    private static String choice(Map<String, String> form, String field, String pattern) {
+        String value = form.getOrDefault(field, "");
+        if (!value.matches(pattern)) {
+            throw new IllegalArgumentException("'" + value + "' is not a valid " + field + ".");
+        }
+        return value;
+    }
+}

@@ -1,0 +1,90 @@
+package org.systole.web;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.systole.support.Json;
+import org.systole.support.SecretNames;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/** Turns an agent's OCF metadata into the fields of a form. */
+final class AgentForm {
+    private static final String END = "</resource-agent>";
+
+    private AgentForm() {}
+
+    static String json(String metadata) {
+        // Some scripts print more text after the document.
+        int end = metadata.indexOf(END);
+        Element root = parse(end < 0 ? metadata : metadata.substring(0, end + END.length()));
+        List<Map<String, Object>> fields = children(root, "parameters")
+                .flatMap(all -> children(all, "parameter"))
+                .filter(parameter -> children(parameter, "deprecated").findAny().isEmpty())
+                .map(AgentForm::field)
+                .toList();
+        return Json.HTML_SAFE.write(Json.object("description", text(root, "shortdesc"), "parameters", fields));
+    }
+
+    private static Map<String, Object> field(Element parameter) {
+        String name = parameter.getAttribute("name");
+        Element content = children(parameter, "content").findFirst().orElse(parameter);
+        List<String> choices = content.getAttribute("type").equals("boolean")
+                ? List.of("true", "false")
+                : children(content, "option")
+                        .map(option -> option.getAttribute("value"))
+                        .toList();
+        String help = text(parameter, "longdesc");
+        return Json.object(
+                "name",
+                name,
+                "help",
+                help.isEmpty() ? text(parameter, "shortdesc") : help,
+                "required",
+                parameter.getAttribute("required").matches("1|true")
+                        && content.getAttribute("default").isEmpty(),
+                "fallback",
+                content.getAttribute("default"),
+                "secret",
+                SecretNames.holdsSecret(name) || SecretNames.isDeclared(name),
+                "choices",
+                choices);
+    }
+
+    private static String text(Element parent, String name) {
+        return children(parent, name)
+                .findFirst()
+                .map(child -> child.getTextContent().strip().replaceAll("\\s+", " "))
+                .orElse("");
+    }
+
+    private static Stream<Element> children(Element parent, String name) {
+        NodeList all = parent.getChildNodes();
+        return IntStream.range(0, all.getLength())
+                .mapToObj(all::item)
+                .filter(child -> child instanceof Element && child.getNodeName().equals(name))
+                .map(Element.class::cast);
+    }
+
+    private static Element parse(String xml) {
+        try {
+            DocumentBuilder builder =
+                    DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
+            // Metadata names a DTD. Neither that nor any other external entity is read.
+            builder.setEntityResolver((publicId, systemId) -> new InputSource(new StringReader("")));
+            builder.setErrorHandler(new DefaultHandler());
+            return builder.parse(new InputSource(new StringReader(xml.strip()))).getDocumentElement();
+        } catch (ParserConfigurationException | SAXException | IOException e) {
+            throw new IllegalArgumentException("The agent's metadata is not valid XML: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+// Form fields, and the batch of commands that a form submits.
+
+import { el, long, quoted } from "./dom.js";
+import { propose } from "./orders.js";
+
+let lastId = 0;
+
+/** A labelled input. `choices` are suggestions, and `options` are the only values. */
+export function field({ name, label = name, help = "", required = false, secret = false, fallback = "", value = "", choices = [], options }) {
+  const id = `field-${++lastId}`;
+  const common = { id, name, required, "aria-describedby": `${id}-help` };
+  const input = options
+    ? el("select", common, options.map((option) => el("option", { selected: option === value }, option)))
+    : el("input", {
+      ...common, value, type: secret ? "password" : "text", placeholder: fallback, list: choices.length > 0 && `${id}-choices`,
+      autocomplete: secret ? "new-password" : "off", autocapitalize: "none", spellcheck: "false",
+    });
+  return el("div", { class: "field" },
+    el("label", { for: id }, label, required ? el("span", { class: "quiet" }, " (required)") : ""), input,
+    el("datalist", { id: `${id}-choices` }, choices.map((choice) => el("option", { value: choice }))),
+    el("p", { id: `${id}-help`, class: "quiet" }, long(help, 220)));
+}
+
+export const fields = (descriptions) => el("div", { class: "fields" }, descriptions.map(field));
+
+/** The values of the inputs inside an element, by name. Spaces around a password are kept. */
+export const valuesOf = (container) => Object.fromEntries([...container.querySelectorAll("[name]")]
+  .map((input) => [input.name, input.type === "password" ? input.value : input.value.trim()]));
+
+/** A form with a Preview button. */
+export function form(content, submit) {
+  const onsubmit = (event) => {
+    event.preventDefault();
+    submit(valuesOf(event.target));
+  };
+  return el("form", { onsubmit }, content, el("div", { class: "buttons left" }, el("button", { class: "main" }, "Preview")));
+}
+
+/** The fields of an agent's parameters. Those that are neither required, set nor `common` are folded away. */
+export function parameterFields(parameters, common = []) {
+  const isShown = (parameter) => parameter.required || parameter.value || common.includes(parameter.name);
+  const others = parameters.filter((parameter) => !isShown(parameter));
+  return el("div", {}, fields(parameters.filter(isShown)),
+    others.length ? el("details", {}, el("summary", {}, `Other parameters (${others.length})`), fields(others)) : "");
+}
+
+/** NAME=VALUE for each value that differs from its previous one. */
+export const assignments = (values, previous = {}) => Object.entries(values)
+  .filter(([name, value]) => value !== (previous[name] ?? "")).map(([name, value]) => `${name}=${value}`);
+
+/** Previews commands as one change. Each command is a list of arguments; secret `parameters` are masked on the screen. */
+export function proposeBatch(title, commands, { parameters = [], done } = {}) {
+  const text = (transform) => commands.map((command) => command.map(transform).map(quoted).join(" ")).join("\n");
+  const masked = (argument) => {
+    const secret = parameters.find((parameter) => parameter.secret && argument.startsWith(`${parameter.name}=`));
+    return secret && argument !== `${secret.name}=` ? `${secret.name}=***` : argument;
+  };
+  const shown = commands.length === 1 ? `systole ${text(masked)}` : `systole batch <<'END'\n${text(masked)}\nEND`;
+  return propose(title, "api/batch", { text: text((argument) => argument), reason: title }, { shown, done });
+}
+
+/** Fills an element with what an asynchronous function returns, or with its error. */
+export async function load(container, produce) {
+  const waiting = el("p", { class: "quiet" }, "Loading…");
+  container.replaceChildren(waiting);
+  try {
+    waiting.replaceWith(...await produce());
+  } catch (error) {
+    waiting.replaceWith(el("p", { class: "problem", role: "alert" }, error.message));
+  }
+}

@@ -1,0 +1,38 @@
+package org.systole.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AgentFormTest {
+    @Test
+    void describesTheCurrentParametersAndReadsNoExternalEntity(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("file"), "private");
+        String json = AgentForm.json(
+                """
+                <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd" [<!ENTITY file SYSTEM "%s">]>
+                <resource-agent><shortdesc>A server&file;</shortdesc><parameters>
+                <parameter name="password" required="1"><shortdesc>For the login</shortdesc></parameter>
+                <parameter name="tls" required="1"><content type="boolean" default="true"/></parameter>
+                <parameter name="obsolete"><deprecated/></parameter>
+                </parameters></resource-agent> trailing text"""
+                        .formatted(file.toUri()));
+
+        assertThat(json.replace("\"", ""))
+                .contains(
+                        "description:A server,",
+                        "name:password,help:For the login,required:true,fallback:,secret:true",
+                        "required:false,fallback:true,secret:false,choices:[true,false]")
+                .doesNotContain("obsolete");
+    }
+
+    @Test
+    void refusesMalformedMetadata() {
+        assertThatThrownBy(() -> AgentForm.json("<resource-agent>")).hasMessageContaining("not valid XML");
+    }
+}
