@@ -67,6 +67,7 @@ public final class Run {
                         : "Not all servers respond to the client yet, only " + cluster.served() + "; logs are in "
                                 + cluster.bed().directory());
         System.out.println(hints(cluster));
+        System.out.println(DemoAccess.open(cluster.bed()).description());
         return commands(cluster);
     }
 
@@ -83,9 +84,6 @@ public final class Run {
                   %1$s start node2                              start node2 again
                   %1$s --help                                   list all commands and faults
                 At this prompt, 'seen' shows which nodes serve the client, and when each node held which resource.
-                HTTP (Jolokia, loopback of each node, user admin):
-                  %1$s on node1 cat /var/lib/systole/var/admin.password
-                  %1$s on node1 curl -u admin http://127.0.0.1:8778/jolokia/
                 Ctrl-C or 'quit' stops the cluster and removes everything.
                 """
                 .formatted(bed);
