@@ -1,0 +1,228 @@
+package org.systole.itests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.management.remote.JMXConnector;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.systole.itests.browser.Browser;
+import org.systole.itests.browser.ConsoleUser;
+import org.systole.testbed.Programs;
+import org.systole.testbed.story.DemoAccess;
+import org.systole.testbed.story.PowerUnit;
+
+/** Builds the quick start's service in a browser, through the ports that {@code ./run} forwards. */
+@Tag("cluster")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class ConsoleFormsIT {
+    private QuickstartCluster cluster;
+    private ConsoleUser user;
+    private DemoAccess access;
+
+    @Test
+    void formsBuildAServiceThatSurvivesAPowerCut(@TempDir Path work) throws Exception {
+        try (QuickstartCluster started = new QuickstartCluster("console-forms")) {
+            cluster = started;
+            cluster.start();
+            access = DemoAccess.open(cluster.bed);
+            awaitInterfaces();
+            try (Browser browser = Browser.start(work, ConsoleFormsIT::withoutOtherHosts, Map.of())) {
+                user = new ConsoleUser(browser);
+                browser.open(access.console());
+                await().atMost(QuickstartCluster.LIMIT).ignoreExceptions().until(() -> user.text()
+                        .contains("Nodes online"));
+                user.logIn(DemoAccess.USER, access.password()).sees("demo (administrator)");
+                build(390);
+                user.click("Overview").click("web").click("Stop").execute();
+                cluster.run("node1", "crm_resource --wait");
+                user.click("web")
+                        .click("Delete")
+                        .execute()
+                        .click("power")
+                        .click("Delete")
+                        .execute();
+                build(1280);
+                invalidInputChangesNothing();
+                theOtherGuidesGiveValidPlans();
+                editsRestartsAndBans();
+                aViewerCannotChangeAnything();
+
+                cluster.bed.powerCut("node1");
+
+                cluster.awaitWebServer("node2");
+                user.sees("Connected to node2").sees("vera (viewer)");
+                awaitInterfaces();
+            }
+        }
+    }
+
+    private static List<String> withoutOtherHosts(List<String> command) {
+        return Stream.concat(command.stream(), Stream.of("--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"))
+                .toList();
+    }
+
+    private void awaitInterfaces() {
+        await().atMost(QuickstartCluster.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptions()
+                .untilAsserted(() -> {
+                    assertThat(get(access.console())).contains("<title>");
+                    assertThat(get(access.metrics())).contains("ha_cluster_");
+                    assertThat(get(access.jolokia() + "search/org.systole:*")).contains("type=Cluster");
+                    Map<String, String[]> login =
+                            Map.of(JMXConnector.CREDENTIALS, new String[] {DemoAccess.USER, access.password()});
+                    try (JMXConnector jmx = JMXConnectorFactory.connect(new JMXServiceURL(access.jmx()), login)) {
+                        assertThat(jmx.getMBeanServerConnection().getDomains()).contains("org.systole");
+                    }
+                });
+    }
+
+    private String get(String url) {
+        return Programs.require(
+                List.of("curl", "-sS", "--noproxy", "*", "-K", "-", url),
+                "user = " + DemoAccess.USER + ":" + access.password());
+    }
+
+    private void build(int width) throws IOException, InterruptedException {
+        user.browser().look(width, 900, width < 600);
+        user.click("Create").sees("Agent catalogue").inspect("create", width);
+        user.click("Fence device")
+                .search("apc_snmp")
+                .click("stonith:fence_apc_snmp")
+                .fill("Name", "power")
+                .fill("Nodes", "node1:1;node2:2")
+                .fill("ip", cluster.bed.addresses().strip())
+                .fill("community", PowerUnit.COMMUNITY)
+                .inspect("fence-form", width);
+        assertThat(user.click("Preview").sees("systole stonith create power").text())
+                .doesNotContain(PowerUnit.COMMUNITY);
+        user.click("Execute").sees("The test passed.").click("×");
+        webForm("web", cluster.story.address(0)).inspect("web-form", width);
+        user.click("Preview").sees("systole batch").inspect("web-preview", width);
+        user.execute();
+        cluster.awaitWebServer("node1");
+        user.click("Fencing").sees("power").inspect("fencing", width);
+        assertThat(user.click("Logs")
+                        .sees("Create web")
+                        .sees("The console is at")
+                        .text())
+                .doesNotContain(PowerUnit.COMMUNITY);
+        user.inspect("logs", width);
+    }
+
+    private ConsoleUser guide(String title, String name) {
+        return user.click("Overview")
+                .sees("Nodes online")
+                .click("Create")
+                .click(title)
+                .fill("Service name", name);
+    }
+
+    private ConsoleUser webForm(String name, String address) {
+        return guide("Web server", name)
+                .fill("IP address", address)
+                .fill("Server", "ocf:heartbeat:nginx")
+                .fill("Preferred node", "node1");
+    }
+
+    private void invalidInputChangesNothing() {
+        String before = cluster.run("node1", "cibadmin -Q -o configuration");
+        webForm("web", cluster.story.address(1))
+                .click("Preview")
+                .sees("already in use")
+                .cannotClick("Execute")
+                .click("Cancel");
+        webForm("other", "<b>it's</b>")
+                .click("Preview")
+                .click("Execute")
+                .sees("The command failed")
+                .sees("<b>it's</b>")
+                .click("Close");
+        assertThat(cluster.run("node1", "cibadmin -Q -o configuration")).isEqualTo(before);
+    }
+
+    private void theOtherGuidesGiveValidPlans() {
+        guide("NFS export", "nfs")
+                .fill("IP address", cluster.story.address(2))
+                .fill("Shared disk", "LABEL=label2")
+                .fill("Mount point", "/san/2")
+                .fill("Exported directory", "export")
+                .fill("Clients", "*")
+                .click("Preview")
+                .sees("start nfs-export")
+                .click("Cancel");
+        guide("IP address", "pair")
+                .fill("IP address", cluster.story.address(2))
+                .click("Preview")
+                .execute();
+        guide("File system", "pair")
+                .fill("Shared disk", "LABEL=label2")
+                .fill("Mount point", "/san/2")
+                .click("Preview")
+                .execute();
+        guide("PVFS2 server", "files")
+                .fill("IP address", cluster.story.address(1))
+                .fill("Shared disk", "LABEL=label1")
+                .fill("Mount point", "/san/1")
+                .fill("Alias", "virtual2")
+                .fill("Initialize an empty disk", "yes")
+                .click("Preview")
+                .execute();
+        await().atMost(QuickstartCluster.LIMIT)
+                .until(() -> cluster.story.serving(1).isPresent());
+        cluster.awaitHealthy();
+    }
+
+    private void editsRestartsAndBans() throws IOException, InterruptedException {
+        assertThat(user.click("power").sees("pcmk_host_map").text()).doesNotContain(PowerUnit.COMMUNITY);
+        user.inspect("details", 1280);
+        user.click("Edit parameters")
+                .fill("pcmk_host_map", "node2:2;node1:1")
+                .click("Preview")
+                .execute();
+        assertThat(cluster.run("node1", "cibadmin -Q")).contains("node2:2;node1:1", PowerUnit.COMMUNITY);
+        String process = cluster.run("node1", "cat /run/nginx.pid");
+        user.click("web").click("Restart").execute();
+        assertThat(cluster.run("node1", "cat /run/nginx.pid")).isNotEqualTo(process);
+        user.click("web").click("Ban").execute();
+        cluster.awaitWebServer("node2");
+        user.click("web").click("Clear move or ban").execute();
+        cluster.awaitWebServer("node1");
+        user.click("node1").sees("web-address").click("×");
+    }
+
+    private void aViewerCannotChangeAnything() throws IOException, InterruptedException {
+        user.click("Users")
+                .fill("Name", "vera")
+                .fill("Password", "correct horse")
+                .click("Preview")
+                .execute()
+                .sees("vera")
+                .inspect("users", 1280);
+        user.click("Log out").logIn("vera", "correct horse").sees("requires the role administrator");
+        user.click("Logs")
+                .sees("Only administrators")
+                .click("Overview")
+                .cannotClick("Fence")
+                .cannotClick("Create report");
+        assertThat(
+                        user.browser()
+                                .ask(
+                                        """
+                const { post } = await import('./orders.js');
+                return (await post('api/batch', { text: 'resource disable web', run: 'yes' })).exit"""))
+                .isEqualTo("4");
+    }
+}

@@ -1,0 +1,81 @@
+package org.systole.itests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.systole.itests.page.Page;
+
+/** From empty machines to a service that survives a power cut, without XML. */
+@Tag("cluster")
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
+class QuickstartPageIT {
+    @Test
+    void tenCommandsMakeAWebServerThatSurvivesAPowerCut() throws IOException {
+        assertThat(QuickstartCluster.BLOCKS).hasSize(6);
+        assertThat(QuickstartCluster.BLOCKS.stream()
+                        .limit(5)
+                        .flatMap(block -> block.commands().lines())
+                        .filter(line -> !line.startsWith("#")))
+                .hasSize(10);
+        try (QuickstartCluster cluster = new QuickstartCluster("quickstart")) {
+            cluster.start();
+            assertThat(cluster.run("node1", "! systole stonith create power fence_apc_snmp"))
+                    .contains("has no address");
+            cluster.type(3);
+            cluster.type(4);
+            String first = cluster.awaitWebServer("node[12]");
+            cluster.awaitHealthy();
+            assertThat(cluster.run(
+                            "node1", QuickstartCluster.BLOCKS.get(5).commands().strip() + " --dry-run"))
+                    .contains("ipmi1");
+
+            cluster.bed.powerCut(first);
+
+            cluster.awaitWebServer(first.equals("node1") ? "node2" : "node1");
+            assertThat(cluster.story.power().journal())
+                    .anyMatch(entry -> entry.text().equals("off " + cluster.bed.number(first)));
+            assertThat(cluster.story.doublings()).isEmpty();
+        }
+    }
+
+    @Test
+    void oneCommandSetsUpFourPvfs2Servers() throws IOException, InterruptedException {
+        try (QuickstartCluster cluster = new QuickstartCluster("pvfs2-setup")) {
+            cluster.start();
+            cluster.type(3);
+            String setup = Page.of("pvfs2-setup.md").commands().get(0).strip();
+            cluster.run(
+                    "node1",
+                    "sed 's/Data yes/Data no/; s/RetryLimit .*/RetryLimit 5/' /etc/pvfs2/pvfs2-fs.conf > /etc/pvfs2/unsafe.conf");
+            assertThat(cluster.run("node1", "! " + setup.replace("pvfs2-fs.conf", "unsafe.conf")))
+                    .contains("TroveSyncData yes", "give up after 10 s");
+            assertThat(cluster.run("node1", "! " + setup.replace("label3", "label2")))
+                    .contains("same device");
+            assertThat(cluster.run("node1", "! " + setup.replace("virtual4=", "virtual9=")))
+                    .contains("no alias 'virtual9'");
+            cluster.run("node1", setup + " --dry-run");
+            assertThat(cluster.run("node1", "systole resource list")).isEmpty();
+
+            assertThat(cluster.run("node1", setup))
+                    .contains("start pvfs2-virtual4-server on node2")
+                    .doesNotContain("nothing was changed");
+
+            assertThat(cluster.story.awaitAllServed(QuickstartCluster.LIMIT))
+                    .as(cluster.story.status("node1"))
+                    .isTrue();
+            assertThat(cluster.story.served().values()).containsExactly("node1", "node2", "node1", "node2");
+            assertThat(cluster.run("node1", setup)).contains("Nothing to do");
+            cluster.bed.powerCut("node2");
+            await().atMost(QuickstartCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(cluster.story.served().values())
+                            .hasSize(4)
+                            .containsOnly("node1"));
+            assertThat(cluster.story.doublings()).isEmpty();
+        }
+    }
+}
