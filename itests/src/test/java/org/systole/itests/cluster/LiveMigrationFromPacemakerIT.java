@@ -48,9 +48,9 @@ class LiveMigrationFromPacemakerIT {
     }
 
     private void observe() {
-        answers.add(Programs.run(bed.onClient(List.of("curl", "-sS", "--noproxy", "*", "-m", "10", cluster.url())))
-                .text()
-                .strip());
+        Programs.Ended request =
+                Programs.run(bed.onClient(List.of("curl", "-fsS", "--noproxy", "*", "-m", "10", cluster.url())));
+        answers.add(request.exit() == 0 ? "served" : "failed: " + request.text());
         if (answers.size() % 5 == 0 && cluster.runs(PACEMAKER) && cluster.runs(SYSTOLE) && cluster.runs(PACEMAKER)) {
             answers.add("both cluster managers are running");
         }
