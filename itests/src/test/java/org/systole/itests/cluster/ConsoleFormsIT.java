@@ -73,6 +73,7 @@ class ConsoleFormsIT {
                 .toList();
     }
 
+    @SuppressWarnings("BanJNDI") // the server is this test's own
     private void awaitInterfaces() {
         await().atMost(QuickstartCluster.LIMIT)
                 .pollInterval(Duration.ofSeconds(1))

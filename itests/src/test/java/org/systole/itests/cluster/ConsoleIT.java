@@ -183,7 +183,7 @@ class ConsoleIT {
                                         + ".map(v => v.id + ' ' + v.nodes.map(n => n.target))"))
                         .as("what people may stumble over in %s", name)
                         .isEmpty();
-                assertThat(browser.ask("return document.documentElement.scrollWidth <= innerWidth"))
+                assertThat(browser.ask("return document.documentElement.scrollWidth <= " + width))
                         .as("%s fits", name)
                         .isEqualTo("true");
             }

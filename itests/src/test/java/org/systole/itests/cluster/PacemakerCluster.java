@@ -85,7 +85,9 @@ final class PacemakerCluster {
         return ended.output();
     }
 
-    /** Changes if a daemon is restarted, the disk is mounted again, a clone instance is operated, or a node is fenced. */
+    /**
+     * Changes if a daemon is restarted, the disk is mounted again, a clone instance is operated, or a node is fenced.
+     */
     List<String> fingerprint() {
         return bed.nodes().stream()
                 .map(

@@ -9,8 +9,8 @@ import java.net.Socket;
 import java.util.OptionalLong;
 
 /**
- * Forwards a port of this machine's loopback address to the same service on a node. It stays with one node for as long as
- * that accepts connections, because a JMX session spans several of them.
+ * Forwards a port of this machine's loopback address to the same service on a node. It stays with one node for as long
+ * as that accepts connections, because a JMX session spans several of them.
  */
 public final class PortForwarder implements AutoCloseable {
     /** Java cannot enter a network namespace. The first byte reports that the connection is established. */

@@ -45,8 +45,8 @@ record Journal(
     }
 
     /**
-     * Turns an unfinished migration around. A source that was never stopped only has to leave maintenance mode. Otherwise
-     * it is started again from the saved state, which needs nothing from a target that may not work.
+     * Turns an unfinished migration around. A source that was never stopped only has to leave maintenance mode.
+     * Otherwise it is started again from the saved state, which needs nothing from a target that may not work.
      */
     Journal reversed(String source) {
         boolean untouched = cib.children().isEmpty();

@@ -4,11 +4,12 @@ import static org.systole.cli.migrate.NodeShell.quote;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import org.systole.support.AtomicFile;
 
 /** Stores the {@link Journal}, and keeps a second command on this node or another from migrating at the same time. */
 final class JournalStore implements AutoCloseable {
@@ -51,14 +52,13 @@ final class JournalStore implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** The CIB may hold passwords, and a temporary file is readable only by its owner. */
+    /** The CIB may hold passwords. */
     Journal write(Journal journal) throws IOException {
-        Path next = Files.createTempFile(file.getParent(), "migration", ".new");
-        Files.writeString(next, journal.format(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(file.getParent())) {
-            directory.force(true);
-        }
+        AtomicFile.writeOwnerOnly(
+                file,
+                file.resolveSibling("migration.new"),
+                journal.format().getBytes(StandardCharsets.UTF_8),
+                AtomicFile.Durability.FILE_AND_DIRECTORY);
         return journal;
     }
 

@@ -102,8 +102,8 @@ public final class MigrateCommand {
         NodeShell shell = new NodeShell(self, ssh, timeout);
         requireRoot(shell, self);
         Installation installation = Installation.read(shell, home, base);
-        PacemakerManager pacemaker = new PacemakerManager(installation);
-        SystoleManager systole = new SystoleManager(installation);
+        PacemakerStack pacemaker = new PacemakerStack(installation);
+        SystoleStack systole = new SystoleStack(installation);
         MigrationCheck check = new MigrationCheck(pacemaker, systole);
         Consumer<String> out = line -> terminal.out(line + "\n");
         if (subcommand.equals("check")) {

@@ -14,10 +14,10 @@ import org.systole.cib.Element;
 import org.systole.cli.migrate.Journal.Phase;
 
 /**
- * Passes running services from one cluster manager to the other. Two rules keep them safe at every interruption: a manager
- * is stopped or started only in maintenance mode, and the target starts only when the source runs on no node.
+ * Passes running services from one cluster manager to the other. Two rules keep them safe at every interruption: a
+ * manager is stopped or started only in maintenance mode, and the target starts only when the source runs on no node.
  */
-record Migration(ClusterManager source, ClusterManager target, JournalStore store, Consumer<String> out) {
+record Migration(ClusterStack source, ClusterStack target, JournalStore store, Consumer<String> out) {
     /**
      * Begins, continues or reverses a migration.
      *
@@ -91,7 +91,7 @@ record Migration(ClusterManager source, ClusterManager target, JournalStore stor
         step(2, "Stopping " + source.name() + "; the services keep running");
         Journal journal = saved;
         // After a reversal, the target may still run on some nodes.
-        for (ClusterManager manager : List.of(source, target)) {
+        for (ClusterStack manager : List.of(source, target)) {
             for (String node : nodes()) {
                 Optional<Element> current = frozenCib(manager, node);
                 if (current.isPresent()
@@ -110,8 +110,11 @@ record Migration(ClusterManager source, ClusterManager target, JournalStore stor
         return journal.at(Phase.INSTALLED);
     }
 
-    /** Returns the CIB of a manager that runs on the node and has resources, after checking that it can be stopped safely. */
-    private static Optional<Element> frozenCib(ClusterManager manager, String node) {
+    /**
+     * Returns the CIB of a manager that runs on the node and has resources, after checking that it can be stopped
+     * safely.
+     */
+    private static Optional<Element> frozenCib(ClusterStack manager, String node) {
         AtomicReference<Optional<Element>> answer = new AtomicReference<>(Optional.empty());
         manager.shell.await(() -> {
             boolean running = manager.isRunning(node);
@@ -169,7 +172,7 @@ record Migration(ClusterManager source, ClusterManager target, JournalStore stor
         return differences;
     }
 
-    private void requireStopped(ClusterManager manager) {
+    private void requireStopped(ClusterStack manager) {
         for (String node : nodes()) {
             if (manager.isRunning(node)) {
                 throw new MigrationException(manager.name() + " is running on " + node

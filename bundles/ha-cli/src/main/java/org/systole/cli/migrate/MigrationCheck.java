@@ -13,14 +13,14 @@ import org.systole.cib.load.CibFile;
 
 /** Examines the running cluster from this node, and changes nothing. */
 final class MigrationCheck {
-    private final PacemakerManager pacemaker;
-    private final SystoleManager systole;
+    private final PacemakerStack pacemaker;
+    private final SystoleStack systole;
     private final NodeShell shell;
     private final List<String> obstacles = new ArrayList<>();
     private final List<String> changes = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
-    MigrationCheck(PacemakerManager pacemaker, SystoleManager systole) {
+    MigrationCheck(PacemakerStack pacemaker, SystoleStack systole) {
         this.pacemaker = pacemaker;
         this.systole = systole;
         this.shell = systole.shell;
@@ -79,7 +79,7 @@ final class MigrationCheck {
         return this;
     }
 
-    private Element examine(ClusterManager source) {
+    private Element examine(ClusterStack source) {
         if (!source.isRunning(shell.self())) {
             throw new MigrationException(
                     source.name() + " is not running on this node; run the command on a node of its cluster");

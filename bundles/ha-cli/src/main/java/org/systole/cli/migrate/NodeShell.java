@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.systole.support.DaemonThreads;
 
 /** Runs shell scripts on this node, and through SSH on the others. Configurations and keys go to standard input. */
 record NodeShell(String self, String ssh, Duration timeout) {
@@ -96,9 +97,7 @@ record NodeShell(String self, String ssh, Duration timeout) {
 
     private static <T> Future<T> background(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
-        Thread thread = new Thread(task, "migration-command");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start(task, "migration-command");
         return task;
     }
 

@@ -32,7 +32,9 @@ final class HaResourcesImport {
     private final List<String> notes = new ArrayList<>();
     private final Set<String> initScripts = new TreeSet<>();
 
-    /** The predicate tells whether {@code resource.d} has a script of a name, which Heartbeat prefers to an init script. */
+    /**
+     * The predicate tells whether {@code resource.d} has a script of a name, which Heartbeat prefers to an init script.
+     */
     HaResourcesImport(List<String> nodes, Predicate<String> isHeartbeatScript) {
         this.nodes = nodes;
         this.isHeartbeatScript = isHeartbeatScript;

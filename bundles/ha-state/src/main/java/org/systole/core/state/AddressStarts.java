@@ -30,8 +30,8 @@ public final class AddressStarts {
     }
 
     /**
-     * The node from which the pending start takes over an address in a planned move. That node has just stopped it, with
-     * the same parameters and without any failure, and no other resource may have the address.
+     * The node from which the pending start takes over an address in a planned move. That node has just stopped it,
+     * with the same parameters and without any failure, and no other resource may have the address.
      */
     public static Optional<NodeId> movedFrom(ClusterState state, NodeId target, ResourceId resource) {
         ResourceRecord here = state.node(target).resources().get(resource);

@@ -10,8 +10,8 @@ import org.systole.api.model.ResourceId;
 
 /**
  * Keeps two resources from using one disk on different nodes. Only a node can tell which disk a name refers to, so it
- * commits a claim between the intent to start and the start. A claim is held while its resource may be active. A refused
- * claim stays in the record, so that {@link Admission} delays the next attempt until the holder has stopped.
+ * commits a claim between the intent to start and the start. A claim is held while its resource may be active. A
+ * refused claim stays in the record, so that {@link Admission} delays the next attempt until the holder has stopped.
  */
 public final class ExclusiveClaims {
     private static final String REMEDY = ", which only one node may use; correct or stop one of the two resources";

@@ -29,7 +29,9 @@ import org.systole.core.state.ExclusiveClaims;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.ResourceRecord;
 
-/** Commits the claims of agents that implement {@link ExclusiveAccess}, and defers a start until its claim is granted. */
+/**
+ * Commits the claims of agents that implement {@link ExclusiveAccess}, and defers a start until its claim is granted.
+ */
 public final class ClaimGuard implements OperationGuard {
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 

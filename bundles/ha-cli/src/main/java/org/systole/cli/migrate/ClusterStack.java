@@ -10,11 +10,11 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 
 /** The operations that Pacemaker and Systole have in common. Each can be repeated. */
-abstract class ClusterManager {
+abstract class ClusterStack {
     final Installation installation;
     final NodeShell shell;
 
-    ClusterManager(Installation installation) {
+    ClusterStack(Installation installation) {
         this.installation = installation;
         this.shell = installation.shell();
     }

@@ -10,8 +10,8 @@ import org.systole.cib.Xml;
 import org.systole.cib.load.CibFile;
 
 /** Systole on all nodes. */
-final class SystoleManager extends ClusterManager {
-    SystoleManager(Installation installation) {
+final class SystoleStack extends ClusterStack {
+    SystoleStack(Installation installation) {
         super(installation);
     }
 

@@ -6,10 +6,10 @@ import org.systole.cib.Xml;
 import org.systole.cib.load.CibFile;
 
 /** Pacemaker and Corosync on all nodes. */
-final class PacemakerManager extends ClusterManager {
+final class PacemakerStack extends ClusterStack {
     private static final String STORE = "/var/lib/pacemaker/cib";
 
-    PacemakerManager(Installation installation) {
+    PacemakerStack(Installation installation) {
         super(installation);
     }
 
