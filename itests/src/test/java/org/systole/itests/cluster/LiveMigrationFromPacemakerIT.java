@@ -72,6 +72,7 @@ class LiveMigrationFromPacemakerIT {
         Programs.Ended ended = migrate(subcommand);
         System.out.println(ended.text());
         assertThat(ended.exit()).as(ended.text()).isZero();
+        assertThat(ended.text()).doesNotContain("Pacemaker's warning");
         boolean back = subcommand.equals("back");
         assertThat(cluster.runs(PACEMAKER)).isEqualTo(back);
         assertThat(cluster.runs(SYSTOLE)).isNotEqualTo(back);

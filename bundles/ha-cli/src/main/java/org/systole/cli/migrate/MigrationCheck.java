@@ -57,13 +57,14 @@ final class MigrationCheck {
     MigrationCheck toPacemaker() {
         Element cib = examine(systole);
         obstacles.addAll(Portability.unknownToPacemaker(cib));
-        NodeShell.Output verdict =
-                local(pacemaker.tool("crm_verify") + " -VV --xml-pipe", Xml.print(pacemaker.compatible(cib)));
+        NodeShell.Output verdict = local(
+                pacemaker.tool("crm_verify") + " -VV --xml-pipe",
+                Xml.print(withoutStartupWarnings(pacemaker.compatible(cib))));
         // Its exit code is the same for warnings and errors.
         if (verdict.err().contains("Warnings found")) {
             verdict.err()
                     .lines()
-                    .filter(line -> line.contains("warning: ") && !line.contains("lack of quorum"))
+                    .filter(line -> line.contains("warning: "))
                     .forEach(line -> notes.add("Pacemaker's " + line.substring(line.indexOf("warning: "))));
         } else if (verdict.exit() != 0) {
             obstacles.add(
@@ -77,6 +78,28 @@ final class MigrationCheck {
             }
         }
         return this;
+    }
+
+    /** A CIB without a status has no quorum and only unseen nodes, which says nothing about its configuration. */
+    private static Element withoutStartupWarnings(Element cib) {
+        return cib.with("have-quorum", "1")
+                .replacing(Element.of("status")
+                        .withChildren(CibEdits.all(cib, "node")
+                                .map(node -> Element.of(
+                                        "node_state",
+                                        "id",
+                                        node.id(),
+                                        "uname",
+                                        node.attribute("uname", ""),
+                                        "in_ccm",
+                                        "true",
+                                        "crmd",
+                                        "online",
+                                        "join",
+                                        "member",
+                                        "expected",
+                                        "member"))
+                                .toList()));
     }
 
     private Element examine(ClusterStack source) {

@@ -16,6 +16,15 @@ import org.systole.core.command.words.UsageError;
 
 /** {@code systole batch}: applies the lines of a file, each an {@link ObjectCommand}, as one change. */
 final class BatchCommand {
+    static final String HELP =
+            """
+            Usage:
+              systole batch [--file FILE] [--dry-run] [--safe] [--force] [--reason TEXT]
+
+            Applies all lines of FILE or of standard input as one change, or none of them. Each line is a resource,
+            group, clone, constraint, stonith, alert or property command, quoted as in a shell.
+            """;
+
     private static final int MAX_LINES = 1000;
     private static final Syntax LINE = new Syntax("systole", "", List.of(), ObjectCommand.OPTIONS, List.of());
 

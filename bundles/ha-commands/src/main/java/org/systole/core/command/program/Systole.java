@@ -169,8 +169,12 @@ final class Systole implements Command {
     public Optional<String> subcommandHelp(Session session) {
         return session.words().operands().stream()
                 .findFirst()
-                .filter(name -> name.equals("pvfs2") || ObjectCommand.NAMES.contains(name))
-                .map(name -> name.equals("pvfs2") ? Pvfs2Setup.HELP : new ObjectCommand(session).help());
+                .filter(name -> name.matches("batch|pvfs2") || ObjectCommand.NAMES.contains(name))
+                .map(name -> switch (name) {
+                    case "batch" -> BatchCommand.HELP;
+                    case "pvfs2" -> Pvfs2Setup.HELP;
+                    default -> new ObjectCommand(session).help();
+                });
     }
 
     private static ExitCode why(Session session) throws Refusal, UsageError {
