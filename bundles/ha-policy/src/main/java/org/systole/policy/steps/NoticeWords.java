@@ -53,12 +53,18 @@ final class NoticeWords {
             steps.of(act).stream()
                     .filter(step -> !draft.blocked(step))
                     .map(draft::action)
-                    .filter(Action.ResourceAction.class::isInstance)
-                    .forEach(action -> add(
-                            work,
-                            act.word(),
-                            ((Action.ResourceAction) action).node().value()));
+                    .map(NoticeWords::node)
+                    .filter(node -> !node.isEmpty())
+                    .forEach(node -> add(work, act.word(), node));
         }
+    }
+
+    /** A stop or demotion that a fencing implies is a pseudo action with a node. */
+    private static String node(Action action) {
+        if (action instanceof Action.ResourceAction operation) {
+            return operation.node().value();
+        }
+        return action instanceof Action.Pseudo implied ? implied.node() : "";
     }
 
     private void add(ResourceActions work, String list, String node) {
