@@ -46,6 +46,7 @@ public final class Configuration {
         this.reader = new ResourceReader(configuration, byId, context, options.fencingEnabled());
         List<Resource> listed = reader.read();
         RemoteNodeReader remote = new RemoteNodeReader(listed, reader);
+        remote.addDeleted(cib.childOrEmpty("status"), written);
         this.written = written.stream().map(Node::id).toList();
         this.remotes = List.copyOf(remote.remotes());
         this.implied = List.copyOf(remote.implied());

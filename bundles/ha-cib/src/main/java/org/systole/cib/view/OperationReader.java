@@ -124,8 +124,10 @@ final class OperationReader {
     private OnFail onFail(SortedMap<String, String> values, String name, Duration interval) {
         boolean fencing = primitive.surroundings().fencing();
         OnFail fallback = !name.equals("stop") ? OnFail.RESTART : fencing ? OnFail.FENCE : OnFail.BLOCK;
-        OnFail wish =
-                Optional.ofNullable(values.get("on-fail")).flatMap(OnFail::of).orElse(fallback);
+        OnFail wish = Optional.ofNullable(values.get("on-fail"))
+                .flatMap(OnFail::of)
+                .or(() -> name.equals("demote") ? ofPromotedRole() : Optional.empty())
+                .orElse(fallback);
         if (wish == OnFail.FENCE && !fencing) {
             return name.equals("stop") ? OnFail.BLOCK : OnFail.STOP; // it is not to go on as if nothing had happened
         }
@@ -141,5 +143,19 @@ final class OperationReader {
                 || name.equals("monitor")
                         && !interval.isZero()
                         && TargetRole.of(values.getOrDefault("role", "")) == TargetRole.PROMOTED;
+    }
+
+    /** A demote without an on-fail of its own takes that of the promoted role's most frequent monitor. */
+    private Optional<OnFail> ofPromotedRole() {
+        return configured()
+                .filter(op -> op.attribute("name", "").equals("monitor")
+                        && !interval(op).isZero())
+                .filter(op -> TargetRole.of(op.attribute("role", "")) == TargetRole.PROMOTED)
+                .filter(op -> Text.truth(op.attribute("enabled", "true"), true))
+                .sorted(Comparator.comparing(OperationReader::interval))
+                .flatMap(op -> op.attribute("on-fail").flatMap(OnFail::of).stream())
+                // An ignored failure would let a second instance be promoted.
+                .filter(onFail -> onFail != OnFail.IGNORE)
+                .findFirst();
     }
 }

@@ -1,6 +1,7 @@
 package org.systole.cib.view;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -115,5 +116,32 @@ final class RemoteNodeReader {
                 node.attributes(),
                 node.utilization(),
                 node.listed());
+    }
+
+    /** A remote node whose connection was deleted still exists while that connection runs. */
+    void addDeleted(Element status, List<Node> written) {
+        Set<String> deleted = new TreeSet<>();
+        status.children("node_state").forEach(s -> deleted.add(s.id()));
+        written.forEach(n -> deleted.remove(n.uuid()));
+        remotes.forEach(r -> deleted.remove(r.node().value()));
+        for (String name : deleted) {
+            status.descendants()
+                    .filter(h -> h.name().equals("lrm_resource") && h.id().equals(name) && connected(h))
+                    .findFirst()
+                    .ifPresent(h -> remotes.add(new RemoteNode(
+                            new NodeId(name),
+                            new ResourceId(name),
+                            h.attribute("container").map(ResourceId::new),
+                            false)));
+        }
+    }
+
+    private static boolean connected(Element history) {
+        return history.attribute("type", "").equals("remote")
+                && history.children("lrm_rsc_op")
+                        .max(Comparator.comparingInt(op -> Score.of(op.attribute("call-id", "0"), 0)))
+                        .filter(op -> !op.attribute("operation", "").equals("stop")
+                                && op.attribute("rc-code", "").equals("0"))
+                        .isPresent();
     }
 }

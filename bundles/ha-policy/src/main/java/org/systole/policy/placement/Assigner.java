@@ -80,10 +80,13 @@ final class Assigner {
      */
     Assignment assign(Instance instance, boolean[] only) {
         Assignment known = table.assignment(instance);
-        if (known != null || !underWay.add(instance.id())) {
+        // A deleted resource waits for nothing, and a new clone may have taken its id.
+        if (known != null || !instance.orphan() && !underWay.add(instance.id())) {
             return known; // where constraints form a loop, the first one met is placed without the last
         }
-        primaries(instance);
+        if (!instance.orphan()) {
+            primaries(instance);
+        }
         return settle(instance, management(instance), only);
     }
 
@@ -99,7 +102,9 @@ final class Assigner {
     private Assignment settle(Instance instance, Management management, boolean[] only) {
         Assignment assignment = management.managed() ? choose(instance, only) : stay(instance, management);
         table.put(instance, assignment);
-        underWay.remove(instance.id());
+        if (!instance.orphan()) {
+            underWay.remove(instance.id());
+        }
         return assignment;
     }
 
@@ -116,14 +121,13 @@ final class Assigner {
             Iterator<ResolvedColocation> open) {}
 
     private Waiting waiting(Instance instance, Management management) {
-        return new Waiting(
-                instance, null, management, colocations.before(instance).iterator());
+        return new Waiting(instance, null, management, links.from(instance).iterator());
     }
 
     /** A clone waits for what its copies, and what is in them, go with, but not for these themselves. */
     private Waiting waiting(RuntimeResource.Clone several) {
         Iterator<ResolvedColocation> open = several.instances()
-                .flatMap(i -> colocations.before(i).stream())
+                .flatMap(i -> links.from(i).stream())
                 .filter(l -> !(l.primary() instanceof RuntimeResource.Single s
                         && s.instance().top().equals(several.id())))
                 .iterator();
@@ -147,9 +151,10 @@ final class Assigner {
         while (!way.isEmpty()) {
             Waiting here = way.peek();
             if (here.open.hasNext()) {
-                RuntimeResource primary = here.open.next().primary();
+                ResolvedColocation link = here.open.next();
+                RuntimeResource primary = link.primary();
                 if (primary instanceof RuntimeResource.Single single) {
-                    primary(single.instance(), way);
+                    primary(link, links.lastToPlace(link, single.instance()), way);
                 } else if (!(primary instanceof RuntimeResource.Clone several)) {
                     assign(primary);
                 } else if (underWay.add(several.id())) {
@@ -166,8 +171,15 @@ final class Assigner {
         }
     }
 
-    private void primary(Instance instance, Deque<Waiting> way) {
-        if (table.assignment(instance) != null || !underWay.add(instance.id())) {
+    /** In a loop of colocations, a group member must not choose before the earlier ones: that could split the group. */
+    private boolean earlierMemberWaits(Instance member) {
+        return links.whole(member).takeWhile(i -> i != member).anyMatch(i -> underWay.contains(i.id()));
+    }
+
+    private void primary(ResolvedColocation link, Instance instance, Deque<Waiting> way) {
+        if (table.assignment(instance) != null
+                || !link.inner() && earlierMemberWaits(instance)
+                || !underWay.add(instance.id())) {
             return;
         }
         way.push(waiting(instance, management(instance)));

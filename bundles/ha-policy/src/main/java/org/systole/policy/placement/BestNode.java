@@ -145,7 +145,9 @@ final class BestNode {
             order = burdened.thenComparing(order);
         }
         boolean stays = outOfService && homes.stream().anyMatch(n -> table.spare(n, instance));
-        return score > 0 || stays ? away.thenComparing(order) : order;
+        return score > 0 || stays || instance.primitive().connection() && homes.size() > 1
+                ? away.thenComparing(order)
+                : order;
     }
 
     /**
@@ -157,6 +159,9 @@ final class BestNode {
         Optional<ResourceState> sender = places.stream()
                 .filter(t -> !ours && t.movingTo() != null && places.size() > 1)
                 .findFirst();
+        if (sender.isPresent() && instance.primitive().connection()) {
+            return node.id().equals(sender.get().movingTo());
+        }
         return !places.isEmpty() && sender.orElse(places.get(0)).node().equals(node.id());
     }
 

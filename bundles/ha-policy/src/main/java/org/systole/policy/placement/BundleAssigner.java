@@ -54,14 +54,5 @@ final class BundleAssigner {
             }
         }
         replica.roles().forEach(i -> assigner.assign(i, null));
-        boolean cut =
-                replica.hosted().filter(i -> i.primitive().connection()).anyMatch(i -> nowhere(table.assignment(i)));
-        if (cut) {
-            replica.roles().filter(i -> i.active().isEmpty()).forEach(i -> table.put(i, Assignment.nowhere("")));
-        }
-    }
-
-    private static boolean nowhere(Assignment assignment) {
-        return assignment != null && !assignment.assigned();
     }
 }

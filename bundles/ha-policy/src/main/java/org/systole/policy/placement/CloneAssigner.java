@@ -2,9 +2,12 @@ package org.systole.policy.placement;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Score;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
@@ -44,19 +47,24 @@ final class CloneAssigner {
         int able = (int) health.nodes().stream().filter(NodeStatus::canRun).count();
         Places places = new Places(clones.config().perNode(), left / Math.max(1, able), avoided(clones));
         List<RuntimeResource> copies = inTurn(clones, places);
+        table.rank(clones, copies);
+        Set<ResourceId> last = new LinkedHashSet<>();
         for (RuntimeResource copy : copies) {
             NodeStatus home = home(copy);
             boolean room = home != null
                     && !failed(copy) // which has to stop anyway
-                    && (left > places.reserved() || places.reserved[home.index()] > 0)
+                    && left > 0
+                    && places.fair(home)
                     && places.room()[home.index()]
                     && placed(copy).allMatch(i -> assigner.bearable(i, home));
-            if (room && stays(copy, home, places, left, copies)) {
+            if (room && stays(copy, home, places, left, last)) {
                 places.take(home);
                 left--;
             }
         }
-        for (RuntimeResource copy : copies) {
+        for (RuntimeResource copy : copies.stream()
+                .sorted(Comparator.comparing(c -> last.contains(c.id())))
+                .toList()) {
             if (!choosing(copy).allMatch(table::decided)) {
                 left -= place(copy, left, places);
             }
@@ -76,13 +84,12 @@ final class CloneAssigner {
         }
     }
 
-    /** How many copies each node has got, and how many more another copy would rather be there than at home. */
+    /** How many copies each node has got. */
     private static final class Places {
         private final int perNode;
         private final int share;
         private final boolean[] avoided;
         private final int[] used;
-        private final int[] reserved;
 
         /** @param share how many copies each node would have if all had the same number */
         Places(int perNode, int share, boolean[] avoided) {
@@ -90,27 +97,19 @@ final class CloneAssigner {
             this.share = Math.max(1, share);
             this.avoided = avoided;
             this.used = new int[avoided.length];
-            this.reserved = new int[avoided.length];
         }
 
-        /** A copy takes a place there, which may have been reserved. */
         void take(NodeStatus node) {
             used[node.index()]++;
-            reserved[node.index()] = Math.max(0, reserved[node.index()] - 1);
         }
 
-        /** Reserves all the places the node still has. */
-        void reserve(NodeStatus node) {
-            reserved[node.index()] = perNode - used[node.index()];
+        int free(NodeStatus node) {
+            return perNode - used[node.index()];
         }
 
         /** Whether the node has less than its share, so that a copy need not leave it for one with less to do. */
         boolean fair(NodeStatus node) {
             return used[node.index()] < share;
-        }
-
-        int reserved() {
-            return Arrays.stream(reserved).sum();
         }
 
         boolean full(NodeStatus node) {
@@ -155,19 +154,16 @@ final class CloneAssigner {
     }
 
     /**
-     * What decides when a copy chooses. Those that can stay come first, before them those that have not failed. Then
-     * come those that run nowhere or on a node that cannot run them any more, and last those on a node that must or
-     * should not run them: so idle ones take the places there are. In each of these parts the one whose best node is
-     * worth most is first, and it does not count for that where it runs; then those that run nowhere and those of lost
-     * nodes wait for the others; then comes the one whose node those would like that it has to do with. Seen by
-     * experiment with Pacemaker.
+     * The order in which instances choose: those that are banned from their node last, then by promotion score, then running
+     * before stopped and healthy before failed, then by how much colocated resources prefer their node.
      */
     private record Turn(
-            RuntimeResource copy, int part, int promise, boolean lost, boolean idle, boolean failed, int company) {
-        static final Comparator<Turn> ORDER = Comparator.comparingInt(Turn::part)
+            RuntimeResource copy, boolean banned, int promise, NodeStatus home, boolean failed, int company) {
+        static final Comparator<Turn> ORDER = Comparator.comparing(Turn::banned)
                 .thenComparing(t -> -t.promise)
-                .thenComparing(Turn::idle)
-                .thenComparing(Turn::lost)
+                .thenComparing(t -> t.home == null)
+                .thenComparing(t -> t.home != null && !t.home.canRun())
+                .thenComparing(t -> t.home != null && !t.home.online())
                 .thenComparing(Turn::failed)
                 .thenComparing(t -> -t.company);
     }
@@ -186,16 +182,22 @@ final class CloneAssigner {
         // a group that must not be touched has its place already; any other copy takes it in its turn
         boolean chooses =
                 !(copy instanceof RuntimeResource.Group) || placed(copy).allMatch(assigner::managed);
-        boolean banned = home != null && chooses && placed(copy).limit(1).anyMatch(i -> assigner.liking(i, home) < 0);
-        int part = banned ? 3 : home == null || !home.canRun() ? 2 : failed ? 1 : 0;
+        boolean banned = home != null
+                && chooses
+                && placed(copy)
+                        .filter(i -> i == placed(copy).findFirst().orElseThrow()
+                                || i.primitive().anonymous() && i.inside() == null)
+                        .anyMatch(i -> assigner.liking(i, home) < 0);
+
         int promise = copy.instances().findFirst().map(assigner::promise).orElse(0);
         int company =
                 home == null ? 0 : assigner.company(copy.instances().findFirst().orElseThrow(), home);
-        return new Turn(copy, part, promise, home != null && !home.online(), home == null, failed && !banned, company);
+        return new Turn(copy, banned, promise, home, failed && !banned, company);
     }
 
     private static boolean failed(RuntimeResource copy) {
-        return placed(copy).flatMap(i -> i.active().stream()).anyMatch(ResourceState::failed);
+        return !(copy instanceof RuntimeResource.Group)
+                && placed(copy).flatMap(i -> i.active().stream()).anyMatch(ResourceState::failed);
     }
 
     private boolean decided(RuntimeResource copy) {
@@ -229,45 +231,39 @@ final class CloneAssigner {
     }
 
     /**
-     * Lets the copy choose. If it would rather go elsewhere, others are reserved for the places there, as long as there
-     * are enough, and this one chooses again; if there are not, it is left for later. For a node that is no better but
-     * has less to do it leaves only one that has its share of the copies. Seen by experiment with Pacemaker.
+     * Keeps the instance on its node if the other instances can fill all better nodes.
+     *
+     * @param last collects the groups that cannot stay in any case; a stopped instance replaces such a group
      */
-    private boolean stays(
-            RuntimeResource copy, NodeStatus home, Places places, int left, List<RuntimeResource> copies) {
+    private boolean stays(RuntimeResource copy, NodeStatus home, Places places, int left, Set<ResourceId> last) {
         boolean[] room = places.room();
-        while (true) {
+        int reserved = 0;
+        while (reserved < left) {
             choosing(copy).forEach(i -> assigner.assign(i, room));
-            Assignment assignment =
-                    copy.hosted().findFirst().map(table::assignment).orElse(null);
-            if (assignment != null && assignment.assigned() && assignment.node().index() == home.index()) {
+            NodeStatus chosen = copy.hosted()
+                    .findFirst()
+                    .map(table::assignment)
+                    .map(Assignment::node)
+                    .orElse(null);
+            if (chosen != null && chosen.index() == home.index()) {
                 return true;
             }
             copy.hosted().forEach(table::forget);
-            if (assignment == null || !assignment.assigned()) {
+            if (chosen == null) {
+                if (copy instanceof RuntimeResource.Group) {
+                    last.add(copy.id());
+                }
                 return false;
             }
-            if (better(copy, assignment.node(), home)) {
-                places.reserve(assignment.node());
-                room[assignment.node().index()] = false;
-            } else if (places.fair(home)) {
+            if (better(copy, chosen, home)) {
+                reserved += places.free(chosen);
+                room[chosen.index()] = false;
+            } else {
                 Arrays.fill(room, false);
                 room[home.index()] = true;
-            } else {
-                return false;
-            }
-            if (Math.min(left, takers(copies)) <= places.reserved()) {
-                return false;
             }
         }
-    }
-
-    /** How many copies can still take a place that is kept for them; what may not be touched has its own already. */
-    private int takers(List<RuntimeResource> copies) {
-        return (int) copies.stream()
-                .filter(c -> !choosing(c).allMatch(table::decided) && placed(c).allMatch(assigner::managed))
-                .filter(c -> health.nodes().stream().anyMatch(n -> placed(c).allMatch(i -> assigner.bearable(i, n))))
-                .count();
+        return false;
     }
 
     private boolean better(RuntimeResource copy, NodeStatus node, NodeStatus home) {

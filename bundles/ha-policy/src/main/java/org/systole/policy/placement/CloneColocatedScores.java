@@ -98,5 +98,6 @@ final class CloneColocatedScores {
             boolean worse = sum < scores[i] && sum < 1;
             scores[i] = worse ? Math.min(scores[i], 1) : sum;
         }
+        attraction.makeRoom(link, wishes, factor, scores);
     }
 }

@@ -90,10 +90,14 @@ final class ColocatedScores {
                 here = here.before;
             } else if (draws(link) && path.add(link.dependent().id())) {
                 merges++;
-                double factor = Math.signum(here.strength) * link.score() / Score.INFINITY;
+                double factor = here.strength * link.score() / Score.INFINITY;
                 boolean several = links.copies(link) > 0;
                 int[] wishes = several ? own.located(link.dependent()) : liking.apply(link.dependent());
+                if (!several && !link.inner() && own.follows(link.dependent())) {
+                    wishes = merge(wishes, own.ofGroup(link.dependent()), 1);
+                }
                 int[] merged = merge(here.scores, near(link, wishes), factor);
+                makeRoom(link, wishes, factor, merged);
                 List<ResolvedColocation> next =
                         several ? links.to(link.dependent().top()) : drawing(link.dependent());
                 here = new Drawn(here, link.dependent(), factor, merged, next);
@@ -161,18 +165,6 @@ final class ColocatedScores {
         return weak == 0 ? (int) Math.signum(factor) : weak;
     }
 
-    /** How many nodes can run anything; in an opt-in cluster of those that the instance is allowed. */
-    int places(Instance instance) {
-        int places = 0;
-        for (int node : able) {
-            NodeStatus place = health.nodes().get(node);
-            boolean reserved = place.remote() != null && place.remote().remote().bundle();
-            boolean allowed = own.everywhere() || own.of(instance)[node] > Score.MINUS_INFINITY;
-            places += allowed && !reserved ? 1 : 0;
-        }
-        return places;
-    }
-
     /** Whether any node is left that can run anything. */
     boolean possible(int[] scores) {
         for (int node : able) {
@@ -181,5 +173,21 @@ final class ColocatedScores {
             }
         }
         return false;
+    }
+
+    /**
+     * If an anti-colocated dependent has only one possible node, its primary prefers the other nodes, unless the primary's
+     * stickiness outweighs the dependent's ban.
+     */
+    void makeRoom(ResolvedColocation link, int[] wishes, double factor, int[] scores) {
+        if (factor >= 0 || Arrays.stream(able).filter(node -> wishes[node] >= 0).count() != 1) {
+            return;
+        }
+        int stickiness = links.stickiness(link);
+        for (int node : able) {
+            if (wishes[node] < 0 && stickiness < -wishes[node]) {
+                scores[node] = Score.add(scores[node], weakened(wishes[node], factor));
+            }
+        }
     }
 }

@@ -71,7 +71,11 @@ final class Colocations {
                             instance, true,
                             scores); // a group wishes as a whole, and before it wishes to be near others
                 }
-                applyOptional(link, scores, alone);
+                if (!link.aboutRole()) {
+                    consider(link, scores, alone);
+                } else if (mandatory(link) && link.dependentPromoted()) {
+                    enable(link, scores);
+                }
             }
         }
         if (alone == null) {
@@ -90,15 +94,6 @@ final class Colocations {
                         .toList();
     }
 
-    /** To be apart in a role is a wish about the place, too; to be near in one is none. */
-    private void applyOptional(ResolvedColocation link, int[] scores, int[] alone) {
-        if (!mandatory(link) && !met(link) && (link.apart() || !link.aboutRole())) {
-            consider(link, scores, alone);
-        } else if (mandatory(link) && link.dependentPromoted()) {
-            enable(link, scores);
-        }
-    }
-
     /**
      * Where copies can be promoted only near another clone's copies, or away from them, some go there, as long as there
      * is such a place. Seen by experiment with Pacemaker, where a single resource or a promoted copy draws nothing.
@@ -111,23 +106,6 @@ final class Colocations {
                 System.arraycopy(wished, 0, scores, 0, scores.length);
             }
         }
-    }
-
-    /**
-     * Whether a clone's mere wish to be near something needs no seeing to: with a copy for every node that can run one
-     * there will be one there, and it need not be the first that chooses. Seen by experiment with Pacemaker; nodes that
-     * location constraints ban count like others.
-     */
-    private boolean met(ResolvedColocation link) {
-        return !link.apart() && links.copies(link) > 0 && links.copies(link) >= attraction.places(link.dependent());
-    }
-
-    /** What the instance waits for; the containers of a bundle do not wait for what need not be seen to. */
-    List<ResolvedColocation> before(Instance instance) {
-        List<ResolvedColocation> all = links.from(instance);
-        return all.isEmpty() || !instance.primitive().implied()
-                ? all
-                : all.stream().filter(l -> !met(l)).toList();
     }
 
     /** Adds what those bound to it would like, in its group or by constraints, and notes what that was. */

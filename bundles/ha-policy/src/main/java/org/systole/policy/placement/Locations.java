@@ -100,9 +100,10 @@ final class Locations {
             String text = rule.attribute("score-attribute")
                     .map(a -> attributes.getOrDefault(a, ""))
                     .orElse(rule.attribute("score", "0"));
-            int score = rule.attribute("score-attribute").isPresent()
-                    ? Score.of(text, Score.MINUS_INFINITY)
-                    : Score.of(text, 0);
+            if (text.isEmpty()) {
+                return; // the node does not have the score attribute
+            }
+            int score = Score.of(text, rule.attribute("score-attribute").isPresent() ? Score.MINUS_INFINITY : 0);
             int i = node.index();
             scores[i] = scores[i] == ABSENT ? score : Score.add(scores[i], score);
         }

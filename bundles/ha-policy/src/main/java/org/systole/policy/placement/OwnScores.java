@@ -74,11 +74,6 @@ final class OwnScores {
         return score != 0 && links.anothers(instance, node) ? 0 : score;
     }
 
-    /** Whether resources may be anywhere that no constraint forbids. */
-    boolean everywhere() {
-        return preferences.everywhere();
-    }
-
     /** A group's or clone's location constraints count once: for the first member, and for each copy. */
     private List<ResourceId> owners(Instance instance) {
         List<ResourceId> owners = new ArrayList<>();
@@ -108,5 +103,10 @@ final class OwnScores {
     private static boolean insideGroup(ResolvedColocation link) {
         Optional<ResourceId> parent = link.dependent().primitive().parent();
         return parent.isPresent() && parent.get().value().equals(link.object());
+    }
+
+    /** What the location constraints of a member's group give each node. */
+    int[] ofGroup(Instance member) {
+        return preferences.ofGroup(member);
     }
 }

@@ -51,11 +51,6 @@ final class Preferences {
         this.circumstances = new NodeCriteria(snapshot, health, causes);
     }
 
-    /** Whether resources may be anywhere that no constraint forbids ({@code symmetric-cluster}). */
-    boolean everywhere() {
-        return snapshot.configuration().options().symmetric();
-    }
-
     /**
      * Scores by node index.
      *
@@ -66,6 +61,7 @@ final class Preferences {
         int[] scores = new int[health.nodes().size()];
         if (instance.inside() != null) {
             circumstances.remotes(instance, scores); // the container has chosen already
+            circumstances.tickets(instance, scores);
             failures.rule(instance, scores);
             return scores;
         }
@@ -292,5 +288,15 @@ final class Preferences {
                     Score.MINUS_INFINITY,
                     "node " + node.id() + " has no agent " + agent);
         }
+    }
+
+    /** What the location constraints of a member's group give each node. */
+    int[] ofGroup(Instance member) {
+        int[] sum = new int[health.nodes().size()];
+        for (Location location : locations.of(member.top())) {
+            int[] scores = locations.scores(location, member);
+            Arrays.setAll(sum, i -> scores[i] == Locations.ABSENT ? sum[i] : Score.add(sum[i], scores[i]));
+        }
+        return sum;
     }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.systole.cib.view.ClusterOptions.QuorumPolicy;
 import org.systole.cib.view.Score;
 import org.systole.cib.view.TargetRole;
@@ -13,6 +14,7 @@ import org.systole.policy.state.Instance;
 import org.systole.policy.state.Management;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
+import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.Role;
 import org.systole.policy.state.RuntimeResource;
 import org.systole.policy.state.WithoutQuorum;
@@ -47,7 +49,11 @@ final class Promotion {
         this.causes = causes;
     }
 
-    private record Candidate(RuntimeResource copy, NodeStatus node, int score, boolean promotedNow, int number) {}
+    private record Candidate(RuntimeResource copy, NodeStatus node, int score, boolean promotedNow, int number) {
+        Stream<ResourceState> running() {
+            return copy.roles().flatMap(i -> i.active().stream());
+        }
+    }
 
     /** @param copies all of them; of those that score alike the first ones are promoted */
     void assign(RuntimeResource.Clone clones, List<RuntimeResource> copies, Assigner assigner) {
@@ -69,7 +75,9 @@ final class Promotion {
         }
         candidates.sort(Comparator.comparing((Candidate c) -> !keeps(c))
                 .thenComparing(c -> -c.score)
-                .thenComparing(c -> !c.promotedNow)
+                .thenComparing(c -> c.running().noneMatch(t -> t.role() == Role.PROMOTED))
+                .thenComparing(c -> c.running().findAny().isEmpty())
+                .thenComparing(c -> c.running().anyMatch(ResourceState::failed))
                 .thenComparing(Candidate::number));
         table.rank(clones, candidates.stream().map(Candidate::copy).toList());
         promote(clones, candidates, assigner);

@@ -44,15 +44,14 @@ record ResolvedColocation(
                 object, dependent, primary, named, 10_000, false, false, false, false, HOST, !remote);
     }
 
-    /** The same as the strongest wish of another one, which goes on where that cannot be. */
-    ResolvedColocation wished(Instance by) {
-        int strong = score - Integer.signum(score);
+    /** The same colocation for another member of the dependent's group. */
+    ResolvedColocation of(Instance member) {
         return new ResolvedColocation(
                 object,
-                by,
+                member,
                 primary,
                 named,
-                strong,
+                score,
                 false,
                 false,
                 primaryPromoted,

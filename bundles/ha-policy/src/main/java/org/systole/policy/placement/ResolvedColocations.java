@@ -43,13 +43,14 @@ final class ResolvedColocations {
         instances.units().forEach(links::inside);
         configuration.remotes().forEach(links::contained);
         instances.all().forEach(links::inContainer);
-        Comparator<ResolvedColocation> order = Comparator.comparing(
-                        (ResolvedColocation l) -> -l.dependent().primitive().priority())
+        Comparator<ResolvedColocation> order = Comparator.comparing((ResolvedColocation l) -> !l.binding())
+                .thenComparing(l -> -l.dependent().primitive().priority())
+                .thenComparing(l -> links.rank(l.dependent().top()))
                 .thenComparing(l -> l.dependent().id());
-        // higher priority is seen to first (Pacemaker Explained, Resources, priority), then clones, then by name
-        Comparator<ResolvedColocation> first = Comparator.comparing(
-                        (ResolvedColocation l) -> -links.priority(l.named()))
-                .thenComparing(l -> !(l.primary() instanceof RuntimeResource.Clone))
+        // Mandatory ones first, then by priority (Pacemaker Explained, Resources), kind of resource and name.
+        Comparator<ResolvedColocation> first = Comparator.comparing((ResolvedColocation l) -> !l.binding())
+                .thenComparing(l -> -links.priority(l.named()))
+                .thenComparing(l -> links.rank(l.named()))
                 .thenComparing(ResolvedColocation::named);
         links.byDependent.values().stream().filter(l -> l.size() > 1).forEach(l -> {
             if (alone(l.get(0).dependent())) {
@@ -64,6 +65,32 @@ final class ResolvedColocations {
     /** Whether it is no part of anything: then of constraints about the same two the later one counts first. */
     private static boolean alone(Instance dependent) {
         return dependent.top().equals(dependent.id());
+    }
+
+    /** Colocations of bundles count first, then those of promotable clones, clones, groups and primitives. */
+    private int rank(ResourceId id) {
+        RuntimeResource unit = unit(id).orElse(null);
+        if (unit instanceof RuntimeResource.Clone clones) {
+            return bundle(clones) ? 0 : clones.config().promotable() ? 1 : 2;
+        }
+        return unit instanceof RuntimeResource.Group ? 3 : 4;
+    }
+
+    /** The stickiness of the primary as the constraint names it; that of a group's members does not count. */
+    int stickiness(ResolvedColocation link) {
+        return configuration
+                .resource(link.named())
+                .map(r -> Score.of(r.meta("resource-stickiness", "0"), 0))
+                .orElse(0);
+    }
+
+    /** A primary that is a group is placed as a whole before the dependent, even if only its first member counts. */
+    Instance lastToPlace(ResolvedColocation link, Instance primary) {
+        return !link.mandatory()
+                        && unit(link.named()).orElse(null) instanceof RuntimeResource.Group group
+                        && group.group().colocated()
+                ? group.members().get(group.members().size() - 1).instance()
+                : primary;
     }
 
     private int priority(ResourceId id) {
@@ -217,7 +244,7 @@ final class ResolvedColocations {
         }
         boolean role = c.dependentPromoted() || c.dependentUnpromoted();
         List<Instance> dependents = dependents(c.dependent(), role);
-        Instance leader = leader(c);
+
         for (Instance dependent : dependents) {
             for (RuntimeResource primary : primaries(c.primary(), c.score() >= Score.INFINITY)) {
                 if (!primary.id().equals(dependent.id())) {
@@ -234,9 +261,8 @@ final class ResolvedColocations {
                             c.nodeAttribute(),
                             idle(c.primary()) || influences(c.influence(), dependent));
                     byDependent(link);
-                    if (leader != null) {
-                        add(link.wished(leader));
-                    } else if (dependent == dependents.get(0) || copies(link) == 0) {
+                    proxies(c).forEach(member -> byDependent(link.of(member)));
+                    if (dependent == dependents.get(0) || copies(link) == 0) {
                         byPrimary(link); // a clone draws as one
                     }
                 }
@@ -245,19 +271,20 @@ final class ResolvedColocations {
     }
 
     /**
-     * The first member of the dependent's group, if that is in one place: where a later member must be the whole group
-     * would rather be. Null where there is none, or the primary is in the group itself.
+     * The other group members that the colocation binds. The first member chooses the node for the later ones, so it obeys
+     * their colocations. An unmanaged member obeys none, so the members after it obey those of the group.
      */
-    private Instance leader(Colocation c) {
-        Optional<ResourceId> parent = configuration.resource(c.dependent()).flatMap(Resource::parent);
-        if (Math.abs(c.score()) < Score.INFINITY
-                || !(parent.flatMap(this::unit).orElse(null) instanceof RuntimeResource.Group group)
+    private Stream<Instance> proxies(Colocation c) {
+        ResourceId whole =
+                configuration.resource(c.dependent()).flatMap(Resource::parent).orElse(c.dependent());
+        if (!(unit(whole).orElse(null) instanceof RuntimeResource.Group group)
                 || !group.group().colocated()
                 || group.instances().anyMatch(i -> i.id().equals(c.primary()))) {
-            return null;
+            return Stream.empty();
         }
-        Instance first = group.members().get(0).instance();
-        return first.id().equals(c.dependent()) ? null : first;
+        return whole.equals(c.dependent())
+                ? group.instances().dropWhile(i -> i.primitive().managed()).skip(1)
+                : group.instances().limit(1).filter(i -> !i.id().equals(c.dependent()));
     }
 
     /** Whether nothing of it runs: then it loses nothing by what those would like that go with it. */

@@ -4,10 +4,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.Bundle;
 import org.systole.cib.view.ClusterOptions;
@@ -102,8 +105,9 @@ final class ResourceText {
         } else if (!resource.managed()) {
             flags.add("unmanaged");
         }
-        if (resource.targetRole() == TargetRole.STOPPED && !(resource instanceof Bundle)) {
-            flags.add("disabled");
+        boolean unpromoted = flags.contains("promotable") && resource.targetRole() == TargetRole.UNPROMOTED;
+        if (unpromoted || resource.targetRole() == TargetRole.STOPPED && !(resource instanceof Bundle)) {
+            flags.add(first.length, "disabled");
         }
         return flags.isEmpty() ? "" : " (" + String.join(", ", flags) + ")";
     }
@@ -197,7 +201,7 @@ final class ResourceText {
             return "FAILED";
         }
         if (state == null) {
-            String probed = probed(instance);
+            String probed = probeError(instance.states().stream());
             return probed.isEmpty() ? "Stopped" : "Stopped (" + probed + ")";
         }
         boolean promotable = instance.promotable();
@@ -225,10 +229,9 @@ final class ResourceText {
     }
 
     /** Why a probe could not tell whether it runs, where a node gave its name with the answer; empty for no such. */
-    private String probed(Instance instance) {
+    private String probeError(Stream<ResourceState> states) {
         List<NodeId> order = outcome.snapshot().statusOrder();
-        return instance.states().stream()
-                .filter(t -> !t.banned().isEmpty())
+        return states.filter(t -> !t.banned().isEmpty())
                 .sorted(Comparator.comparing(t -> order.indexOf(t.node())))
                 .flatMap(t -> t.entries().stream())
                 .filter(e -> e.probe() && !e.element().attribute("on_node", "").isEmpty())
@@ -263,7 +266,7 @@ final class ResourceText {
         switch (management.rule()) {
             case "BLOCKED" -> flags.add("blocked");
             case "MAINTENANCE" -> flags.add("maintenance");
-            case "UNMANAGED" -> flags.add("unmanaged");
+            case "UNMANAGED" -> flags.add(options.maintenance() ? "maintenance" : "unmanaged");
             default -> {
                 // managed: nothing to say
             }
@@ -317,6 +320,7 @@ final class ResourceText {
         private final Set<String> promoted = new TreeSet<>(NaturalOrder.INSTANCE);
         private final Set<String> started = new TreeSet<>(NaturalOrder.INSTANCE);
         private final Set<String> active = new LinkedHashSet<>();
+        private final Map<String, Set<String>> byError = new TreeMap<>();
         private boolean stopped;
 
         /** Takes the copy in, if it is plain. */
@@ -377,7 +381,11 @@ final class ResourceText {
         void print(RuntimeResource.Clone clones, int level, StringBuilder out) {
             boolean promotable = clones.config().promotable();
             list("Promoted", promoted, level, out);
-            list(promotable ? "Unpromoted" : "Started", started, level, out);
+            TargetRole target = clones.config().meta("target-role", "").isEmpty()
+                    ? clones.config().child().targetRole()
+                    : clones.config().targetRole();
+            String unpromoted = target == TargetRole.UNPROMOTED ? "Unpromoted (target-role)" : "Unpromoted";
+            list(promotable ? unpromoted : "Started", started, level, out);
             if (!stopped || clones.config().unique()) {
                 return;
             }
@@ -390,8 +398,18 @@ final class ResourceText {
                     .map(n -> n.id().value())
                     .filter(n -> !active.contains(n))
                     .forEach(without::add);
-            boolean disabled = clones.instances().allMatch(i -> i.primitive().targetRole() == TargetRole.STOPPED);
-            list("Stopped" + (disabled ? " (disabled)" : ""), without, level, out);
+            for (NodeStatus node : outcome.health().nodes()) {
+                String error = probeError(clones.instances()
+                        .limit(1)
+                        .flatMap(i -> outcome.instances().states(i.name(), node.id()).stream()
+                                .filter(t -> t.id().equals(i.name().value()))));
+                if (!error.isEmpty() && without.remove(node.id().value())) {
+                    byError.computeIfAbsent(error, e -> new LinkedHashSet<>())
+                            .add(node.id().value());
+                }
+            }
+            list(target == TargetRole.STOPPED ? "Stopped (disabled)" : "Stopped", without, level, out);
+            byError.forEach((error, nodes) -> list("Stopped (" + error + ")", nodes, level, out));
         }
 
         private boolean knows(RuntimeResource.Clone clones, NodeStatus node) {

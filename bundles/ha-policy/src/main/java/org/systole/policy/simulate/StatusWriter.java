@@ -65,13 +65,19 @@ final class StatusWriter {
             erase(o.node(), o.resource().value());
             return;
         }
+        if (o.operation() == Action.Operation.CANCEL) {
+            return; // it says nothing about the state of the resource
+        }
         if (o.operation() == Action.Operation.PROBE || watchesStopped(o)) {
             rc = 7;
         } else if (o.operation() == Action.Operation.MONITOR && promotedNow(o)) {
             rc = 8;
         }
         boolean reloads = o.operation() == Action.Operation.RELOAD; // after which it runs as if it had been started
-        record(o.node(), o.resource().value(), new Result(reloads ? "start" : operation, o.interval(), rc, rc));
+        if (reloads) {
+            operation = promotedNow(o) ? "promote" : "start";
+        }
+        record(o.node(), o.resource().value(), new Result(operation, o.interval(), rc, rc));
     }
 
     /** Whether it is a monitor that sees that nothing runs there. */

@@ -12,6 +12,7 @@ import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
+import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.Role;
 import org.systole.policy.steps.Change;
 
@@ -19,6 +20,8 @@ import org.systole.policy.steps.Change;
 final class TransitionText {
     /** How obstacles begin for which the field has no words. */
     private static final List<String> OURS = List.of("node ", "agent missing", "fencing needs");
+
+    private static final List<String> QUORUM = List.of("no quorum", "quorum freeze");
 
     private final List<String[]> rows = new ArrayList<>();
     private final StringBuilder out = new StringBuilder();
@@ -89,7 +92,9 @@ final class TransitionText {
     private void row(String action, Change change, String details, String reason, String obstacle) {
         String why = reason.isEmpty() ? obstacle : reason;
         boolean blocked = !obstacle.isEmpty();
-        boolean ours = why.equals(obstacle) && OURS.stream().anyMatch(obstacle::startsWith);
+        boolean ours = why.equals(obstacle)
+                && (OURS.stream().anyMatch(obstacle::startsWith)
+                        || action.equals("Promote") && QUORUM.contains(obstacle));
         String end = why.isEmpty() ? "" : ours ? "blocked" : "due to " + why + (blocked ? " (blocked)" : "");
         rows.add(new String[] {action, change.instance().id().value(), details, end});
     }
@@ -110,7 +115,16 @@ final class TransitionText {
 
     private void change(Change change) {
         if (change.reloads()) {
-            row("Reload", change, change.assignment().node().id().value(), "", "");
+            row(
+                    "Reload",
+                    change,
+                    change.promotes()
+                            ? roles(change, change.assignment().node())
+                            : kind(change, change.assignment().node())
+                                    + change.assignment().node().id(),
+                    "",
+                    "");
+            return;
         }
         boolean nothing = !change.stops() && !change.starts() && !change.demotes() && !change.promotes();
         if (nothing || !change.management().managed()) {
@@ -138,6 +152,13 @@ final class TransitionText {
     /** What runs in several places comes from that listed first; a fence device rather from a node that stays. */
     private Optional<NodeStatus> from(Change change) {
         List<NodeStatus> places = ResourceText.places(change.instance(), outcome);
+        for (ResourceState sender : change.instance().active()) {
+            if (change.starts()
+                    && (!change.startable() || !change.unmovable().isEmpty())
+                    && change.assignment().node().id().equals(sender.movingTo())) {
+                return Optional.of(outcome.health().node(sender.node()));
+            }
+        }
         boolean device = change.instance().primitive().fencing();
         return places.stream().filter(p -> !(device && p.unclean())).findFirst().or(() -> places.stream()
                 .findFirst());
@@ -158,11 +179,11 @@ final class TransitionText {
         if (change.migrates()) {
             // where its role changes as well the field calls it a move
             String action = changes(change, change.source()) ? "Move" : "Migrate";
-            row(action, change, move(change, change.source()), "", "");
+            row(action, change, move(change, change.source()), change.reason(), "");
             return;
         }
         if (!comesBack) {
-            for (NodeStatus place : change.places()) {
+            for (NodeStatus place : change.starts() ? List.of(from) : change.places()) {
                 row("Stop", change, kind(change, place) + place.id(), why(change), change.stopObstacle());
             }
             return;
@@ -218,6 +239,9 @@ final class TransitionText {
 
     /** What should be restarted and cannot start again is stopped because of that. */
     private static String why(Change change) {
+        if (change.starts() && change.stopObstacle().startsWith("unrunnable ")) {
+            return change.stopObstacle();
+        }
         return change.reason().isEmpty() ? change.startObstacle() : change.reason();
     }
 

@@ -51,6 +51,7 @@ final class CloneCopies {
         this.maker = maker;
         this.nodes = (int) snapshot.configuration().nodes().stream()
                 .filter(n -> !n.type().equals("ping"))
+                .filter(n -> n.listed() || !deleted(n.id()))
                 .count();
         List<Resource> all = snapshot.configuration().resources();
         int guests = 0;
@@ -236,5 +237,12 @@ final class CloneCopies {
 
     private static boolean counts(ResourceState state) {
         return state.active() || state.busy();
+    }
+
+    /** Whether it is a remote node whose connection is no longer configured. */
+    private boolean deleted(NodeId node) {
+        return snapshot.configuration().remotes().stream()
+                .anyMatch(r -> r.node().equals(node)
+                        && snapshot.configuration().primitive(r.connection()).isEmpty());
     }
 }

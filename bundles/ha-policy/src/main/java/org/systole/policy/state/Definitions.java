@@ -30,7 +30,7 @@ public enum Definitions {
         HistoryEntry begun = null;
         for (HistoryEntry entry : state.entries()) {
             boolean renewed = BEGINS.contains(entry.operation()) || tells(entry);
-            if (renewed || entry.probe() && entry.rc() == 0) {
+            if (renewed || entry.probe() && (entry.rc() == 0 || entry.rc() == 8)) {
                 begun = entry;
             }
         }

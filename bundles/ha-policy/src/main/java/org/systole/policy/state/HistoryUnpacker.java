@@ -328,7 +328,9 @@ final class HistoryUnpacker {
         }
         failure = null;
         answer = null;
-        banned = "";
+        if (origin.retriesAfterHardErrors()) {
+            banned = "";
+        }
     }
 
     /** What a monitor saw. */
@@ -363,6 +365,12 @@ final class HistoryUnpacker {
         }
         boolean connection = primitive.map(Primitive::connection).orElse(false);
         failure = entry;
+        if (!connection && stoppedWithContainer(entry)) {
+            answer = OnFail.RESTART;
+            role = Role.STOPPED;
+            ignored = true;
+            return;
+        }
         boolean harmless =
                 connection && (wish == OnFail.FENCE || entry.operation().equals("stop"));
         answer = harmless ? OnFail.RESTART : wish; // what is behind it is fenced
@@ -382,8 +390,12 @@ final class HistoryUnpacker {
     }
 
     private void ignored(HistoryEntry entry) {
-        failure = entry;
-        answer = OnFail.IGNORE;
+        if (failure == null
+                || answer == OnFail.IGNORE
+                || entry.operation().equals("stop")) { // an earlier failure still needs its recovery
+            failure = entry;
+            answer = OnFail.IGNORE;
+        }
         ignored = true;
         role = switch (entry.operation()) {
             case "start", "demote" -> Role.STARTED;
@@ -432,5 +444,15 @@ final class HistoryUnpacker {
             case NOT_CONFIGURED -> ResourceState.FATAL;
             default -> banned;
         };
+    }
+
+    /** Whether it is a failed stop that the restart of the resource's container makes up for. */
+    private boolean stoppedWithContainer(HistoryEntry entry) {
+        return !origin.doubtsErrors()
+                && entry.operation().equals("stop")
+                && primitive
+                        .filter(p -> p.container().isPresent())
+                        .filter(p -> !p.operation("stop", Duration.ZERO).meta().containsKey("on-fail"))
+                        .isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package org.systole.policy.state;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +70,7 @@ final class RemoteNodeStates {
         return states.getOrDefault(id.value(), List.of()).stream()
                 .filter(ResourceState::active)
                 .filter(t -> t.movingTo() == null)
-                .findFirst();
+                .min(Comparator.comparing(t -> !t.failed()));
     }
 
     /** A guest that is gone with what ran in it has to be seen off, though there may be nothing left of it. */

@@ -18,7 +18,6 @@ import org.systole.policy.state.Instances;
 import org.systole.policy.state.Management;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
-import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.RuntimeResource;
 
 /**
@@ -101,7 +100,10 @@ public final class Decisions {
     private static void restartContainer(ResourceActions work, Map<ResourceId, ResourceActions> works) {
         ResourceActions container =
                 work.instance.primitive().container().map(works::get).orElse(null);
-        boolean failed = container != null && work.instance.active().stream().anyMatch(ResourceState::failed);
+        boolean failed = container != null
+                && work.instance.notable().stream()
+                        .anyMatch(t -> t.failed()
+                                && (t.active() || t.failure().operation().equals("stop")));
         if (container != null && (failed || work.recover) && work.managed()) {
             container.requireStop(BlockReason.NONE);
         }

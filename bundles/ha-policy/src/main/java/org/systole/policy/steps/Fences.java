@@ -169,6 +169,9 @@ final class Fences {
      * stays, but not what a failure has blocked. Seen by experiment with Pacemaker.
      */
     private static boolean returns(ResourceActions container) {
+        if (container == null) {
+            return false; // it was deleted, and has stopped
+        }
         boolean blocked = container.instance.active().stream().anyMatch(t -> t.answer() == OnFail.BLOCK);
         return container.start || !container.managed() && !blocked;
     }

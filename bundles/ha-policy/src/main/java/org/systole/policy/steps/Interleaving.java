@@ -23,8 +23,11 @@ final class Interleaving {
         for (RuntimeResource copy : then.copies()) {
             Optional<RuntimeResource> peer = peer(first, copy);
             if (peer.isPresent()) {
-                for (ResourceActions f : performers.done(peer.get())) {
-                    Bond own = bond.called(Event.of(f, bond.firstAct()));
+                for (ResourceActions f : acting(peer.get(), bond.firstAct())) {
+                    Bond own = bond.called(
+                            peer.get() instanceof RuntimeResource.Group
+                                    ? Event.done(peer.get().id(), bond.firstAct())
+                                    : Event.of(f, bond.firstAct()));
                     performers.begun(copy).forEach(w -> own.bind(f, w, all));
                 }
             }
@@ -83,5 +86,12 @@ final class Interleaving {
                 .flatMap(i -> i.active().stream())
                 .map(ResourceState::node)
                 .findFirst();
+    }
+
+    /** Of a bundle's replica, only the resource inside is promoted or demoted. */
+    private List<ResourceActions> acting(RuntimeResource copy, Act act) {
+        return act == Act.PROMOTE || act == Act.DEMOTE
+                ? copy.roles().map(performers::work).toList()
+                : performers.done(copy);
     }
 }

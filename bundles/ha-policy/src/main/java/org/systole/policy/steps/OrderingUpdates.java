@@ -84,33 +84,22 @@ final class OrderingUpdates {
     private void forward(Ordering relation) {
         ResourceActions then = relation.then();
         if (!then.managed()) {
+            passThrough(relation, then);
             return;
         }
         if (relation.firstAct().up() && relation.thenAct().up()) {
             upThenUp(relation, then);
         } else if (!relation.firstAct().up() && relation.thenAct().up()) {
             downThenUp(relation, then);
-        } else if (!relation.firstAct().up() && !relation.symmetrical()) {
-            downThenDown(relation, then);
         }
     }
 
-    /** What moves with a stop, or comes and goes at once, cannot be left under something that migrates. */
     private void unmovable(Ordering relation, ResourceActions then) {
-        boolean whole = relation.firstAct() == Act.START && relation.thenAct() == Act.START && relation.symmetrical();
-        if (!whole || !then.migrates()) {
-            return;
-        }
-        ResourceActions leaving = relation.first().stream()
-                .filter(f -> f.wants(Act.STOP) && !f.migrates())
-                .findFirst()
-                .orElse(null);
-        boolean alone = relation.first().size() == 1;
-        boolean coming = relation.first().stream().anyMatch(f -> f.wants(Act.START));
-        if (leaving != null
-                && (alone || coming)
-                && then.forbidMigration(BlockReason.unmigratable(Event.of(leaving, Act.STOP)))) {
-            touched(then);
+        if (then.migrates()) {
+            new MigrationObstacles(byThen).of(relation).ifPresent(event -> {
+                then.forbidMigration(BlockReason.unmigratable(event));
+                touched(then);
+            });
         }
     }
 
@@ -202,7 +191,7 @@ final class OrderingUpdates {
                 : relation.renewal() != Ordering.Renewal.NEVER
                         && relation.first().stream()
                                 .anyMatch(f -> f.active() && (f.assignment.assigned() || f.unseated));
-        return goes && !contained && !moves;
+        return goes && !contained && !moves && !relation.event().is(Event.What.NAMED);
     }
 
     /** Whether it is the connection to the node on which the other one is. */
@@ -239,7 +228,9 @@ final class OrderingUpdates {
             return;
         }
         for (ResourceActions first : relation.first()) {
-            boolean blocked = first.wants(relation.firstAct()) && !first.unstoppable.none();
+            boolean blocked = first.managed()
+                    ? first.wants(relation.firstAct()) && !first.unstoppable.none()
+                    : first.active() && relation.firstAct() == Act.STOP;
             if (blocked
                     && then.start
                     && then.makeStartUnrunnable(BlockReason.unrunnable(Event.of(first, relation.firstAct())))) {
@@ -264,19 +255,6 @@ final class OrderingUpdates {
         return primitive.cloned() || primitive.implied();
     }
 
-    private void downThenDown(Ordering relation, ResourceActions then) {
-        if (then.wants(relation.thenAct())) {
-            for (ResourceActions first : relation.first()) {
-                boolean news = relation.firstAct() == Act.STOP
-                        ? first.requireStop(BlockReason.required(Event.of(then, Act.STOP)))
-                        : first.askDemote(BlockReason.required(Event.of(then, Act.STOP)));
-                if (news) {
-                    touched(first);
-                }
-            }
-        }
-    }
-
     /** The mirror of "A starts, then B starts": A cannot stop before B has, so if B cannot stop, A cannot either. */
     private void backward(Ordering relation) {
         ResourceActions then = relation.then();
@@ -291,7 +269,9 @@ final class OrderingUpdates {
         boolean failing =
                 !then.unstoppable.none() && then.wants(relation.thenAct().opposite());
         if (then.active() && (kept || failing)) {
-            relation.first().forEach(f -> held(f, BlockReason.unrunnable(Event.of(then, Act.STOP))));
+            relation.first().stream()
+                    .filter(f -> (f.active() || relation.inGroup()) && !hosts(f, then))
+                    .forEach(f -> held(f, BlockReason.unrunnable(Event.of(then, Act.STOP))));
         }
     }
 
@@ -304,5 +284,21 @@ final class OrderingUpdates {
         if (stops | (!first.active() && first.start && first.makeStartUnrunnable(why))) {
             touched(first);
         }
+    }
+
+    /** An unmanaged resource keeps running without its prerequisite, but the resources after it cannot rely on it. */
+    private void passThrough(Ordering relation, ResourceActions unmanaged) {
+        boolean starts = relation.firstAct().up() && relation.thenAct() == Act.START;
+        if (starts && relation.symmetrical() && unmanaged.startable && lacking(relation)) {
+            unmanaged.startable = false;
+            touched(unmanaged);
+        }
+    }
+
+    /** Whether the one is the container of the guest node that the other runs on, and so stops it in any case. */
+    private static boolean hosts(ResourceActions container, ResourceActions inner) {
+        return inner.places.stream()
+                .allMatch(p -> p.guest()
+                        && p.remote().remote().container().orElseThrow().equals(container.instance.id()));
     }
 }

@@ -30,7 +30,7 @@ final class Orderings {
     private Orderings(ClusterSnapshot snapshot, Instances instances, Performers performers) {
         this.configuration = snapshot.configuration();
         this.instances = instances;
-        this.orders = Orders.byFirst(configuration.orders(), this::some);
+        this.orders = configuration.orders();
         this.performers = performers;
         this.interleaving = new Interleaving(performers, all);
     }
@@ -127,11 +127,6 @@ final class Orderings {
 
     private static boolean anyOf(Order order) {
         return !order.set().isEmpty() || order.first().size() > 1;
-    }
-
-    private boolean some(Order order) {
-        return anyOf(order)
-                || unit(order.first().get(0)).filter(f -> some(order, f)).isPresent();
     }
 
     /**

@@ -49,6 +49,9 @@ final class RequiredActions {
         renewGuest(work, health);
         role(work);
         work.migration = Migration.of(work, snapshot).orElse(null);
+        if (work.migration != null && changed(work, snapshot)) {
+            work.stopReason = BlockReason.itself("resource definition change");
+        }
     }
 
     /** Why it cannot be stopped on the node, if it cannot. */
@@ -156,7 +159,7 @@ final class RequiredActions {
         }
         if (state.failed()) {
             work.recover = true;
-            if (onlyDemote(state)) {
+            if (onlyDemote(state) && !changed(work, snapshot)) {
                 work.askDemote(BlockReason.NONE);
             } else {
                 work.requireStop(BlockReason.NONE);

@@ -94,8 +94,8 @@ class ResourceTextTest {
 
     @ParameterizedTest
     @CsvSource({
-        "<group id='g'>META WEB</group>, '* Resource Group: g (unmanaged, disabled):'",
-        "<clone id='c'>META WEB</clone>, '* Clone Set: c [web] (unmanaged, disabled):'",
+        "<group id='g'>META WEB</group>, '* Resource Group: g (disabled, unmanaged):'",
+        "<clone id='c'>META WEB</clone>, '* Clone Set: c [web] (disabled, unmanaged):'",
         "<bundle id='b'>META<docker image='i'/><network ip-range-start='10.0.0.1'/>WEB</bundle>, "
                 + "'* Container bundle: b [i] (unmanaged):'"
     })
