@@ -27,6 +27,8 @@
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>test</scope></dependency>
     <dependency><groupId>biz.aQute.bnd</groupId><artifactId>biz.aQute.bndlib</artifactId><version>${bnd.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>testbed</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-apc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-baytech</artifactId><scope>test</scope></dependency>

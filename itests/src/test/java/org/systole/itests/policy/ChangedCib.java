@@ -33,16 +33,18 @@ final class ChangedCib {
 
     /** Changes one thing; returns whether there was anything to change. */
     private boolean change() {
-        return switch (random.nextInt(10)) {
+        return switch (random.nextInt(15)) {
             case 0 -> set("node", "instance_attributes", any("standby", "maintenance"), "true");
             case 1 -> vanishes();
             case 2 -> scores();
             case 3 -> forgets("constraints");
             case 4 -> option();
-            case 5 -> meta();
+            case 5, 9, 10 -> meta();
             case 6 -> result();
             case 7 -> forgets("lrm_resources");
             case 8 -> failed();
+            case 11 -> set("primitive", "instance_attributes", "changed", "yes");
+            case 12 -> onFail();
             default -> constraint();
         };
     }
@@ -157,13 +159,15 @@ final class ChangedCib {
                         "resource-stickiness=INFINITY",
                         "migration-threshold=1",
                         "priority=10",
+                        "allow-migrate=true",
+                        "globally-unique=true",
                         "interleave=true",
                         "ordered=true",
                         "clone-max=2",
                         "clone-node-max=2")
                 .split("=");
-        boolean ofClones =
-                Set.of("interleave", "ordered", "clone-max", "clone-node-max").contains(meta[0]);
+        boolean ofClones = Set.of("interleave", "globally-unique", "ordered", "clone-max", "clone-node-max")
+                .contains(meta[0]);
         Optional<Tag> resource = any(resources().stream()
                 .filter(r -> !ofClones || r.name().equals("clone") || r.name().equals("master"))
                 .toList());
@@ -188,6 +192,13 @@ final class ChangedCib {
                 o.with("transition-magic", status + ":" + code + magic.substring(magic.indexOf(';')));
             }
         });
+        return operation.isPresent();
+    }
+
+    private boolean onFail() {
+        Optional<Tag> operation = any(
+                all("op").stream().filter(o -> !o.get("name").equals("stop")).toList());
+        operation.ifPresent(o -> o.with("on-fail", any("ignore", "block", "stop", "restart", "standby")));
         return operation.isPresent();
     }
 

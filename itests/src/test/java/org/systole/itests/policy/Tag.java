@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** An element of a document under construction or being shrunk. */
 final class Tag {
@@ -59,9 +60,17 @@ final class Tag {
         return copy;
     }
 
-    /** What tells it from other elements of a document. */
-    String label() {
-        return name + " " + attributes;
+    Map<String, String> attributes() {
+        return attributes;
+    }
+
+    /** The elements of that name, at any depth. */
+    Stream<Tag> all(String element) {
+        return descendants().stream().filter(t -> t.name.equals(element));
+    }
+
+    Tag copy() {
+        return without(t -> false);
     }
 
     /** Every element below, parents first. */
