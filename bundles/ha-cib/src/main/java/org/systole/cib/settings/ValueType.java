@@ -39,7 +39,7 @@ public final class ValueType {
             named("integer", "bad-number", "use an integer", matching("-?\\d{1,9}")),
             named("count", "bad-number", "use an integer, 0 or more", matching("\\d{1,9}")),
             named("limit", "bad-number", "use an integer or INFINITY", matching("\\+?(\\d{1,9}|INFINITY)")),
-            named("percentage", "bad-number", "use a percentage", matching("\\d{1,3}(\\.\\d*)?%?")));
+            named("percentage", "bad-number", "use a percentage", matching("\\d{1,9}(\\.\\d*)?%?")));
 
     private final String name;
     private final String code;

@@ -20,6 +20,7 @@ class ValueTypeTest {
         "count, 0, -1",
         "limit, INFINITY, -INFINITY",
         "percentage, 80%, high",
+        "percentage, 10000%, -1%",
         "{stop panic}, PANIC, reboot"
     })
     void acceptsOneAndRefusesTheOther(String name, String valid, String invalid) {
