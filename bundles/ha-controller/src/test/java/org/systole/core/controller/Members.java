@@ -102,7 +102,7 @@ final class Members {
         apply(new Entry.Results(node, life(node), List.of(result), 101));
     }
 
-    private static Entry.Result result(ResourceRecord.Pending pending, int rc) {
+    static Entry.Result result(ResourceRecord.Pending pending, int rc) {
         Intent intent = pending.intent();
         return new Entry.Result(
                 intent.resource(), intent.operation(), 0, pending.id(), false, Ended.DONE, rc, "", "", 10);

@@ -18,6 +18,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.legacy.LegacyImport;
+import org.systole.cib.view.Primitive;
 
 /**
  * The state as the CIB that {@code cibadmin -Q} prints: configuration and status in Pacemaker's form, so that its own
@@ -235,12 +236,21 @@ public final class CibRendering {
             Element pending = pending(id, p);
             Element covered = lines.put(pending.id(), pending);
             Element failure = lines.get(id + "_last_failure_0");
-            if (covered != null && failure != null && call(covered) > call(failure)) {
-                // It says that the failure is over.
+            boolean endsFailure = covered != null && failure != null && call(covered) > call(failure);
+            if (endsFailure || (covered != null && stopsInstance(p.intent()))) {
                 lines.put(id + "_before_0", covered.with("id", id + "_before_0"));
             }
         });
         return element.withChildren(List.copyOf(lines.values()));
+    }
+
+    /** Without the line that it covers, the scheduler would see the instance as stopped, and order nothing after it. */
+    private boolean stopsInstance(Intent intent) {
+        return (intent.operation().equals("stop") || intent.operation().equals("demote"))
+                && state.facts()
+                        .primitive(intent.resource())
+                        .filter(Primitive::cloned)
+                        .isPresent();
     }
 
     private static long call(Element line) {
