@@ -12,6 +12,8 @@ import java.util.TreeSet;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Operation;
+import org.systole.cib.view.Primitive;
+import org.systole.cib.view.Text;
 import org.systole.core.controller.Event.MonitorKey;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
@@ -40,6 +42,7 @@ final class Watching {
     private final SortedMap<MonitorKey, Long> unrecordedSince = new TreeMap<>();
 
     private ClusterState followed;
+    private boolean nodeInMaintenance;
 
     Watching(Knowledge known) {
         this.known = known;
@@ -75,18 +78,31 @@ final class Watching {
     /** Begins and ends monitors as the state has it. */
     void follow() {
         if (followed != known.state) {
-            SortedSet<ResourceId> changed = changed();
+            boolean wasInMaintenance = nodeInMaintenance;
+            nodeInMaintenance = isNodeInMaintenance();
+            SortedSet<ResourceId> changed = changed(wasInMaintenance != nodeInMaintenance);
             NodeRecord before = followed == null ? known.me() : followed.node(known.self());
             followed = known.state;
-            boolean leftAlone = known.inMaintenance();
+            boolean leftAlone = known.inMaintenance() || nodeInMaintenance;
             changed.forEach(
                     resource -> watch(resource, leftAlone ? Collections.emptySortedSet() : desired(resource, before)));
         }
     }
 
-    private SortedSet<ResourceId> changed() {
+    /** A transient attribute overrides a permanent one, as in the scheduler. */
+    private boolean isNodeInMaintenance() {
+        String permanent = known.state.view().nodes().stream()
+                .filter(node -> node.id().equals(known.self()))
+                .findFirst()
+                .map(node -> node.attributes().get("maintenance"))
+                .orElse("");
+        return Text.truth(known.me().attributes().getOrDefault("maintenance", permanent), false);
+    }
+
+    private SortedSet<ResourceId> changed(boolean maintenanceChanged) {
         NodeRecord me = known.me();
         if (followed != null
+                && !maintenanceChanged
                 && known.state.resolvesLike(followed)
                 && followed.level() == known.state.level()
                 && followed.node(known.self()).agents().equals(me.agents())) {
@@ -132,6 +148,11 @@ final class Watching {
         ResourceRecord record = known.me().resources().get(resource);
         if (record != null
                 && record.pending().isEmpty()
+                && known.state
+                        .view()
+                        .primitive(resource)
+                        .filter(Primitive::maintenance)
+                        .isEmpty()
                 && AgentTemplate.covers(known.me().agents(), record.agent())) {
             for (Brain.Recurring m : monitors(resource, record)) {
                 byInterval.putIfAbsent(
