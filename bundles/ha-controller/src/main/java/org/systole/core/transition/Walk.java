@@ -168,6 +168,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         private final List<Intent> intents = new ArrayList<>();
         private final SortedMap<NodeId, Fence> fences = new TreeMap<>();
         private final List<String> waiting = new ArrayList<>();
+        private final RequiredProbes requiredProbes;
         private Plan.Step step;
 
         Collector(Plan plan, ClusterState state, SortedSet<NodeId> present, Digests digests, long at) {
@@ -176,6 +177,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
             this.present = present;
             this.digests = digests;
             this.at = at;
+            this.requiredProbes = new RequiredProbes(plan, state);
         }
 
         Collector at(Plan.Step next) {
@@ -187,6 +189,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         public Void operate(Action.ResourceAction operation) {
             if (!operation.operation().byItself()) {
                 obstacle(operation).ifPresentOrElse(waiting::add, () -> decide(intent(operation)));
+                requiredProbes.before(operation).forEach(this::operate);
             }
             return null;
         }

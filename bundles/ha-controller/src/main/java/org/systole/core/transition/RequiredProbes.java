@@ -1,0 +1,90 @@
+package org.systole.core.transition;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.cib.view.Primitive;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.ResourceRecord;
+import org.systole.policy.Action;
+import org.systole.policy.Plan;
+
+/**
+ * The probes that a plan omits because of {@code resource-discovery} or {@code container}. Admission lets nothing start
+ * that may be active on a node, so without them the resource would wait forever.
+ */
+final class RequiredProbes {
+    private final Plan plan;
+    private final ClusterState state;
+    private final SortedSet<String> scheduled = new TreeSet<>();
+    private boolean planRead;
+
+    RequiredProbes(Plan plan, ClusterState state) {
+        this.plan = plan;
+        this.state = state;
+    }
+
+    /** The probes that an action needs before it can be admitted. Each is returned only once. */
+    List<Action.ResourceAction> before(Action.ResourceAction action) {
+        boolean migrates = action.operation() == Action.Operation.MIGRATE_TO;
+        if (!migrates && action.operation() != Action.Operation.START) {
+            return List.of();
+        }
+        List<Action.ResourceAction> probes = new ArrayList<>();
+        for (NodeRecord node : state.nodes().values()) {
+            boolean concerned = migrates
+                    || node.node().equals(action.node())
+                    || state.facts().exclusive(action.resource());
+            if (concerned && isUnprobed(node, action)) {
+                state.view()
+                        .primitive(action.resource())
+                        .filter(primitive -> omitsProbes(primitive) && schedule(action, node.node()))
+                        .ifPresent(primitive -> probes.add(probe(action, primitive, node.node())));
+            }
+        }
+        return probes;
+    }
+
+    private static boolean isUnprobed(NodeRecord node, Action.ResourceAction action) {
+        ResourceRecord record = node.resources().get(action.resource());
+        return node.online()
+                && !node.certainlyInactive(action.resource())
+                && (record == null
+                        || (record.history().isEmpty() && record.pending().isEmpty()));
+    }
+
+    private boolean omitsProbes(Primitive primitive) {
+        return primitive.container().isPresent()
+                || state.view().locations().stream()
+                        .anyMatch(location -> !location.discovery().equals("always"));
+    }
+
+    private boolean schedule(Action.ResourceAction action, NodeId node) {
+        if (!planRead) {
+            planRead = true;
+            for (Plan.Step step : plan.steps()) {
+                if (step.action() instanceof Action.ResourceAction planned
+                        && planned.operation() == Action.Operation.PROBE) {
+                    scheduled.add(planned.resource() + " " + planned.node());
+                }
+            }
+        }
+        return scheduled.add(action.resource() + " " + node);
+    }
+
+    private Action.ResourceAction probe(Action.ResourceAction action, Primitive primitive, NodeId node) {
+        return new Action.ResourceAction(
+                Action.Operation.PROBE,
+                action.resource(),
+                action.instance(),
+                node,
+                Duration.ZERO,
+                primitive.operation("monitor", Duration.ZERO).timeout(),
+                action.definition().or(() -> Optional.of(primitive.definition())));
+    }
+}
