@@ -2,6 +2,7 @@ package org.systole.core.controller;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -10,6 +11,8 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.Admission;
 import org.systole.core.state.Intent;
+import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceFacts;
 import org.systole.core.state.ResourceRecord;
@@ -31,6 +34,9 @@ final class CloneNotices {
     /** What is done and has to be told. */
     private final List<Round> owed = new ArrayList<>();
 
+    /** For each clone that has a round. */
+    private final SortedMap<ResourceId, NotificationLists> lists = new TreeMap<>();
+
     CloneNotices(Knowledge known) {
         this.known = known;
     }
@@ -44,7 +50,10 @@ final class CloneNotices {
         @Override
         public int compareTo(Key other) {
             int order = whole.compareTo(other.whole);
-            return order != 0 ? order : about.compareTo(other.about);
+            return order != 0
+                    ? order
+                    : Integer.compare(
+                            NotificationLists.ACTIONS.indexOf(about), NotificationLists.ACTIONS.indexOf(other.about));
         }
     }
 
@@ -69,6 +78,17 @@ final class CloneNotices {
         /** Who is to be told afterwards, as the newest plan has it. */
         final SortedMap<Copy, Action.Notify> after = new TreeMap<>();
 
+        /** The pre-notifications of the newest plan. */
+        final SortedMap<Copy, Action.Notify> before = new TreeMap<>();
+        /** The instances whose stop or demotion is implied by the fencing of their node. */
+        final SortedSet<Copy> implied = new TreeSet<>();
+
+        /** The resources that receive its notifications. */
+        final SortedSet<ResourceId> recipients = new TreeSet<>();
+
+        /** The lists that its notifications and actions carry. */
+        SortedMap<String, String> variables = new TreeMap<>();
+
         Round(Key key, long since) {
             this.key = key;
             this.since = since;
@@ -76,6 +96,17 @@ final class CloneNotices {
 
         boolean begun() {
             return begunAt >= 0;
+        }
+
+        boolean includes(Intent intent) {
+            return intent.operation().equals(key.about()) && acts.contains(new Copy(intent.resource(), intent.node()));
+        }
+
+        boolean sends(Intent intent) {
+            return intent.notice()
+                            .filter(notice -> notice.about().equals(key.about()))
+                            .isPresent()
+                    && recipients.contains(intent.resource());
         }
 
         void begin(long at) {
@@ -87,29 +118,40 @@ final class CloneNotices {
     void forget() {
         rounds.clear();
         owed.clear();
+        lists.clear();
     }
 
     /** A new plan has come: rounds that are in it go on, those that are not any more are over. */
     void planned(Plan plan) {
+        rounds.values().forEach(round -> fenced(round).forEach(copy -> lists.get(round.key.whole())
+                .onBegin(round.key.about(), copy.resource(), copy.node())));
         SortedMap<String, Round> byAct = new TreeMap<>();
         SortedSet<Key> present = new TreeSet<>();
         for (Plan.Step step : plan.steps()) {
             if (step.action() instanceof Action.Notify tell) {
                 Round round = present.add(Key.of(tell)) ? again(tell, byAct) : rounds.get(Key.of(tell));
-                if (tell.when().equals("post")) {
-                    round.after.put(new Copy(tell.resource(), tell.node()), tell);
-                }
+                round.recipients.add(tell.resource());
+                SortedMap<Copy, Action.Notify> phase = tell.when().equals("post") ? round.after : round.before;
+                phase.put(new Copy(tell.resource(), tell.node()), tell);
             }
         }
         plan.steps().forEach(step -> act(step, byAct));
         for (Key key : List.copyOf(rounds.keySet())) {
             if (!present.contains(key)) {
                 Round over = rounds.remove(key);
-                if (over.begun()) {
+                if (over.begun() || !fenced(over).isEmpty()) {
                     owed.add(over);
                 }
             }
         }
+        lists.keySet()
+                .removeIf(clone -> present.stream().noneMatch(key -> key.whole().equals(clone)));
+    }
+
+    private List<Copy> fenced(Round round) {
+        return round.implied.stream()
+                .filter(copy -> known.state.node(copy.node()).life() == Life.DOWN)
+                .toList();
     }
 
     private Round again(Action.Notify tell, SortedMap<String, Round> byAct) {
@@ -117,7 +159,11 @@ final class CloneNotices {
         if (!round.begun()) {
             round.acts.clear();
             round.after.clear();
+            round.before.clear();
         }
+        NotificationLists ofClone = lists.computeIfAbsent(tell.whole(), clone -> new NotificationLists());
+        ofClone.onPlan(tell.words());
+        round.variables = ofClone.variables();
         String copies = tell.words().getOrDefault("notify_" + tell.about() + "_resource", "");
         for (String copy : copies.split(" ")) {
             byAct.put(tell.about() + " " + copy, round);
@@ -126,6 +172,10 @@ final class CloneNotices {
     }
 
     private void act(Plan.Step step, SortedMap<String, Round> byAct) {
+        if (step.action() instanceof Action.Pseudo pseudo && !pseudo.node().isEmpty()) {
+            Optional.ofNullable(byAct.get(pseudo.task() + " " + pseudo.resource()))
+                    .ifPresent(round -> round.implied.add(new Copy(pseudo.resource(), new NodeId(pseudo.node()))));
+        }
         if (step.action() instanceof Action.ResourceAction act) {
             Round round = byAct.get(act.operation().key() + " " + act.instance());
             if (round != null) {
@@ -177,35 +227,65 @@ final class CloneNotices {
     /** Operations that are about to be proposed: what of them is announced has now begun. */
     void begun(List<Intent> intents) {
         for (Round round : rounds.values()) {
-            boolean any = intents.stream()
-                    .anyMatch(i -> i.operation().equals(round.key.about())
-                            && round.acts.contains(new Copy(i.resource(), i.node())));
-            if (any) {
+            intents.stream().filter(round::includes).forEach(intent -> {
+                round.begin(known.position.index());
+                lists.get(round.key.whole()).onBegin(intent.operation(), intent.resource(), intent.node());
+            });
+            // An implied action has no intent, so its round begins with the first post-notification.
+            if (intents.stream()
+                    .anyMatch(intent -> round.sends(intent)
+                            && intent.notice().orElseThrow().when().equals("post"))) {
                 round.begin(known.position.index());
             }
         }
     }
 
+    /** Gives a notification, or an action that is announced, the lists of its round. */
+    Intent withLists(Intent intent) {
+        return rounds.values().stream()
+                .filter(round -> round.sends(intent)
+                        || (round.includes(intent) && known.state.level() >= LogLevel.NOTIFICATION_LISTS))
+                .findFirst()
+                .map(round -> intent.withNotificationLists(round.variables))
+                .orElse(intent);
+    }
+
     /** Who is still to be told of what is over. */
     List<Intent> due() {
         List<Intent> due = new ArrayList<>();
+        SortedSet<ResourceId> busy = new TreeSet<>();
         for (Round round : List.copyOf(owed)) {
-            round.after.values().removeIf(tell -> !reachable(tell) || told(tell, round));
-            if (round.after.isEmpty()) {
-                owed.remove(round);
+            if (busy.contains(round.key.whole())) {
+                continue;
             }
-            round.after.values().stream()
-                    .map(tell -> Walk.notice(tell, known.state, known.at()))
+            SortedMap<Copy, Action.Notify> outstanding = outstanding(round);
+            if (outstanding.isEmpty()) {
+                owed.remove(round);
+            } else {
+                busy.add(round.key.whole());
+            }
+            outstanding.values().stream()
+                    .map(tell -> Walk.notice(tell, known.state, known.at()).withNotificationLists(round.variables))
                     .filter(i -> Admission.refusal(known.state, i).isEmpty())
                     .forEach(due::add);
         }
         return due;
     }
 
+    /** A fencing does not wait for the pre-notifications, so those of its round may still be due. */
+    private SortedMap<Copy, Action.Notify> outstanding(Round round) {
+        round.before.values().removeIf(tell -> round.begun() || !reachable(tell) || told(tell, round));
+        if (!round.before.isEmpty()) {
+            return round.before;
+        }
+        round.begin(known.position.index());
+        round.after.values().removeIf(tell -> !reachable(tell) || told(tell, round));
+        return round.after;
+    }
+
     /** Whether the operation has to wait until all copies of its clone were told what happened before. */
     boolean holds(Intent intent) {
-        return intent.notice().isEmpty()
-                && owed.stream().flatMap(round -> round.after.keySet().stream()).anyMatch(copy -> copy.resource()
-                        .equals(intent.resource()));
+        return owed.stream().flatMap(round -> round.after.keySet().stream()).anyMatch(copy -> copy.resource()
+                .equals(intent.resource()));
     }
 }

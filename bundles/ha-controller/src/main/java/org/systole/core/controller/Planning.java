@@ -251,7 +251,7 @@ final class Planning {
      */
     List<Intent> announced(List<Intent> due) {
         Set<Intent> different = new LinkedHashSet<>(notices.due());
-        due.stream().filter(i -> !notices.holds(i)).forEach(different::add);
+        due.stream().filter(i -> !notices.holds(i)).map(notices::withLists).forEach(different::add);
         if (different.isEmpty()) {
             return List.of();
         }

@@ -156,9 +156,9 @@ class CloneNoticesTest {
 
         assertThat(step()).as("both are being told of the start").isEmpty();
         members.end(NODE1, 0);
-        assertThat(step()).as("node2 is still being told of the start").containsExactly("pre stop to node1");
+        assertThat(step()).as("node2 is still being told of the start").isEmpty();
         members.end(NODE2, 0);
-        assertThat(step()).containsExactly("pre stop to node2");
+        assertThat(step()).containsExactly("pre stop to node1", "pre stop to node2");
         members.end(NODE1, 0);
         members.end(NODE2, 0);
         assertThat(step()).containsExactly("stop disk on node2");

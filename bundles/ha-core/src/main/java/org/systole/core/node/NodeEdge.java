@@ -132,7 +132,9 @@ final class NodeEdge implements Effect.Visitor<Void> {
                                 Duration.ofMillis(Math.max(1, intent.timeoutMillis())),
                                 intent.isProbe(),
                                 intent.peer(),
-                                intent.notice()))
+                                intent.notice(),
+                                Optional.empty(),
+                                intent.meta()))
                 .thenAccept(x -> {
                     log.debug(
                             "{} {} ended {} rc={} after {} ms{}",

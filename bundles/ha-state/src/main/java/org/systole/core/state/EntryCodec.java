@@ -250,6 +250,9 @@ public final class EntryCodec {
                 .with("at", String.valueOf(i.at()));
         element = withPeer(element, i.peer());
         element = i.notice().isPresent() ? element.and(write(i.notice().get())) : element;
+        element = i.meta().isEmpty()
+                ? element
+                : element.and(Element.of("meta", i.meta(), List.of(), Element.Location.NONE));
         return with(element, i.definition());
     }
 
@@ -298,7 +301,8 @@ public final class EntryCodec {
                 number(e, "at"),
                 e.attribute("peer", ""),
                 e.children("notice").findFirst().map(EntryCodec::notice),
-                definition(e));
+                definition(e),
+                new TreeMap<>(e.childOrEmpty("meta").attributes()));
     }
 
     /** Written only for what concerns two nodes. */

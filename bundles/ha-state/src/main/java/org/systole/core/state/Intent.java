@@ -1,7 +1,10 @@
 package org.systole.core.state;
 
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Definition;
@@ -22,6 +25,7 @@ import org.systole.core.model.Incarnation;
  * @param notice what a copy of a clone is told; there for {@code notify} and for nothing else
  * @param definition what the agent is given by an operation that takes up a configuration (a probe, a start, a reload);
  *     empty for all others, which use what the resource was started with, and in logs of level 1
+ * @param meta variables for the agent that only the plan knows, such as {@code notify_start_uname}; no rule reads them
  */
 public record Intent(
         String operation,
@@ -34,7 +38,8 @@ public record Intent(
         long at,
         String peer,
         Optional<Notice> notice,
-        Optional<Definition> definition) {
+        Optional<Definition> definition,
+        SortedMap<String, String> meta) {
     /** The name of the operation that tells a copy of a clone of the others. */
     public static final String NOTIFY = "notify";
 
@@ -88,7 +93,36 @@ public record Intent(
                 Optional.empty());
     }
 
+    /** An intent without variables for the agent. */
+    public Intent(
+            String operation,
+            ResourceId resource,
+            NodeId node,
+            Incarnation incarnation,
+            long timeoutMillis,
+            int targetRc,
+            String digest,
+            long at,
+            String peer,
+            Optional<Notice> notice,
+            Optional<Definition> definition) {
+        this(
+                operation,
+                resource,
+                node,
+                incarnation,
+                timeoutMillis,
+                targetRc,
+                digest,
+                at,
+                peer,
+                notice,
+                definition,
+                Collections.emptySortedMap());
+    }
+
     public Intent {
+        meta = meta.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(new TreeMap<>(meta));
         Objects.requireNonNull(operation);
         Objects.requireNonNull(resource);
         Objects.requireNonNull(node);
@@ -99,6 +133,23 @@ public record Intent(
         if (notice.isPresent() != operation.equals(NOTIFY)) {
             throw new IllegalArgumentException(operation + " of " + resource + " with notice " + notice);
         }
+    }
+
+    /** This intent with other notification lists: in its notice if it has one, otherwise in {@link #meta}. */
+    public Intent withNotificationLists(SortedMap<String, String> lists) {
+        return new Intent(
+                operation,
+                resource,
+                node,
+                incarnation,
+                timeoutMillis,
+                targetRc,
+                digest,
+                at,
+                peer,
+                notice.map(old -> new Notice(old.when(), old.about(), lists)),
+                definition,
+                notice.isPresent() ? meta : lists);
     }
 
     public boolean isProbe() {

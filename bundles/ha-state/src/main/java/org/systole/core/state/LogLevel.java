@@ -105,6 +105,9 @@ public final class LogLevel {
     /** Different resources exclude each other from one disk or address. */
     public static final int EXCLUSIVE_CLAIMS = 4;
 
+    /** The start, stop, promotion or demotion of a clone instance carries the lists of its notifications. */
+    public static final int NOTIFICATION_LISTS = 4;
+
     /** What this version knows. */
     public static final int NEWEST = 4;
 

@@ -105,7 +105,8 @@ class EntryCodecTest {
                 100,
                 text,
                 Optional.of(new Notice("pre", "start", new TreeMap<>(Map.of("notify_type", text)))),
-                Optional.of(new Definition("ocf:x:Y", new TreeMap<>(Map.of(text, text)))));
+                Optional.of(new Definition("ocf:x:Y", new TreeMap<>(Map.of(text, text)))),
+                new TreeMap<>(Map.of("notify_start_uname", text)));
         Entry.Result result = new Entry.Result(
                 WEB, "start", 0, INTENT, false, OperationRecord.Ended.DONE, 1, text, text, 5, new Restart(text, "d"));
         return List.of(

@@ -39,6 +39,10 @@ final class CallMeta {
                 "interval", String.valueOf(call.intervalMillis()),
                 "timeout", String.valueOf(call.timeout().toMillis()),
                 "on_node", self.value()));
+        configuration.nodes().stream()
+                .filter(node -> node.id().equals(self))
+                .forEach(node -> meta.put("on_node_uuid", node.uuid()));
+        meta.putAll(call.meta());
         if (!call.peer().isEmpty()) {
             boolean sends = call.operation().equals("migrate_to");
             meta.put("migrate_source", sends ? self.value() : call.peer());
@@ -60,6 +64,10 @@ final class CallMeta {
             meta.put("notify_type", notice.when());
             meta.put("notify_operation", notice.about());
         });
+        if (!meta.containsKey("promotable")) {
+            // The instances of other clones have no role.
+            meta.replaceAll((name, value) -> name.matches("notify_(unpromoted|slave)_.*") ? "" : value);
+        }
         return meta;
     }
 

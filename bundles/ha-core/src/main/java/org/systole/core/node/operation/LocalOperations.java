@@ -71,6 +71,7 @@ public final class LocalOperations {
      * @param peer the other node of a live migration; empty for none
      * @param notice what a copy of a clone is told, for {@code notify}
      * @param monitor the settings of a recurring monitor, as several may have one interval; empty to look them up
+     * @param meta variables for the agent from the intent
      */
     public record Call(
             ResourceId resource,
@@ -80,7 +81,8 @@ public final class LocalOperations {
             boolean probe,
             String peer,
             Optional<Notice> notice,
-            Optional<org.systole.cib.view.Operation> monitor) {
+            Optional<org.systole.cib.view.Operation> monitor,
+            Map<String, String> meta) {
         /** What is no recurring monitor. */
         public Call(
                 ResourceId resource,
@@ -90,7 +92,7 @@ public final class LocalOperations {
                 boolean probe,
                 String peer,
                 Optional<Notice> notice) {
-            this(resource, operation, intervalMillis, timeout, probe, peer, notice, Optional.empty());
+            this(resource, operation, intervalMillis, timeout, probe, peer, notice, Optional.empty(), Map.of());
         }
 
         public static Call of(MonitorKey key) {
@@ -103,7 +105,8 @@ public final class LocalOperations {
                     false,
                     "",
                     Optional.empty(),
-                    key.operation());
+                    key.operation(),
+                    Map.of());
         }
 
         /** The operation as it is configured; empty for a resource that was deleted. */

@@ -13,6 +13,10 @@ import org.systole.cib.view.Configuration;
 
 class CallMetaTest {
     private static Map<String, String> meta(String resource) throws Xml.Malformed {
+        return meta(resource, Map.of());
+    }
+
+    private static Map<String, String> meta(String resource, Map<String, String> lists) throws Xml.Malformed {
         Configuration configuration = Configuration.of(
                 Xml.parse(
                         "cib.xml",
@@ -54,13 +58,32 @@ class CallMetaTest {
         return CallMeta.of(
                 configuration,
                 new NodeId("n2"),
-                new LocalOperations.Call(new ResourceId(resource), "monitor", 10_000, Duration.ofSeconds(20), false));
+                new LocalOperations.Call(
+                        new ResourceId(resource),
+                        "monitor",
+                        10_000,
+                        Duration.ofSeconds(20),
+                        false,
+                        "",
+                        Optional.empty(),
+                        Optional.empty(),
+                        lists));
     }
 
     @Test
     void tellsOfTheOperation() throws Exception {
         assertThat(meta("alone"))
-                .isEqualTo(Map.of("name", "monitor", "interval", "10000", "timeout", "20000", "on_node", "n2"));
+                .isEqualTo(Map.of(
+                        "name",
+                        "monitor",
+                        "interval",
+                        "10000",
+                        "timeout",
+                        "20000",
+                        "on_node",
+                        "n2",
+                        "on_node_uuid",
+                        "2"));
     }
 
     @Test
@@ -121,5 +144,15 @@ class CallMetaTest {
                 .containsEntry("timeout", "20000")
                 .containsEntry("interval", "10000")
                 .doesNotContainKeys("clone_max", "once", "a=b", "id");
+    }
+
+    @Test
+    void passesTheListsOfTheIntentWithRolesOnlyForAPromotableClone() throws Exception {
+        Map<String, String> lists = Map.of("notify_start_uname", "n1", "notify_slave_uname", "n3");
+
+        assertThat(meta("one:1", lists)).containsAllEntriesOf(lists);
+        assertThat(meta("copy", lists))
+                .containsEntry("notify_start_uname", "n1")
+                .containsEntry("notify_slave_uname", "");
     }
 }
