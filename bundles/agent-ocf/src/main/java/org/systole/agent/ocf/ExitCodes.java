@@ -10,7 +10,7 @@ import org.systole.api.process.Command.Completed;
 
 /** What a program's end means in the terms of OCF, and the reason it gave. */
 final class ExitCodes {
-    private static final String PREFIX = "ocf-exit-reason:";
+    static final String PREFIX = "ocf-exit-reason:";
     private static final int LIMIT = 400;
 
     /** A shell adds the number of the signal to this. */

@@ -171,6 +171,7 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
         variables.put("OCF_ROOT", root.toString());
         variables.put("OCF_RA_VERSION_MAJOR", "1");
         variables.put("OCF_RA_VERSION_MINOR", "1");
+        variables.put("OCF_EXIT_REASON_PREFIX", ExitCodes.PREFIX);
         variables.put("OCF_RESOURCE_INSTANCE", resource);
         variables.put("OCF_RESOURCE_TYPE", name());
         variables.put("OCF_RESOURCE_PROVIDER", script.type().split(":")[1]);
@@ -181,6 +182,10 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
         Map<String, String> variables = identity(request.resource().value());
         variables.put("OCF_RESKEY_crm_feature_set", FeatureSet.VERSION);
         request.meta().forEach((name, value) -> variables.put("OCF_RESKEY_CRM_meta_" + name.replace('-', '_'), value));
+        // Scripts that were written for Pacemaker may recognize an empty list by its single space.
+        variables.replaceAll(
+                (name, value) -> value.isEmpty() && name.startsWith("OCF_RESKEY_CRM_meta_notify_") ? " " : value);
+        variables.put("OCF_OUTPUT_FORMAT", "text");
         request.parameters().forEach((name, value) -> variables.put("OCF_RESKEY_" + name, value));
         if (request.checkLevel() > 0) {
             variables.put("OCF_CHECK_LEVEL", String.valueOf(request.checkLevel()));

@@ -135,14 +135,24 @@ class OcfAgentTest implements ResourceAgentContract {
                         20,
                         false,
                         Map.of(
-                                "notify_type", "pre",
-                                "notify_operation", "start",
-                                "notify_start_uname", "n2 n3",
-                                "clone", "1",
-                                "clone_max", "3",
-                                "globally-unique", "true",
-                                "on-node", "n2",
-                                "timeout", "30000")));
+                                "notify_type",
+                                "pre",
+                                "notify_operation",
+                                "start",
+                                "notify_start_uname",
+                                "n2 n3",
+                                "clone",
+                                "1",
+                                "clone_max",
+                                "3",
+                                "globally-unique",
+                                "true",
+                                "on-node",
+                                "n2",
+                                "notify_stop_uname",
+                                "",
+                                "timeout",
+                                "30000")));
 
         assertThat(Files.readAllLines(Path.of(marker + ".env")))
                 .contains(
@@ -155,6 +165,9 @@ class OcfAgentTest implements ResourceAgentContract {
                         "OCF_RESKEY_CRM_meta_notify_type=pre",
                         "OCF_RESKEY_CRM_meta_notify_operation=start",
                         "OCF_RESKEY_CRM_meta_notify_start_uname=n2 n3",
+                        "OCF_RESKEY_CRM_meta_notify_stop_uname= ",
+                        "OCF_EXIT_REASON_PREFIX=ocf-exit-reason:",
+                        "OCF_OUTPUT_FORMAT=text",
                         "OCF_RESKEY_CRM_meta_clone=1",
                         "OCF_RESKEY_CRM_meta_clone_max=3",
                         "OCF_RESKEY_CRM_meta_globally_unique=true",
