@@ -143,10 +143,27 @@ final class CrmReport implements Command {
                 + ". Secrets in the configuration are masked, but review the report before you share it.");
     }
 
+    /** crmsh 5 reads an archive only if its {@code dc-version} says which Pacemaker's wording the log has. */
+    private static Element withLogVersion(Element cib) {
+        String id = "cib-bootstrap-options";
+        Element configuration = cib.childOrEmpty("configuration");
+        Element options = configuration.childOrEmpty("crm_config");
+        if (options.children().stream().noneMatch(set -> set.id().equals(id))) {
+            options = options.and(Element.of("cluster_property_set", "id", id));
+        }
+        Element version =
+                Element.of("nvpair", "id", id + "-dc-version", "name", "dc-version", "value", "1.1.24-systole");
+        return cib.replacing(
+                configuration.replacing(options.mapChildren(set -> set.id().equals(id)
+                        ? set.mapChildren(pair -> pair.attribute("name", "").equals("dc-version") ? null : pair)
+                                .and(version)
+                        : set)));
+    }
+
     /** What the archive holds, below a directory of its name. */
     private record Contents(Session session, String name, Instant from, Instant to) {
         void into(Archive archive) throws Refusal {
-            Element cib = masked(session.cib());
+            Element cib = withLogVersion(masked(session.cib()));
             List<NodeId> nodes = nodes();
             archive.folder(name);
             archive.add(

@@ -74,7 +74,9 @@ class CrmReportTest {
                 .contains("\"***\"")
                 .doesNotContain("hush", "77");
         assertThat(node.resolve("ha-log.txt")).content().contains("of node2");
-        assertThat(directory.resolve("outage/node5/cib.xml")).content().contains("server0_fs");
+        assertThat(directory.resolve("outage/node5/cib.xml"))
+                .content()
+                .contains("server0_fs", "name=\"dc-version\" value=\"1.1.");
         assertThat(directory.resolve("outage/description.txt")).content().contains("By: crm_report -f 11:30");
     }
 

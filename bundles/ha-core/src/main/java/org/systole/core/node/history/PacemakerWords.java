@@ -33,7 +33,12 @@ final class PacemakerWords {
     }
 
     String begun(long at, long number, String input, String cause, List<String> actions) {
+        // crmsh 5 finds a transition by the first line, crmsh 4 by the second.
         StringBuilder lines = new StringBuilder(line(
+                at,
+                "pacemaker-schedulerd",
+                "notice: Calculated transition " + number + ", saving inputs in " + FOLDER + input));
+        lines.append(line(
                 at,
                 "crmd",
                 "info: Processing graph " + number + " (ref=pe_calc-dc-" + at + "-" + number + ") derived from "
@@ -48,13 +53,11 @@ final class PacemakerWords {
     }
 
     String ended(long at, long number, String input, int actions, boolean complete) {
-        return line(
-                at,
-                "crmd",
-                "notice: Transition " + number + " (Complete=" + (complete ? actions : 0)
-                        + ", Pending=0, Fired=0, Skipped=0, Incomplete=" + (complete ? 0 : actions) + ", Source="
-                        + FOLDER
-                        + input + "): " + (complete ? "Complete" : "Stopped"));
+        String text = "notice: Transition " + number + " (Complete=" + (complete ? actions : 0)
+                + ", Pending=0, Fired=0, Skipped=0, Incomplete=" + (complete ? 0 : actions) + ", Source="
+                + FOLDER
+                + input + "): " + (complete ? "Complete" : "Stopped");
+        return line(at, "pacemaker-controld", text) + line(at, "crmd", text);
     }
 
     String operation(ResourceId resource, OperationRecord o) {

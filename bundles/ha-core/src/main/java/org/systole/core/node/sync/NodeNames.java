@@ -13,6 +13,10 @@ import org.systole.support.AtomicFile.Durability;
  * clients} puts in the place of that one. Written at each start of the node, as only that takes up other nodes.
  */
 public final class NodeNames {
+    /** The report of crmsh 5 collects no log at all unless this file names one. */
+    private static final String LOGGING =
+            "logging {\n    to_logfile: yes\n    logfile: /var/log/pacemaker/pacemaker.log\n}\n";
+
     static final String FILE = "corosync.conf";
 
     private NodeNames() {}
@@ -29,7 +33,7 @@ public final class NodeNames {
                     .append(i + 1)
                     .append("\n    }\n");
         }
-        byte[] content = text.append("}\n").toString().getBytes(StandardCharsets.UTF_8);
+        byte[] content = text.append("}\n").append(LOGGING).toString().getBytes(StandardCharsets.UTF_8);
         AtomicFile.write(base.resolve(FILE), base.resolve("." + FILE + ".new"), content, Durability.NONE);
     }
 }

@@ -46,6 +46,8 @@ class RunningPacemakerTest {
     void writesTheNamesOfTheNodesForPcs() throws IOException {
         NodeNames.write(proc, List.of(new NodeId("alpha"), new NodeId("beta")));
 
-        assertThat(proc.resolve("corosync.conf")).content().contains("name: alpha", "name: beta", "nodeid: 2");
+        assertThat(proc.resolve("corosync.conf"))
+                .content()
+                .contains("name: alpha", "name: beta", "nodeid: 2", "logfile: /var/log/");
     }
 }
