@@ -52,6 +52,8 @@ final class CrmAttribute implements Command {
                         Option.value('d', "default", "VALUE", "value to print if it is not set"),
                         Option.flag('q', "quiet", "print the value only"),
                         Option.flag('Q', "quiet", "same as -q (older spelling)"),
+                        Option.value(' ', "list-options", "TYPE", "describe the options of a type: cluster"),
+                        OptionListing.ALL,
                         Common.FORCE,
                         Common.LONG_TIMEOUT,
                         Common.REASON,
@@ -68,6 +70,9 @@ final class CrmAttribute implements Command {
         Parsed words = session.words();
         if (!words.operands().isEmpty()) {
             throw new UsageError("unexpected argument '" + words.operands().get(0) + "'; specify the name with -n");
+        }
+        if (words.has("list-options")) {
+            return OptionListing.ofCluster(session);
         }
         PairById pair = new PairById(session, words.value("id").orElse(""));
         boolean creates = words.has("id") && words.has("update") && words.has("name") && !pair.exists();

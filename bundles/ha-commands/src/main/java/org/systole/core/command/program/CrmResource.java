@@ -41,6 +41,7 @@ final class CrmResource implements Command {
         TASKS.put("list-standards", AgentQueries::standards);
         TASKS.put("list-ocf-providers", AgentQueries::providers);
         TASKS.put("list-ocf-alternatives", AgentQueries::alternatives);
+        TASKS.put("list-options", OptionListing::ofResources);
         TASKS.put("show-metadata", AgentQueries::metadata);
         TASKS.put("why", Why::resources);
         TASKS.put("set-parameter", ResourceParameters::set);
@@ -120,6 +121,8 @@ final class CrmResource implements Command {
                 Option.flag(' ', "list-ocf-providers", "list the available OCF providers"),
                 Option.value(
                         ' ', "list-ocf-alternatives", "TYPE", "list the providers that have an agent of that type"),
+                Option.value(' ', "list-options", "TYPE", "describe the options of a type: primitive or fencing"),
+                OptionListing.ALL,
                 Option.value(' ', "show-metadata", "AGENT", "print the metadata of class:provider:type"),
                 Option.value('g', "get-parameter", "NAME", "print a parameter"));
     }
