@@ -5,19 +5,23 @@ base=${SYSTOLE_BASE:-/var/lib/systole}
 names=/etc/corosync/corosync.conf
 state=/var/lib/pacemaker
 aside=.pacemaker
+unit_file=/etc/systemd/system/pacemaker.service
+unit_link=/etc/systemd/system/systole.service.wants/pacemaker.service
+unit_marker="# Written by systole clients --pacemaker-unit"
 
 case $1 in
-"" | --remove) ;;
+"" | --remove | --pacemaker-unit) ;;
 -h | --help)
-    echo "usage: systole clients [--remove]
+    echo "usage: systole clients [--remove | --pacemaker-unit]
 Lets crmsh, pcs and other programs written for Pacemaker work with this node. They call commands
 such as /usr/sbin/crm_resource, and pcs reads the node names from $names. This command
 replaces those paths with links to Systole's files. Existing files are renamed with the suffix $aside
-and diverted with dpkg, so that package updates go to the renamed files. --remove restores everything."
+and diverted with dpkg, so that package updates go to the renamed files. --remove restores everything.
+--pacemaker-unit also makes pacemaker.service active while Systole runs, which crmsh 5 checks."
     exit 0
     ;;
 *)
-    echo "systole clients: unexpected argument '$1'; the only option is --remove" >&2
+    echo "systole clients: unexpected argument '$1'; the only options are --remove and --pacemaker-unit" >&2
     exit 64
     ;;
 esac
@@ -63,7 +67,49 @@ put_back() {
     fi
 }
 
+has_unit() {
+    grep -qsxF "$unit_marker" $unit_file
+}
+
+# Not an alias of systole.service: a package script that stops Pacemaker must not stop the node.
+install_unit() {
+    if ! has_unit && [ -e $unit_file ]; then
+        mv $unit_file $unit_file$aside || return
+    fi
+    mkdir -p "${unit_link%/*}" && ln -sf $unit_file $unit_link || return
+    cat >$unit_file <<END || return
+$unit_marker
+[Unit]
+Description=Tells Pacemaker's clients that Systole is running
+Requisite=systole.service
+PartOf=systole.service
+After=systole.service
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/bin/true
+END
+    systemctl daemon-reload && { ! systemctl --quiet is-active systole || systemctl start pacemaker; }
+}
+
+remove_unit() {
+    systemctl stop pacemaker
+    rm -f $unit_file $unit_link || return
+    [ ! -e $unit_file$aside ] || mv $unit_file$aside $unit_file || return
+    systemctl daemon-reload || : # systemd may not be running
+}
+
+if [ "$1" = --pacemaker-unit ]; then
+    if ! has_unit && systemctl --quiet is-active pacemaker; then
+        echo "systole clients: Pacemaker is running; stop it before you replace its unit" >&2
+        exit 1
+    fi
+    install_unit || failed "failed to install $unit_file"
+fi
+
 if [ "$1" = --remove ]; then
+    ! has_unit || remove_unit || exit 73
     links | while read -r ours place; do
         if [ "$(readlink "$place")" = "$ours" ]; then
             rm "$place" || exit 1
@@ -86,6 +132,7 @@ done || failed "failed to create some of the links"
 mkdir -p -m 700 "$base/var/plans" # crm report does not begin without
 echo "Programs written for Pacemaker, such as crmsh and pcs, work with the node at $base."
 for unit in pacemaker corosync; do
+    [ $unit = pacemaker ] && has_unit && continue
     if command -v systemctl >/dev/null && systemctl --quiet is-enabled $unit 2>/dev/null; then
         echo "$unit is enabled at boot, and a node does not start while Pacemaker is running; run: systemctl disable --now $unit" >&2
     fi
