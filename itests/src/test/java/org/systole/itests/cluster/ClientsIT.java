@@ -35,9 +35,26 @@ class ClientsIT {
             mount -t overlay overlay -o lowerdir=/usr/sbin,upperdir=/run/usr/new,workdir=/run/usr/work /usr/sbin
             """;
 
+    /** The nodes have no systemd. A unit is active if it has a file in /etc and was started. */
+    private static final String SYSTEMCTL =
+            """
+            install -m 755 /dev/stdin /usr/bin/systemctl <<'END'
+            #!/bin/sh
+            [ "$1" != --quiet ] || shift
+            unit=${2%.service}.service
+            case $1 in
+            start) test -f /etc/systemd/system/$unit && touch /run/$unit ;;
+            stop) rm /run/$unit ;;
+            is-active) test -e /run/$unit ;;
+            *) test "$1" = daemon-reload ;;
+            esac
+            END
+            touch /run/systole.service
+            """;
+
     /** What a package may miss afterwards. */
     private static final String INVENTORY =
-            "find /usr/sbin /etc/corosync ! -type d -printf '%p %s %l\\n' | sort; dpkg-divert --list";
+            "find /usr/sbin /etc/corosync /etc/systemd/system ! -type d -printf '%p %s %l\\n' | sort; dpkg-divert --list";
 
     /**
      * A command line, and what must come of it.
@@ -53,11 +70,13 @@ class ClientsIT {
         }
     }
 
-    private static List<Line> session() throws IOException {
+    private static List<Line> session(int release) throws IOException {
         try (InputStream in = ClientsIT.class.getResourceAsStream("clients.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(line -> line.replaceFirst("^\\[" + release + "] ", ""))
+                    .filter(line -> !line.startsWith("["))
                     .map(Line::of)
                     .toList();
         }
@@ -79,29 +98,45 @@ class ClientsIT {
                 () -> "skipped: " + missing()
                         + " is not here; apt-get install crmsh pcs prometheus-hacluster-exporter");
         try (Errands errands = Errands.start("clients")) {
-            Path packages = errands.bed().inside("node1", "/var/lib/dpkg");
-            Programs.run(List.of("cp", "-a", "/var/lib/dpkg", packages.toString()));
-            type(errands, INSTALLED);
-            String before = type(errands, INVENTORY);
-            type(errands, "systole clients");
-            await().atMost(ClusterUnderTest.SOON).untilAsserted(() -> assertThat(type(errands, "crm_mon -1"))
-                    .contains("[ node1 node2 node3 node4 node5 ]"));
+            runSession(errands, Path.of("/"), 12);
+        }
+    }
 
-            List<String> wrong = new ArrayList<>();
-            for (Line line : session()) {
-                String said = type(errands, line.typed());
-                for (String effect : line.effects()) {
-                    if (!holds(errands, effect, said)) {
-                        wrong.add(line.typed() + "\nnot so: " + effect + "\n" + said);
-                    }
+    @Test
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
+    void debian13ClientsWork() throws IOException, InterruptedException {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        Debian13 debian = Debian13.build();
+        try (Errands errands = Errands.start("clients-13")) {
+            debian.install(errands.bed(), "node1");
+            type(errands, SYSTEMCTL);
+            runSession(errands, debian.root(), 13);
+        }
+    }
+
+    private static void runSession(Errands errands, Path root, int release) throws IOException, InterruptedException {
+        Path packages = errands.bed().inside("node1", "/var/lib/dpkg");
+        Programs.run(List.of("cp", "-a", root.resolve("var/lib/dpkg").toString(), packages.toString()));
+        type(errands, INSTALLED);
+        String before = type(errands, INVENTORY);
+        type(errands, "systole clients");
+        await().atMost(ClusterUnderTest.SOON).untilAsserted(() -> assertThat(type(errands, "crm_mon -1"))
+                .contains("[ node1 node2 node3 node4 node5 ]"));
+
+        List<String> wrong = new ArrayList<>();
+        for (Line line : session(release)) {
+            String said = type(errands, line.typed());
+            for (String effect : line.effects()) {
+                if (!holds(errands, effect, said)) {
+                    wrong.add(line.typed() + "\nnot so: " + effect + "\n" + said);
                 }
             }
-            assertThat(wrong).isEmpty();
-
-            assertThat(type(errands, INVENTORY)).contains("/usr/sbin/crm_mon.pacemaker");
-            type(errands, "systole clients --remove");
-            assertThat(type(errands, INVENTORY)).isEqualTo(before);
         }
+        assertThat(wrong).isEmpty();
+
+        assertThat(type(errands, INVENTORY)).contains("/usr/sbin/crm_mon.pacemaker");
+        type(errands, "systole clients --remove");
+        assertThat(type(errands, INVENTORY)).isEqualTo(before);
     }
 
     /** As an administrator's shell does, with the clients where Debian puts them. */
