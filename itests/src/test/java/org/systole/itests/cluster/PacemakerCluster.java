@@ -43,22 +43,7 @@ final class PacemakerCluster {
             Files.writeString(bed.inside(node, "/etc/hosts"), "127.0.0.1 localhost\n" + forEachNode("%2$s %1$s%n"));
             Files.writeString(
                     bed.inside(node, "/etc/corosync/corosync.conf"),
-                    """
-                    totem {
-                        version: 2
-                        cluster_name: test
-                        token: 10000
-                    }
-                    nodelist {
-                    %s}
-                    quorum {
-                        provider: corosync_votequorum
-                        two_node: %d
-                    }
-                    """
-                            .formatted(
-                                    forEachNode("node {%nname: %s%nring0_addr: %s%nnodeid: %d%n}%n"),
-                                    bed.nodes().size() == 2 ? 1 : 0));
+                    CorosyncConfiguration.of(bed, Duration.ofSeconds(10)));
             Files.writeString(bed.inside(node, "/var/tmp/setup"), resource("pacemaker-node.sh"));
             require(node, "sh /var/tmp/setup " + System.getProperty("java.home"));
         }
