@@ -10,13 +10,13 @@ class CibBuilderTest {
 
     @Test
     void aMemberAppearsOnlyInItsGroupAndAsLastDefined() {
-        Stream.of("primitive a params fixed=old", "group g a", "primitive a params fixed=\"x y\"")
+        Stream.of("primitive a params fixed=one", "group g a", "primitive a params fixed=\"x y\"")
                 .forEach(cib::add);
 
         assertThat(cib.xml())
                 .containsOnlyOnce("<primitive")
                 .contains("<group id=\"g\"><primitive id=\"a\"", "value=\"x y\"")
-                .doesNotContain("old");
+                .doesNotContain("\"one\"");
     }
 
     @Test
