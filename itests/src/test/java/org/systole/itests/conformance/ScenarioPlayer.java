@@ -28,7 +28,7 @@ final class ScenarioPlayer {
         this.shared = cluster.shared();
     }
 
-    /** Replaces the directory with the recording. Returns false if a command failed; the file {@code error} says why. */
+    /** Replaces the directory with the recording. False if a command failed; the file {@code error} says why. */
     boolean play(Scenario scenario, Path directory) throws IOException, InterruptedException {
         Recording recording = new Recording(shared.calls());
         try {

@@ -9,8 +9,9 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 
 /**
- * The {@code notify_*} lists of one clone, from the plan that began a change. Agents expect the same lists in every call
- * of that change, for example to see during a promotion which instance was demoted. Later plans list only what remains.
+ * The {@code notify_*} lists of one clone, from the plan that began a change. Agents expect the same lists in every
+ * call of that change, for example to see during a promotion which instance was demoted. Later plans list only what
+ * remains.
  */
 final class NotificationLists {
     /** In the order in which they happen. */
