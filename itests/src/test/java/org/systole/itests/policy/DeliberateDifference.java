@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The differences that {@code docs/policy-differences.md} lists as deliberate. One of them explains a difference only if
- * the schedulers agree once its trigger is removed from the CIB.
+ * The differences that {@code docs/policy-differences.md} lists as deliberate. One of them explains a difference only
+ * if the schedulers agree once its trigger is removed from the CIB.
  */
 enum DeliberateDifference {
     PENDING_STOP(c -> c.cib()

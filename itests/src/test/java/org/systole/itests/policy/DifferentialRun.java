@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.systole.itests.policy.PlanComparison.Level;
 
-/** Compares the schedulers on many inputs, and reports the differences. Run by {@code benchmarks/policy-differences}. */
+/** Compares the schedulers on many inputs. Run by {@code benchmarks/policy-differences}. */
 final class DifferentialRun {
     private final Schedulers schedulers;
     private final Map<String, PlanComparison> unexplained = new LinkedHashMap<>();
@@ -30,8 +30,8 @@ final class DifferentialRun {
     /**
      * Exits with 1 if the actions differ, without a deliberate reason, for more than 1% of the inputs.
      *
-     * @param arguments the reference program, the output directory, "generated", "dense" or a folder of CIBs to mutate, the first seed, the
-     *     number of seeds, how many differences to shrink, and the features of generated CIBs
+     * @param arguments the reference program; the output directory; "generated", "dense" or a folder of CIBs to mutate;
+     *     the first seed; the number of seeds; how many differences to shrink; and the features of generated CIBs
      */
     public static void main(String[] arguments) throws IOException {
         Path directory = Path.of(arguments[1]);

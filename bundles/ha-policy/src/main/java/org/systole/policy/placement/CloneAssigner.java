@@ -154,8 +154,8 @@ final class CloneAssigner {
     }
 
     /**
-     * The order in which instances choose: those that are banned from their node last, then by promotion score, then running
-     * before stopped and healthy before failed, then by how much colocated resources prefer their node.
+     * The order in which instances choose: those that are banned from their node last, then by promotion score, then
+     * running before stopped and healthy before failed, then by how much colocated resources prefer their node.
      */
     private record Turn(
             RuntimeResource copy, boolean banned, int promise, NodeStatus home, boolean failed, int company) {

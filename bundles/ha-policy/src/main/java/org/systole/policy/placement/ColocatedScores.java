@@ -176,8 +176,8 @@ final class ColocatedScores {
     }
 
     /**
-     * If an anti-colocated dependent has only one possible node, its primary prefers the other nodes, unless the primary's
-     * stickiness outweighs the dependent's ban.
+     * If an anti-colocated dependent has only one possible node, its primary prefers the other nodes, unless the
+     * primary's stickiness outweighs the dependent's ban.
      */
     void makeRoom(ResolvedColocation link, int[] wishes, double factor, int[] scores) {
         if (factor >= 0 || Arrays.stream(able).filter(node -> wishes[node] >= 0).count() != 1) {

@@ -271,8 +271,8 @@ final class ResolvedColocations {
     }
 
     /**
-     * The other group members that the colocation binds. The first member chooses the node for the later ones, so it obeys
-     * their colocations. An unmanaged member obeys none, so the members after it obey those of the group.
+     * The other group members that the colocation binds. The first member chooses the node for the later ones, so it
+     * obeys their colocations. An unmanaged member obeys none, so the members after it obey those of the group.
      */
     private Stream<Instance> proxies(Colocation c) {
         ResourceId whole =

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the action of a prerequisite that turns a live migration into a stop and a start (Pacemaker Explained, Migrating
- * Resources).
+ * Finds the action of a prerequisite that turns a live migration into a stop and a start (Pacemaker Explained,
+ * Migrating Resources).
  *
  * @param byThen the orderings, by the instance that acts second
  */
