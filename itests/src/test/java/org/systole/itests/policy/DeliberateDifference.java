@@ -43,6 +43,7 @@ enum DeliberateDifference {
             c -> theirs(c, "Stop .* due to colocation with .*") ? c.cib().copy().with("have-quorum", "1") : c.cib()),
     ORPHAN_AT_SHUTDOWN(c -> has(c.cib(), "shutdown") ? without(c.cib(), "stop-orphan-resources") : c.cib());
 
+    @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
     private final Function<PlanComparison, Tag> withoutTrigger;
 
     DeliberateDifference(Function<PlanComparison, Tag> withoutTrigger) {

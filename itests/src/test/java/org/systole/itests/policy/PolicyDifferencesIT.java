@@ -7,13 +7,14 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.testbed.Programs;
 
 /** A sample of {@code benchmarks/policy-differences}: Systole plans the same actions as Pacemaker 3.0. */
-@org.junit.jupiter.api.Tag("slow")
+@Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class PolicyDifferencesIT {
     @TempDir
