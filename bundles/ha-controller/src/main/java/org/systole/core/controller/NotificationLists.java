@@ -67,7 +67,7 @@ final class NotificationLists {
         return instances;
     }
 
-    /** Each plan numbers the instances of an anonymous clone anew. */
+    /** Each plan renumbers the instances of an anonymous clone. */
     private static String instance(String resource, String node) {
         return resource.replaceFirst(":[0-9]+$", "") + " " + node;
     }

@@ -70,7 +70,7 @@ final class ColocatedScores {
     }
 
     /**
-     * Adds what the dependents would like, and their dependents, each weakened by the score of its own constraint. A
+     * Adds what the dependents would like, and their dependents, each scaled by all scores along the chain. A
      * wish that would leave no node at all is dropped: who depends must not stop whom it depends on. A clone draws as a
      * whole, to where constraints want it and not to where its copies run. Chains may be long, so the way is kept in a
      * list and not on the stack.

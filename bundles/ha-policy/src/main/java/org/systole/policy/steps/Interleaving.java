@@ -25,7 +25,7 @@ final class Interleaving {
             if (peer.isPresent()) {
                 for (ResourceActions f : acting(peer.get(), bond.firstAct())) {
                     Bond own = bond.called(
-                            peer.get() instanceof RuntimeResource.Group
+                            bond.firstAct().up() && peer.get() instanceof RuntimeResource.Group
                                     ? Event.done(peer.get().id(), bond.firstAct())
                                     : Event.of(f, bond.firstAct()));
                     performers.begun(copy).forEach(w -> own.bind(f, w, all));
