@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jgroups.Address;
@@ -113,6 +114,7 @@ final class GuardedElection extends BaseElection {
 
     // ---------------------------------------------------------------- when
 
+    /** Must not wait for the engine; see {@link GuardedRaft#handleView}. */
     @Override
     protected void handleView(View next) {
         if (next.equals(view)) {
@@ -127,23 +129,33 @@ final class GuardedElection extends BaseElection {
         view = next;
         voterLists.retainAll(next.getMembers());
         restored.retainAll(next.getMembers());
-        if (!majorityOfNames(next)) {
+        boolean majority = majorityOfNames(next);
+        if (!majority) {
             stopVotingThread();
-            engine.setLeaderAndTerm(null);
+        }
+        engine.runOrDefer(() -> {
+            if (!majority || (engine.leader() != null && !next.containsMember(engine.leader()))) {
+                engine.setLeaderAndTerm(null);
+            }
+        });
+        if (majority) {
+            getTransport().getTimer().execute(() -> announceOrElect(!joined.isEmpty()));
+            ticks.wake();
+        }
+    }
+
+    /** After a view with a majority: the leader announces itself to new members, or the search for one begins. */
+    private void announceOrElect(boolean newMembers) {
+        OptionalLong ownTerm =
+                engine.alone(() -> engine.isLeader() ? OptionalLong.of(engine.currentTerm()) : OptionalLong.empty());
+        if (closed || engine.halted()) {
             return;
         }
-        Address leader = engine.leader();
-        if (leader != null && leader.equals(local_addr) && !joined.isEmpty()) {
-            sendLeaderElectedMessage(leader, engine.currentTerm());
-        }
-        if (leader != null && !next.containsMember(leader)) {
-            engine.setLeaderAndTerm(null);
-            leader = null;
-        }
-        if (leader == null && isViewCoordinator()) {
+        if (ownTerm.isPresent() && newMembers) {
+            sendLeaderElectedMessage(local_addr, ownTerm.getAsLong());
+        } else if (engine.leader() == null && isViewCoordinator()) {
             beginSurvey();
         }
-        ticks.wake();
     }
 
     private boolean majorityOfNames(View of) {

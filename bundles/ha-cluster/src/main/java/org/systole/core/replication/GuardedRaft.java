@@ -128,16 +128,16 @@ final class GuardedRaft extends OneAtATimeRaft {
 
     // ---------------------------------------------------------------- roles
 
+    /** A view's coordinator installs the view before it sends it, so waiting here could block every member. */
     @Override
     public void handleView(View next) {
-        alone(() -> {
+        runOrDefer(() -> {
             super.handleView(next);
             shipping.retainAll(next.getMembers());
             if (impl instanceof GuardedLeader leading) {
                 leading.viewChanged(next);
                 enqueue(this::sendMissing);
             }
-            return null;
         });
     }
 

@@ -3,6 +3,9 @@ package org.systole.core.replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -23,15 +26,49 @@ abstract class OneAtATimeRaft extends RAFT {
         JGroupsLogs.install(); // before the first is made: JGroups' own log writes every trace line, to drop it
     }
 
+    /** Longer than a step takes on a working disk, and shorter than a view waits for its acknowledgements. */
+    private static final long DEFER_AFTER_MILLIS = 200;
+
     private final ReentrantLock turn = new ReentrantLock();
+    private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
     private final AtomicLong lockChanges = new AtomicLong();
     private volatile boolean halted;
 
     /** Runs something while nothing else changes the engine's state. */
     final <T> T alone(Supplier<T> work) {
         turn.lock();
+        return runAndUnlock(work);
+    }
+
+    /**
+     * Like {@link #alone}, for a caller that must not wait for a hanging disk. If the current step takes long, the work
+     * runs on another thread, before any later step. It must not write to the disk itself.
+     */
+    final void runOrDefer(Runnable work) {
+        long timeout = deferred.isEmpty() ? DEFER_AFTER_MILLIS : 0;
+        deferred.add(work);
+        if (tryLock(timeout)) {
+            runAndUnlock(() -> null);
+        } else {
+            enqueue(() -> {}); // so that there is a later step
+        }
+    }
+
+    private boolean tryLock(long millis) {
+        try {
+            return turn.tryLock(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private <T> T runAndUnlock(Supplier<T> work) {
         countLockChange();
         try {
+            while (turn.getHoldCount() == 1 && !deferred.isEmpty()) {
+                deferred.remove().run();
+            }
             return work.get();
         } catch (LogFailed e) {
             halt(e.getMessage());
