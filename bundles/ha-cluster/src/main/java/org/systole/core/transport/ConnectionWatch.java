@@ -1,10 +1,12 @@
 package org.systole.core.transport;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.conf.ClassConfigurator;
@@ -62,9 +64,14 @@ final class ConnectionWatch extends FD_SOCK2 {
     protected void broadcastSuspectMessage(List<Address> suspects) {
         super.broadcastSuspectMessage(suspects.stream()
                 .filter(suspect -> !shutting_down && members.contains(suspect) && !relayed.test(suspect))
-                .filter(suspect ->
-                        !detours.leadTo((Address) down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, suspect))))
-                .toList());
+                .filter(this::hasDirectAddress)
+                .collect(Collectors.toCollection(ArrayList::new))); // JGroups modifies it
+    }
+
+    /** The address of a member that has joined over a relay is unknown until a route to it exists. */
+    private boolean hasDirectAddress(Address member) {
+        Address physical = (Address) down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, member));
+        return physical != null && !detours.leadTo(physical);
     }
 
     /**

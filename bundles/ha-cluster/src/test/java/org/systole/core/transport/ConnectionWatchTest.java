@@ -69,4 +69,26 @@ class ConnectionWatchTest {
             assertThat(watch.getNumSuspectedMembers()).isOne();
         }
     }
+
+    /** A node that joins over a relay is in the view before all members know its address. */
+    @Test
+    void aMemberIsNotSuspectedBeforeItsAddressIsKnown() throws Exception {
+        InetAddress host = InetAddress.getByName("127.0.2.1");
+        ConnectionWatch watch = new ConnectionWatch(new Detours(), member -> false);
+        watch.setBindAddress(host).setOffset(Ports.BESIDE).setPortRange(3);
+        TCP transport = new TCP().setBindAddress(host).setBindPort(9700).setPortRange(50);
+
+        try (JChannel channel = new JChannel(transport, watch).connect("neighbours")) {
+            Address self = channel.getAddress();
+            Address joiner = UUID.randomUUID();
+            channel.down(new Event(Event.VIEW_CHANGE, View.create(self, 1, self, joiner)));
+
+            watch.broadcastSuspectMessage(List.of(joiner));
+            assertThat((int) watch.getValue("num_suspect_events")).isZero();
+
+            channel.down(new Event(Event.ADD_PHYSICAL_ADDRESS, new Tuple<>(joiner, new IpAddress(host, 9799))));
+            watch.broadcastSuspectMessage(List.of(joiner));
+            assertThat((int) watch.getValue("num_suspect_events")).isPositive();
+        }
+    }
 }
