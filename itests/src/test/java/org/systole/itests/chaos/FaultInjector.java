@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.systole.itests.cluster.ThreadLimit;
+import org.systole.itests.platform.PlugInBuilder;
 import org.systole.testbed.Bed;
 
 /** Applies faults to a running cluster. */
@@ -20,6 +23,7 @@ final class FaultInjector {
     private final Bed bed;
     private final NetworkFaults network;
     private final Random random;
+    private final Path controllerKiller;
 
     /** Ends a fault. */
     interface Repair {
@@ -31,6 +35,7 @@ final class FaultInjector {
         this.bed = cluster.bed();
         this.network = new NetworkFaults(bed);
         this.random = new Random(seed);
+        this.controllerKiller = new PlugInBuilder(bed.directory().resolve("killer")).controllerKiller();
     }
 
     Repair inject(Fault fault) throws IOException {
@@ -50,6 +55,11 @@ final class FaultInjector {
                 yield () -> bed.resume(node);
             }
             case NO_THREADS -> limitThreads(node)::close;
+            case THREAD_DEATH -> {
+                Path deployed = bed.inside(node, "/var/lib/systole/deploy/controller-killer.jar");
+                Files.move(Files.copy(controllerKiller, deployed.resolveSibling(".controller-killer.jar")), deployed);
+                yield machine::ensureRunning;
+            }
             case DISK_HANG -> freeze(List.of(node));
             case DISK_STALL -> freeze(bed.nodes());
             case ISOLATION, LARGE_PACKET_LOSS, LINK, ONE_WAY_LINK, BRIDGE, RING -> {

@@ -62,6 +62,7 @@ final class RoundPlanner {
                     case QUORUM_LOSS -> Optional.of(Duration.ofSeconds(25));
                     case NO_THREADS -> brief.map(time -> time.plusSeconds(3));
                     case RESTORE -> brief;
+                    case THREAD_DEATH -> Optional.empty();
                     default -> kind.scope() == Scope.NODE && !main && random.nextBoolean() ? brief : Optional.empty();
                 };
         return new Fault(kind, node, peer, length);

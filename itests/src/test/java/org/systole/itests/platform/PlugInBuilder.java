@@ -45,9 +45,18 @@ public final class PlugInBuilder {
 
     /** The demo agent {@code ocf:demo:Flag}. */
     public Path flag() {
-        try (InputStream source = PlugInBuilder.class.getResourceAsStream("/demo/FlagAgent.java")) {
+        return fromResource("demo.flag", "demo/FlagAgent.java");
+    }
+
+    /** A plug-in that ends the node's controller thread. */
+    public Path controllerKiller() {
+        return fromResource("demo.killer", "demo/ControllerKiller.java");
+    }
+
+    private Path fromResource(String name, String file) {
+        try (InputStream source = PlugInBuilder.class.getResourceAsStream("/" + file)) {
             String text = new String(source.readAllBytes(), StandardCharsets.UTF_8);
-            return build("demo.flag", "1.0.0", "demo/FlagAgent.java", text, "");
+            return build(name, "1.0.0", file, text, "");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
