@@ -226,6 +226,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     }
 
     @Override
+    public boolean isBusy() {
+        return running().isBusy();
+    }
+
+    @Override
     public Measures measures() {
         return running().measures();
     }

@@ -229,6 +229,11 @@ public final class GuardedCluster implements ClusterAccess {
     }
 
     @Override
+    public boolean isBusy() {
+        return cluster.isBusy();
+    }
+
+    @Override
     public Measures measures() {
         whole();
         return cluster.measures();

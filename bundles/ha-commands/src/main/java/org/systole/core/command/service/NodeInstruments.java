@@ -42,6 +42,11 @@ public final class NodeInstruments implements Instruments {
     }
 
     @Override
+    public boolean isBusy() {
+        return cluster.isBusy();
+    }
+
+    @Override
     public long clockAheadSeconds() {
         return cluster.measures().clockAheadSeconds();
     }
