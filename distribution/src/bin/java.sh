@@ -106,7 +106,7 @@ starts faster. Run it once after unpacking, and again after changing the Java ve
     trap '[ -z "$node" ] || kill "$node" 2>/dev/null; rm -rf "$base" "$archive.new"' EXIT
     chmod 700 "$base"
     port=$(($$ % 10000 + 20000))
-    printf 'ucast lo 127.0.0.1\nudpport %s\nnode archive\n' $port >"$base/ha.cf"
+    printf 'udpport %s\nucast lo 127.0.0.1\nnode archive\n' $port >"$base/ha.cf"
     (umask 077 && printf 'auth 1\n1 sha1 %s\n' "$(od -An -N20 -tx1 /dev/urandom | tr -d ' \n')" >"$base/authkeys")
     printf 'jolokia.port=%s\njmx.port=%s\nconsole.port=%s\nmetrics.port=%s\n' \
         $((port + 201)) $((port + 202)) $((port + 203)) $((port + 204)) >"$base/management.conf"
