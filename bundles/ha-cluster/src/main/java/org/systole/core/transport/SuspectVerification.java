@@ -1,9 +1,12 @@
 package org.systole.core.transport;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jgroups.Address;
@@ -15,24 +18,60 @@ import org.jgroups.protocols.VERIFY_SUSPECT2;
 /**
  * JGroups' verification of suspected members, on a monotonic clock. The original uses the system clock, so a backward
  * step keeps a dead member in the view, and a forward step leaves a live member no time to respond.
+ *
+ * <p>The other members are asked too, and a suspicion is confirmed only if one of them responds. Otherwise the fault may
+ * be this node's, which then must not remove a member that the others reach. If none ever responds, this node gives up
+ * all members, so that the next one coordinates their view.
  */
 final class SuspectVerification extends VERIFY_SUSPECT2 {
+    /** So many timeouts last about as long as {@code deadtime}. */
+    static final int MAX_RETRIES = 12;
+
     private final LongSupplier nanoTime;
     private final Map<Address, Long> deadlines = new LinkedHashMap<>();
 
+    /** The suspects since whose suspicion no member has responded, and how often all were asked again. */
+    private final Map<Address, Integer> retries = new HashMap<>();
+
+    /** The members of the view, except this node and confirmed suspects. */
+    private final Set<Address> peers = new LinkedHashSet<>();
+
+    private long retriedAt;
+
     SuspectVerification(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+        this.retriedAt = nanoTime.getAsLong();
         setId(ClassConfigurator.getProtocolId(VERIFY_SUSPECT2.class)); // the wire format is unchanged
     }
 
     @Override
-    protected synchronized void addSuspects(Collection<Address> members) {
-        long deadline = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(timeout);
-        members.forEach(member -> deadlines.putIfAbsent(member, deadline));
+    protected void verifySuspect(Collection<Address> suspects) {
+        if (!suspects.isEmpty()) {
+            super.verifySuspect(begin(suspects));
+        }
     }
 
+    /** Returns whom to ask. */
+    private synchronized Set<Address> begin(Collection<Address> suspects) {
+        long deadline = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(timeout);
+        Set<Address> recipients = new LinkedHashSet<>(suspects);
+        for (Address suspect : suspects) {
+            if (deadlines.putIfAbsent(suspect, deadline) == null) {
+                retries.put(suspect, 0);
+                recipients.addAll(peers);
+            }
+        }
+        return recipients;
+    }
+
+    /** JGroups passes everybody who is asked, but only some of them are suspects. */
+    @Override
+    protected void addSuspects(Collection<Address> recipients) {}
+
+    /** Called for each response. */
     @Override
     protected synchronized boolean removeSuspect(Address member) {
+        retries.clear();
         return deadlines.remove(member) != null;
     }
 
@@ -40,7 +79,11 @@ final class SuspectVerification extends VERIFY_SUSPECT2 {
     public Object down(Event event) {
         if (event.getType() == Event.VIEW_CHANGE) {
             synchronized (this) {
-                deadlines.keySet().retainAll(event.<View>getArg().getMembers());
+                peers.clear();
+                peers.addAll(event.<View>getArg().getMembers());
+                peers.remove(local_addr);
+                deadlines.keySet().retainAll(peers);
+                retries.keySet().retainAll(peers);
             }
         }
         return super.down(event);
@@ -48,24 +91,45 @@ final class SuspectVerification extends VERIFY_SUSPECT2 {
 
     @Override
     public void run() {
-        List<Address> confirmed = removeExpired();
+        super.verifySuspect(retry());
+        List<Address> confirmed = removeConfirmed();
         if (!confirmed.isEmpty()) {
             up_prot.up(new Event(Event.SUSPECT, confirmed));
         }
     }
 
-    private synchronized List<Address> removeExpired() {
+    /** Returns whom to ask again. After a pause, the timer's missed ticks come at once, and count as one. */
+    private synchronized List<Address> retry() {
         long now = nanoTime.getAsLong();
-        List<Address> expired = deadlines.keySet().stream()
-                .filter(member -> now - deadlines.get(member) >= 0)
-                .toList();
-        expired.forEach(deadlines::remove);
-        return expired;
+        if (retries.isEmpty() || now - retriedAt < TimeUnit.MILLISECONDS.toNanos(timeout) / 2) {
+            return List.of();
+        }
+        retriedAt = now;
+        retries.replaceAll((suspect, count) -> count + 1);
+        return List.copyOf(peers);
+    }
+
+    private synchronized List<Address> removeConfirmed() {
+        long now = nanoTime.getAsLong();
+        boolean allSuspected = deadlines.keySet().containsAll(peers);
+        List<Address> confirmed = !allSuspected && retries.values().stream().anyMatch(count -> count > MAX_RETRIES)
+                ? List.copyOf(peers)
+                : deadlines.keySet().stream()
+                        .filter(member -> now - deadlines.get(member) >= 0)
+                        .filter(member -> allSuspected || !retries.containsKey(member))
+                        .toList();
+        for (Address member : confirmed) {
+            deadlines.remove(member);
+            retries.remove(member);
+            peers.remove(member);
+        }
+        return confirmed;
     }
 
     @Override
     public synchronized void stop() {
         super.stop();
         deadlines.clear();
+        retries.clear();
     }
 }

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jgroups.Message;
 import org.jgroups.View;
@@ -35,6 +36,7 @@ class RelayTest {
     private final SortedMap<Integer, End> ends = new TreeMap<>();
     private final Set<String> cuts = ConcurrentHashMap.newKeySet();
     private final Set<String> foreign = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> withoutUnicast = ConcurrentHashMap.newKeySet();
     private final AtomicInteger dropped = new AtomicInteger();
     private TestChannels channels;
 
@@ -46,7 +48,8 @@ class RelayTest {
         }
 
         private boolean isCut(Message message) {
-            return cuts.contains(MemberAddress.nameOf(message.getSrc()) + ">n" + node);
+            return cuts.contains(MemberAddress.nameOf(message.getSrc()) + ">n" + node)
+                    || (message.getDest() != null && withoutUnicast.contains(node));
         }
 
         boolean isForeign(Message message) {
@@ -72,6 +75,7 @@ class RelayTest {
     @AfterEach
     void close() {
         cuts.clear();
+        withoutUnicast.clear();
         ends.values().parallelStream().forEach(end -> end.channel().close());
     }
 
@@ -199,5 +203,20 @@ class RelayTest {
         await().atMost(LIMIT).until(() -> dropped.get() > 10);
         assertThat(ends.get(1).channel().brokenLinks()).isEmpty();
         assertThat(ends.get(1).members()).isEqualTo(2);
+    }
+
+    /** It hears the keepalives of its neighbours, but nothing that they relay. */
+    @Test
+    void aCoordinatorThatReceivesNoUnicastLeavesInsteadOfRemovingAMember() throws IOException {
+        start(3, 1, 2, 3);
+        List<View> seen = new CopyOnWriteArrayList<>();
+        ends.get(2).channel().onView(seen::add);
+
+        withoutUnicast.add(1);
+        cut(1, 3);
+
+        await().atMost(LIMIT).until(() -> seen.stream().anyMatch(view -> view.size() == 2));
+        assertThat(seen)
+                .allMatch(view -> view.containsMember(ends.get(3).channel().address()));
     }
 }

@@ -94,4 +94,46 @@ class SuspectVerificationTest {
             process.destroyForcibly();
         }
     }
+
+    private void suspectFirstOfTwo() {
+        verification.down(new Event(Event.VIEW_CHANGE, View.create(first, 1, first, second)));
+        verification.up(new Event(Event.SUSPECT, List.of(first)));
+    }
+
+    @Test
+    void waitsUntilAnotherMemberRespondsAfterTheSuspicion() {
+        verification.unsuspect(second);
+        suspectFirstOfTwo();
+        assertThat(confirmedAfter(250)).isEmpty();
+
+        verification.unsuspect(second);
+        assertThat(confirmedAfter(250)).containsExactly(first);
+    }
+
+    @Test
+    void doesNotWaitForAMemberThatIsSuspectedToo() {
+        suspectFirstOfTwo();
+        assertThat(confirmedAfter(250)).isEmpty();
+
+        suspectBoth();
+        assertThat(confirmedAfter(250)).containsExactly(first, second);
+    }
+
+    @Test
+    void givesUpAllMembersIfNoneResponds() {
+        suspectFirstOfTwo();
+        for (int retry = 0; retry < SuspectVerification.MAX_RETRIES; retry++) {
+            assertThat(confirmedAfter(250)).isEmpty();
+        }
+        assertThat(confirmedAfter(250)).containsExactly(first, second);
+    }
+
+    @Test
+    void aPauseOfThisNodeCountsAsOneRetry() {
+        suspectFirstOfTwo();
+        assertThat(confirmedAfter(60_000)).isEmpty();
+        for (int missedTick = 0; missedTick < 240; missedTick++) {
+            assertThat(confirmedAfter(0)).isEmpty();
+        }
+    }
 }
