@@ -122,8 +122,7 @@ final class NodeLoop implements AutoCloseable {
                 }
                 queueTick();
             } catch (InterruptedException e) {
-                log.debug("The controller's event loop is stopping.");
-                return;
+                log.debug("The controller's event loop was interrupted.");
             } catch (RuntimeException e) {
                 log.error(
                         "SY-1302 The controller failed to process an event; skipping it and continuing with the next one.",

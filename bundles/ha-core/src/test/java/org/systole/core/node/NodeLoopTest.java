@@ -104,4 +104,21 @@ class NodeLoopTest {
         }
         assertThat(fed).hasValue(0);
     }
+
+    /** A controller that ended silently would leave a member that does nothing. */
+    @Test
+    void anInterruptDoesNotEndTheLoop() {
+        AtomicInteger steps = new AtomicInteger();
+        try (NodeLoop loop = loop(
+                effect -> {},
+                c -> {
+                    if (steps.incrementAndGet() == 3) {
+                        Thread.currentThread().interrupt();
+                    }
+                },
+                LONG)) {
+            loop.start();
+            await().atMost(Duration.ofSeconds(20)).until(() -> steps.get() > 6);
+        }
+    }
 }
