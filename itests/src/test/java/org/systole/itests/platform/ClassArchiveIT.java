@@ -1,6 +1,7 @@
 package org.systole.itests.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.testbed.Bed;
 
 /** {@code systole archive}: nodes load their classes from what an earlier one left behind. */
 @Tag("slow")
@@ -80,6 +82,23 @@ class ClassArchiveIT {
 
         Files.setLastModifiedTime(home.resolve("lib/launcher.jar"), FileTime.from(Instant.now()));
         assertThat(fromArchive()).isZero();
+    }
+
+    /** After an update, the archive is made beside a running node. */
+    @Test
+    void isMadeWhileTheDefaultClusterPortIsInUse() throws Exception {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        String script =
+                """
+        system("ip", "link", "set", "lo", "up");
+        my $node = IO::Socket::INET->new(LocalAddr => "127.0.0.1:694", Listen => 1) or die $!;
+        exit(system(@ARGV) != 0);
+        """;
+
+        NodeUnderTest.Ended made =
+                run("unshare", "--net", "perl", "-MIO::Socket::INET", "-e", script, home + "/bin/systole", "archive");
+
+        assertThat(made.code()).as(made.text()).isZero();
     }
 
     /** The core is on the class path, from which Java reads when it first needs something. */
