@@ -11,7 +11,7 @@ import time
 from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from rivals import CHOSEN, NODES, compared, run, running, switch, until  # noqa: E402
+from rivals import CHOSEN, NODES, Systole, compared, run, running, switch, until  # noqa: E402
 
 ADDRESS = "10.98.0.50"
 LIMIT = 120
@@ -30,6 +30,14 @@ name="monitor" interval="10s" timeout="20s"/></operations></primitive><primitive
 provider="bench" type="listener"><operations><op id="server-m" name="monitor" interval="1s" timeout="20s"/>
 </operations></primitive></group></resources><constraints/></configuration><status/></cib>""" % (
     "".join(DEVICE % ((n,) * 3 + (SWITCHES, n) + (n,) * 3) for n in NODES), ADDRESS)
+
+
+class Baseline(Systole):
+    """Another version of Systole, in place of Pacemaker."""
+
+    name = "Baseline"
+    home = os.environ.get("BASELINE", "")
+    tools = Systole.tools.replace(Systole.home, home)
 
 
 def answer():
@@ -97,6 +105,7 @@ agents = Path(shutil.copytree(AGENTS, os.environ["disk"] + "/agents", symlinks=T
 shutil.copy("benchmarks/listener", agents / "bench")
 run("mount", "--bind", agents, AGENTS)
 scenario = measure_pair if len(NODES) == 2 else measure
-rounds = [{cluster: scenario(cluster) for cluster in CHOSEN} for _ in range(int((sys.argv + ["5"])[1]))]
+clusters = [Systole, Baseline] if Baseline.home else CHOSEN
+rounds = [{cluster: scenario(cluster) for cluster in clusters} for _ in range(int((sys.argv + ["5"])[1]))]
 print("medians of %d" % len(rounds))
-compared({c: {what: statistics.median(r[c][what] for r in rounds) for what in rounds[0][c]} for c in CHOSEN})
+compared({c: {what: statistics.median(r[c][what] for r in rounds) for what in rounds[0][c]} for c in clusters})

@@ -1,6 +1,6 @@
 # Sourced by the benchmarks that run Systole beside Pacemaker: beside NAME [WORD...] runs benchmarks/NAME.py.
 #   CLUSTERS=systole       one of the two alone
-#   DISTRIBUTION=DIR       another Systole than the one built here, as to compare two versions in turn
+#   DISTRIBUTION=DIR       another Systole than the one built here
 #   LOGS=DIR               keeps the nodes' logs
 . .ci/setup
 
