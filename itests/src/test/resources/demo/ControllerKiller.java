@@ -1,42 +1,54 @@
 package demo;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 
-/** Ends the node's controller thread with an Error. It deletes its own jar first, so that it acts only once. */
+/**
+ * Ends the node's controller thread by giving it a clock that throws an Error. Thread.stop would corrupt the lock of the
+ * thread's queue instead. The plug-in deletes its own jar first, so that it acts only once.
+ */
 @Component(immediate = true)
-@SuppressWarnings({"deprecation", "removal"}) // nothing else throws an Error in another thread
 public final class ControllerKiller {
     @Activate
-    public ControllerKiller() throws IOException {
-        if (Files.deleteIfExists(Path.of("/var/lib/systole/deploy/controller-killer.jar"))) {
-            Thread controller = Thread.getAllStackTraces().keySet().stream()
-                    .filter(thread -> thread.getName().equals("systole-controller"))
-                    .findFirst()
-                    .orElseThrow();
-            while (controller.getState() != Thread.State.RUNNABLE || !stopIfDeciding(controller)) {
-                LockSupport.parkNanos(50_000);
-            }
+    public ControllerKiller() throws IOException, ReflectiveOperationException {
+        if (!Files.deleteIfExists(Path.of("/var/lib/systole/deploy/controller-killer.jar"))) {
+            return;
         }
+        Object task = taskOf(Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("systole-controller"))
+                .findFirst()
+                .orElseThrow());
+        Object loop = field(task.getClass(), "arg$1").get(task); // the receiver of the method reference
+        Error error = new OutOfMemoryError("injected");
+        LongSupplier clock = () -> {
+            throw error;
+        };
+        field(loop.getClass(), "wallSeconds").set(loop, clock);
     }
 
-    /** Elsewhere the Error could corrupt the lock of the thread's queue, and the thread would hang instead. */
-    private static boolean stopIfDeciding(Thread controller) {
-        controller.suspend();
-        try {
-            for (StackTraceElement frame : controller.getStackTrace()) {
-                if (frame.getClassName().endsWith(".NodeController")) {
-                    controller.stop();
-                    return true;
-                }
-            }
-            return false;
-        } finally {
-            controller.resume();
+    private static Object taskOf(Thread thread) throws ReflectiveOperationException {
+        if (Runtime.version().feature() < 19) {
+            return readJdkField(thread, Thread.class.getDeclaredField("target"));
         }
+        Object holder = readJdkField(thread, Thread.class.getDeclaredField("holder"));
+        return readJdkField(holder, holder.getClass().getDeclaredField("task"));
+    }
+
+    private static Object readJdkField(Object owner, Field wanted) throws ReflectiveOperationException {
+        Class<?> type = ClassLoader.getSystemClassLoader().loadClass("sun.misc.Unsafe");
+        Object unsafe = field(type, "theUnsafe").get(null);
+        Object offset = type.getMethod("objectFieldOffset", Field.class).invoke(unsafe, wanted);
+        return type.getMethod("getObject", Object.class, long.class).invoke(unsafe, owner, offset);
+    }
+
+    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+        Field field = type.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 }

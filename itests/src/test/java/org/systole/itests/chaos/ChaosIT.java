@@ -44,11 +44,7 @@ class ChaosIT {
     private static Set<FaultKind> faults() {
         List<FaultKind> named =
                 words("chaos.faults", "").map(FaultKind::valueOf).toList();
-        Set<FaultKind> possible = EnumSet.allOf(FaultKind.class);
-        if (Runtime.version().feature() >= 20) {
-            possible.remove(FaultKind.THREAD_DEATH);
-        }
-        return named.isEmpty() ? possible : EnumSet.copyOf(named);
+        return named.isEmpty() ? EnumSet.allOf(FaultKind.class) : EnumSet.copyOf(named);
     }
 
     @ParameterizedTest

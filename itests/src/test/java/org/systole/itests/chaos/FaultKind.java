@@ -9,7 +9,7 @@ enum FaultKind {
     PAUSE(Scope.NODE),
     ISOLATION(Scope.NODE),
     NO_THREADS(Scope.NODE),
-    /** An Error ends the controller thread. It needs {@code Thread.stop}, which Java 20 has disabled. */
+    /** An Error ends the controller thread. */
     THREAD_DEATH(Scope.NODE),
     /** A power cut, after which the node starts from an earlier copy of its state. */
     RESTORE(Scope.NODE),

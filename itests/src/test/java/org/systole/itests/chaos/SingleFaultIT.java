@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.ChaosSettings.Network;
 import org.systole.testbed.Bed;
+import org.systole.testbed.NodeProcess;
 
 /** One chosen fault, under the load and the checks of a chaos run. */
 @Tag("cluster")
@@ -59,6 +60,20 @@ class SingleFaultIT {
                         .content()
                         .contains("node" + follower + " is unclean: it does not keep up"));
             }
+        }
+    }
+
+    @Test
+    void aCoordinatorWhoseControllerDiesExitsAndIsFenced() throws Exception {
+        try (ChaosCluster cluster = start("dead-controller", Fencing.POWER);
+                ChaosRun run = new ChaosRun(cluster, 1)) {
+            run.begin();
+            String leader = cluster.story().coordinator("node1").orElseThrow();
+            NodeProcess process = cluster.bed().nodeProcess(leader).orElseThrow();
+            run.play(List.of(new Fault(FaultKind.THREAD_DEATH, cluster.bed().number(leader), 1, Optional.empty())));
+            run.finish();
+
+            assertThat(process.console()).content().contains("exits with 71", "systole-controller has died");
         }
     }
 
