@@ -54,7 +54,7 @@ class NodeLoopTest {
             await().atMost(LONG).until(() -> order.contains("carried out"));
         }
 
-        assertThat(order.subList(0, order.indexOf("carried out"))).contains("published 7");
+        assertThat(List.copyOf(order).subList(0, order.indexOf("carried out"))).contains("published 7");
     }
 
     /** Tells a loop that its node is a member, alone in its cluster. */
