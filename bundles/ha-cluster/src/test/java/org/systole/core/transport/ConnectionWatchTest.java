@@ -70,25 +70,35 @@ class ConnectionWatchTest {
         }
     }
 
-    /** A node that joins over a relay is in the view before all members know its address. */
+    /** The member may be behind a relay, or have joined so recently that its address is unknown. */
     @Test
-    void aMemberIsNotSuspectedBeforeItsAddressIsKnown() throws Exception {
+    void aFailedConnectionIsRetriedAndOnlyAClosedOneIsSuspicious() throws Exception {
         InetAddress host = InetAddress.getByName("127.0.2.1");
         ConnectionWatch watch = new ConnectionWatch(new Detours(), member -> false);
-        watch.setBindAddress(host).setOffset(Ports.BESIDE).setPortRange(3);
+        watch.setBindAddress(host).setOffset(Ports.BESIDE).setPortRange(0);
+        watch.setValue("connect_timeout", 100);
         TCP transport = new TCP().setBindAddress(host).setBindPort(9700).setPortRange(50);
 
-        try (JChannel channel = new JChannel(transport, watch).connect("neighbours")) {
+        try (ServerSocket silent = new ServerSocket(0, 10, host);
+                JChannel channel = new JChannel(transport, watch).connect("neighbours")) {
             Address self = channel.getAddress();
             Address joiner = UUID.randomUUID();
+            IpAddress home = new IpAddress(host, silent.getLocalPort() - Ports.BESIDE);
             channel.down(new Event(Event.VIEW_CHANGE, View.create(self, 1, self, joiner)));
+            channel.down(new Event(Event.ADD_PHYSICAL_ADDRESS, new Tuple<>(joiner, home)));
+            silent.setSoTimeout(20_000);
 
-            watch.broadcastSuspectMessage(List.of(joiner));
-            assertThat((int) watch.getValue("num_suspect_events")).isZero();
+            try (Socket first = silent.accept();
+                    Socket second = silent.accept()) {
+                assertThat(List.of(
+                                first.getInputStream().read(),
+                                second.getInputStream().read()))
+                        .doesNotContain(-1);
+                assertThat((int) watch.getValue("num_suspect_events")).isZero();
+            }
 
-            channel.down(new Event(Event.ADD_PHYSICAL_ADDRESS, new Tuple<>(joiner, new IpAddress(host, 9799))));
-            watch.broadcastSuspectMessage(List.of(joiner));
-            assertThat((int) watch.getValue("num_suspect_events")).isPositive();
+            watch.connectToNextPingDest(joiner);
+            assertThat((int) watch.getValue("num_suspect_events")).isOne();
         }
     }
 }
