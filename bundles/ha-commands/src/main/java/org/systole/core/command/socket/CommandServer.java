@@ -17,6 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
@@ -72,17 +73,16 @@ public final class CommandServer implements AutoCloseable {
 
     /** @param group whose members may connect; without such a group nobody else can */
     public CommandServer(Path socket, String group, Commands commands, Limits limits) {
+        this(socket, group, commands, limits, DaemonThreads.numberedFactory("systole-command-"));
+    }
+
+    CommandServer(Path socket, String group, Commands commands, Limits limits, ThreadFactory workerThreads) {
         this.socket = socket.toAbsolutePath();
         this.place = new SocketPlace(this.socket, group);
         this.commands = commands;
         this.limits = limits;
         this.workers = new ThreadPoolExecutor(
-                0,
-                limits.workers(),
-                10,
-                TimeUnit.SECONDS,
-                new SynchronousQueue<>(),
-                DaemonThreads.numberedFactory("systole-command-"));
+                0, limits.workers(), 10, TimeUnit.SECONDS, new SynchronousQueue<>(), workerThreads);
         this.refusals = new ThreadPoolExecutor(
                 0,
                 1,
@@ -113,6 +113,7 @@ public final class CommandServer implements AutoCloseable {
         place.open();
         Thread acceptor =
                 DaemonThreads.numberedFactory("systole-command-accept-").newThread(this::accept);
+        watchdog.prestartCoreThread();
         acceptor.start();
         log.debug("serving commands socket={}", socket);
     }
@@ -155,6 +156,8 @@ public final class CommandServer implements AutoCloseable {
             workers.execute(() -> serve(client));
         } catch (RejectedExecutionException e) {
             refuse(client);
+        } catch (OutOfMemoryError noThread) {
+            drop(client, noThread);
         }
     }
 
@@ -165,7 +168,14 @@ public final class CommandServer implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             log.warn("SY-1703 too many waiting clients; a connection was dropped socket={}", socket);
             client.close();
+        } catch (OutOfMemoryError noThread) {
+            drop(client, noThread);
         }
+    }
+
+    private static void drop(SocketChannel client, OutOfMemoryError noThread) throws IOException {
+        client.close();
+        throw new IOException(noThread.getMessage(), noThread);
     }
 
     private void sayBusy(SocketChannel client) {

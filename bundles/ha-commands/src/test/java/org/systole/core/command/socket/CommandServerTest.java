@@ -21,6 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.program.Commands;
@@ -38,6 +39,7 @@ class CommandServerTest {
 
     private Path socket;
     private CommandServer server;
+    private volatile boolean threadLimitReached;
 
     @BeforeEach
     void start() throws IOException {
@@ -57,7 +59,12 @@ class CommandServerTest {
                 (program, bug) -> {
                     throw bug;
                 });
-        return new CommandServer(socket, commands, limits);
+        return new CommandServer(socket, "", commands, limits, task -> {
+            if (threadLimitReached) {
+                throw new OutOfMemoryError("unable to create native thread");
+            }
+            return new Thread(task);
+        });
     }
 
     private SocketChannel connect() throws IOException {
@@ -255,5 +262,15 @@ class CommandServerTest {
         try (CommandServer tooLong = new CommandServer(deep, none, CommandServer.Limits.USUAL)) {
             assertThatThrownBy(tooLong::start).hasMessageContaining("Use a shorter base directory");
         }
+    }
+
+    @Test
+    @Timeout(20)
+    void servesAgainAfterNoThreadCouldBeStarted() throws IOException {
+        threadLimitReached = true;
+        assertThatThrownBy(() -> call("cibadmin", "-Q")).isInstanceOf(IOException.class);
+
+        threadLimitReached = false;
+        assertThat(exit(call("cibadmin", "-Q"))).isZero();
     }
 }
