@@ -66,6 +66,9 @@ class ChaosIT {
             // Maven reports it only after the last cluster.
             System.out.println(settings + " VIOLATION: " + violation.getMessage());
             throw violation;
+        } catch (Exception failure) {
+            System.out.println(settings + " ABORTED: " + failure);
+            throw failure;
         }
     }
 }

@@ -1,5 +1,7 @@
 package org.systole.itests.chaos;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -68,9 +70,8 @@ final class NodeMachine implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (BedException | AssertionError e) {
-            if (bed.pid1(name).equals(boot)) {
-                throw e; // otherwise it was fenced while it booted
-            }
+            // Expected if the node is fenced while it boots. Its process 1 is then the last to end.
+            await("a power cut explains " + e).until(() -> !bed.pid1(name).equals(boot));
         }
     }
 

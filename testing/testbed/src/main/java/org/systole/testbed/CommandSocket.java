@@ -3,6 +3,7 @@ package org.systole.testbed;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -51,10 +52,10 @@ final class CommandSocket {
     static Programs.Ended ask(Path base, Duration limit, List<String> words) {
         CommandSocket said = new CommandSocket();
         int exit;
-        try (SocketChannel channel = SocketChannel.open(
-                UnixDomainSocketAddress.of(base.resolve("run").resolve("control.sock")))) {
+        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             CompletableFuture<Void> end = CompletableFuture.runAsync(
                     () -> close(channel), CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS));
+            channel.connect(UnixDomainSocketAddress.of(base.resolve("run").resolve("control.sock")));
             exit = said.converse(channel, words);
             end.cancel(false);
         } catch (IOException e) {
