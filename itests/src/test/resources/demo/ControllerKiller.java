@@ -9,8 +9,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 
 /**
- * Ends the node's controller thread by giving it a clock that throws an Error. Thread.stop would corrupt the lock of the
- * thread's queue instead. The plug-in deletes its own jar first, so that it acts only once.
+ * Ends the node's controller thread by giving it a clock that throws an Error. Thread.stop would corrupt the lock of
+ * the thread's queue instead. The plug-in deletes its own jar first, so that it acts only once.
  */
 @Component(immediate = true)
 public final class ControllerKiller {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
@@ -139,7 +140,10 @@ final class GuardedElection extends BaseElection {
             }
         });
         if (majority) {
-            getTransport().getTimer().execute(() -> announceOrElect(!joined.isEmpty()));
+            // Unlike execute, schedule cannot fail here for lack of a thread.
+            var unused = getTransport()
+                    .getTimer()
+                    .schedule(() -> announceOrElect(!joined.isEmpty()), 0, TimeUnit.MILLISECONDS);
             ticks.wake();
         }
     }

@@ -19,9 +19,9 @@ import org.jgroups.protocols.VERIFY_SUSPECT2;
  * JGroups' verification of suspected members, on a monotonic clock. The original uses the system clock, so a backward
  * step keeps a dead member in the view, and a forward step leaves a live member no time to respond.
  *
- * <p>The other members are asked too, and a suspicion is confirmed only if one of them responds. Otherwise the fault may
- * be this node's, which then must not remove a member that the others reach. If none ever responds, this node gives up
- * all members, so that the next one coordinates their view.
+ * <p>The other members are asked too, and a suspicion is confirmed only if one of them responds. Otherwise the fault
+ * may be this node's, which then must not remove a member that the others reach. If none ever responds, this node gives
+ * up all members, so that the next one coordinates their view.
  */
 final class SuspectVerification extends VERIFY_SUSPECT2 {
     /** So many timeouts last about as long as {@code deadtime}. */
