@@ -39,6 +39,8 @@ links() {
     echo "$base/var/cib.xml $state/cib/cib.xml"
     echo "$base/var/plans $state/pengine"
     echo "$base/var/plans/pacemaker.log /var/log/pacemaker/pacemaker.log"
+    # The log that corosync.conf names. "crm report" of crmsh 4 fails if it has the same name as Pacemaker's.
+    echo "$base/var/plans/pacemaker.log /var/log/pacemaker/cluster.log"
 }
 
 failed() {

@@ -15,7 +15,7 @@ import org.systole.support.AtomicFile.Durability;
 public final class NodeNames {
     /** The report of crmsh 5 collects no log at all unless this file names one. */
     private static final String LOGGING =
-            "logging {\n    to_logfile: yes\n    logfile: /var/log/pacemaker/pacemaker.log\n}\n";
+            "logging {\n    to_logfile: yes\n    logfile: /var/log/pacemaker/cluster.log\n}\n";
 
     static final String FILE = "corosync.conf";
 
