@@ -1,7 +1,6 @@
 package org.systole.management;
 
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
 import org.systole.core.console.Patience;
@@ -12,18 +11,15 @@ import org.systole.core.console.Patience;
  */
 final class Calm {
     private final Console console;
-    private final BooleanSupplier busy;
     private final Duration every;
     private final Patience patience;
 
     /**
-     * @param busy whether operations are pending, which change nothing until they end
      * @param every time between two looks
      * @param patience for how many looks it waits
      */
-    Calm(Console console, BooleanSupplier busy, Duration every, Patience patience) {
+    Calm(Console console, Duration every, Patience patience) {
         this.console = console;
-        this.busy = busy;
         this.every = every;
         this.patience = patience;
     }
@@ -45,9 +41,6 @@ final class Calm {
     /** Changes whenever something happens in the cluster; empty while there is no quorum, or no node to ask. */
     private String state() {
         try {
-            if (busy.getAsBoolean()) {
-                return "";
-            }
             ClusterView view = console.view();
             return view.quorate() ? view.configuration() + " " + view.term() : "";
         } catch (IllegalStateException e) {

@@ -15,7 +15,6 @@ import org.systole.management.event.FakeConsole;
 class CalmTest {
     private final Deque<ClusterView> views = new ArrayDeque<>();
     private int looks;
-    private boolean busy;
 
     private static ClusterView view(boolean quorate, String version) {
         ClusterView v = FakeConsole.view(List.of(), List.of());
@@ -51,7 +50,7 @@ class CalmTest {
                 throw new AssertionError("nothing is run");
             }
         };
-        return new Calm(console, () -> busy, Duration.ofMillis(1), new Patience(most, () -> false)).await();
+        return new Calm(console, Duration.ofMillis(1), new Patience(most, () -> false)).await();
     }
 
     @Test
@@ -74,14 +73,5 @@ class CalmTest {
 
         assertThat(calmWithin(5)).isFalse();
         assertThat(looks).isEqualTo(5);
-    }
-
-    @Test
-    void buildsNoViewWhileOperationsArePending() throws InterruptedException {
-        views.add(view(true, "0.1.1"));
-        busy = true;
-
-        assertThat(calmWithin(5)).isFalse();
-        assertThat(looks).isZero();
     }
 }

@@ -129,11 +129,6 @@ public interface ClusterAccess {
         return Optional.empty();
     }
 
-    /** Whether the cluster is forming or has pending operations. Much cheaper than a snapshot; never blocks. */
-    default boolean isBusy() {
-        return false;
-    }
-
     /** What the node that answers measures; never blocks. */
     default Measures measures() {
         return Measures.NONE;

@@ -28,11 +28,6 @@ public interface Instruments {
     /** The versions of the configuration that this node remembers, newest first. */
     List<Version> versions(int most);
 
-    /** Whether the cluster is forming or has pending operations. Much cheaper than a view. */
-    default boolean isBusy() {
-        return false;
-    }
-
     /** The plug-ins of all nodes. */
     default PluginView plugins() {
         return PluginView.NONE;

@@ -13,6 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.controller.ImaginedLoss;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Life;
 import org.systole.support.DaemonThreads;
 
 /**
@@ -58,7 +59,9 @@ final class Rehearsal implements AutoCloseable {
     /** Rehearses if nothing happened in the last looks; ends the thread when it was done often enough. */
     void look() {
         NodeSnapshot snapshot = now.get();
-        calmLooks = snapshot.state() == before && !snapshot.isBusy() ? calmLooks + 1 : 0;
+        boolean coming = snapshot.view().members().keySet().stream()
+                .anyMatch(member -> snapshot.state().node(member).life() == Life.UNSEEN);
+        calmLooks = snapshot.quorate() && !coming && snapshot.state() == before ? calmLooks + 1 : 0;
         before = snapshot.state();
         if (calmLooks < CALM_LOOKS || isEnough()) {
             return;

@@ -457,11 +457,6 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     }
 
     @Override
-    public boolean isBusy() {
-        return now().isBusy();
-    }
-
-    @Override
     public Measures measures() {
         return now.measures(settings.networkNames(), link.lostNetworks());
     }

@@ -226,11 +226,6 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     }
 
     @Override
-    public boolean isBusy() {
-        return running().isBusy();
-    }
-
-    @Override
     public Measures measures() {
         return running().measures();
     }

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
-import org.systole.api.model.ResourceId;
 import org.systole.cib.Xml;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
@@ -20,7 +19,6 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 
 class RehearsalTest {
     private static final List<NodeId> NODES =
@@ -116,16 +114,5 @@ class RehearsalTest {
         looks(100);
         assertThat(rehearsal.plans()).isBetween(8, 10);
         assertThat(state).isSameAs(before);
-    }
-
-    @Test
-    void waitsForAPendingOperation() {
-        NodeId node = NODES.get(0);
-        Intent probe = new Intent("monitor", new ResourceId("web"), node, life(node), 1000, 7, "", 100);
-        apply(new Entry.Intents(1, List.of(probe), 100));
-
-        looks(10);
-
-        assertThat(rehearsal.plans()).isZero();
     }
 }

@@ -229,11 +229,6 @@ public final class GuardedCluster implements ClusterAccess {
     }
 
     @Override
-    public boolean isBusy() {
-        return cluster.isBusy();
-    }
-
-    @Override
     public Measures measures() {
         whole();
         return cluster.measures();

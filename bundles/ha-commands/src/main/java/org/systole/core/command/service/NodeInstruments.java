@@ -42,11 +42,6 @@ public final class NodeInstruments implements Instruments {
     }
 
     @Override
-    public boolean isBusy() {
-        return cluster.isBusy();
-    }
-
-    @Override
     public long clockAheadSeconds() {
         return cluster.measures().clockAheadSeconds();
     }

@@ -137,8 +137,7 @@ public final class PluginService implements PluginJars, AutoCloseable {
         // The first inventory hashes every jar. No resource waits for it unless there are cluster-wide plug-ins.
         boolean urgent = !state.plugins().installed().isEmpty()
                 || state.plugins().rollout().isPresent();
-        if (!startupDelay.isOver(state.nodes(), snapshot::isBusy, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
-                && !urgent) {
+        if (!startupDelay.isOver(state.nodes(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())) && !urgent) {
             return false;
         }
         Instant time = Instant.now();

@@ -16,7 +16,6 @@ import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.Life;
 import org.systole.core.state.RenderedCib;
 import org.systole.core.transport.LostNetwork;
 import org.systole.policy.Plan;
@@ -65,16 +64,6 @@ public record NodeSnapshot(
                 controller.time(),
                 controller.votes(),
                 controller.displayedState());
-    }
-
-    /** Whether quorum is missing, a member has yet to join for the first time, or an operation is pending anywhere. */
-    public boolean isBusy() {
-        return !quorate
-                || view.members().keySet().stream()
-                        .anyMatch(member -> state.node(member).life() == Life.UNSEEN)
-                || state.nodes().values().stream()
-                        .flatMap(node -> node.resources().values().stream())
-                        .anyMatch(resource -> resource.pending().isPresent());
     }
 
     /** Whether both show the same; the cheap way, as states and plans are immutable. */
