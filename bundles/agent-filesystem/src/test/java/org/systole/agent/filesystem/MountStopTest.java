@@ -243,9 +243,12 @@ class MountStopTest {
                 .with("kill_signals", "10")
                 .with("signal_delay", "1");
         assertThat(calls.start().reason()).isEmpty();
+        // The shell can miss a signal just before a read, and then runs that trap late. Perl's loop cannot.
         Process holder = node.process(
-                "cd \"$1\"; trap 'echo HUP >> ../received' HUP; trap 'echo USR1 >> ../received; exit' USR1;"
-                        + " echo ready; while :; do read -r line || :; done",
+                "cd \"$1\"; exec perl -e '$| = 1; $SIG{HUP} = $SIG{USR1} = sub { push @got, $_[0] };"
+                        + " print qq(ready\\n);"
+                        + " select(undef, undef, undef, 0.05) until grep /USR1/, @got;"
+                        + " open OUT, qq(>../received); print OUT join qq(\\n), @got'",
                 disk.point);
 
         Result result = calls.stop();
