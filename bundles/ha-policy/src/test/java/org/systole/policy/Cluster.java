@@ -24,6 +24,7 @@ import org.systole.cib.view.Resource;
 final class Cluster {
     static final class Node {
         final String name;
+        String score = "";
         String state = "online";
         final SortedMap<String, String> attributes = new TreeMap<>();
         final SortedMap<String, String> transientAttributes = new TreeMap<>();
@@ -81,6 +82,9 @@ final class Cluster {
         Element nodeList = Element.of("nodes");
         for (Node node : nodes.values()) {
             Element entry = Element.of("node", "id", node.name, "uname", node.name);
+            if (!node.score.isEmpty()) {
+                entry = entry.with("score", node.score);
+            }
             if (node.state.equals("remote")) {
                 entry = entry.with("type", "remote");
             }

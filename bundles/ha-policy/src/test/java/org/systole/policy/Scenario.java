@@ -100,6 +100,7 @@ final class Scenario {
             case "order" -> cluster.constraints.add(order(w));
             case "colocation" -> cluster.constraints.add(colocation(w));
             case "constraint" -> cluster.constraints.add(Cluster.xml(line.substring("constraint".length())));
+            case "node-score" -> cluster.node(w[1]).score = w[2];
             case "ran-by" -> cluster.node(w[2]).ranBy.put(w[1], w[3]);
             case "capacity" -> cluster.node(w[1]).capacity.putAll(pairs(w, 2));
             case "ticket" -> cluster.tickets.put(w[1], w[2]);
@@ -108,6 +109,7 @@ final class Scenario {
             case "agents" -> cluster.agents.put(new NodeId(w[1]), new TreeSet<>(names(w, 2)));
             case "why" -> questions.addAll(names(w, 1));
             case "running",
+                    "found",
                     "started",
                     "promoted",
                     "demoted",
@@ -240,6 +242,7 @@ final class Scenario {
                             ? o.with("id", w[1] + "_last_failure_0").with("op-digest", "0".repeat(32))
                             : o);
             case "foretold" -> cluster.record(w[3], w[2], w[1], Duration.ZERO, 1, 1, 0);
+            case "found" -> found(w);
             case "sent" -> sent(w);
             case "reloadable" -> reloadable(w);
             case "under-way" -> {
@@ -271,6 +274,14 @@ final class Scenario {
     private void sent(String[] w) {
         cluster.record(w[2], w[1], "migrate_to", Duration.ZERO, 0, 0, 0);
         target(w[2], w[1], w[3]);
+    }
+
+    /** {@code found web n1}: a probe found it, which Pacemaker records twice; only reloadable parameters differ. */
+    private void found(String[] w) {
+        List<Element> history = cluster.node(w[2]).history.get(w[1]);
+        Element probe = history.remove(0).with("rc-code", "0").with("op-digest", "0".repeat(32));
+        history.add(probe.with("id", w[1] + "_last_failure_0"));
+        history.add(probe.with("op-force-restart", " state ").with("op-restart-digest", Digest.ofParameters(Map.of())));
     }
 
     private void target(String node, String resource, String target) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +34,17 @@ enum DeliberateDifference {
                     && ours(c, ".*Promoted .*"))),
     PROMOTION_WITHOUT_PREREQUISITE(c -> c.cib()
             .without(t -> t.get("then-action").equals("promote")
-                    && ours(c, "Demote .* due to \\S+ " + Pattern.quote(t.get("first")) + " .*"))),
+                    && (ours(c, "Demote .* due to \\S+ " + Pattern.quote(t.get("first")) + " .*")
+                            || ours(c, "Restart .* Promoted -> Unpromoted .*")))),
+    DEMOTED_PREREQUISITE(c -> c.cib()
+            .without(t -> t.get("first-action").equals("promote")
+                    && ours(c, "Restart .* due to required " + Pattern.quote(t.get("first")) + " .*")
+                    && c.theirs().summary().stream().anyMatch(line -> line.contains("Promoted -> Unpromoted")))),
+    FROZEN_PREREQUISITE(c -> c.cib()
+            .without(t -> t.get("loss-policy").equals("freeze")
+                    && theirs(
+                            c,
+                            "Stop .* due to (unrunnable|colocation with) " + Pattern.quote(t.get("rsc")) + "\\b.*"))),
     BUNDLE_ANTI_COLOCATION(c -> c.cib()
             .without(t -> t.get("score").equals("-INFINITY")
                     && c.cib().all("bundle").anyMatch(b -> b.get("id").equals(t.get("with-rsc")))
@@ -41,7 +52,9 @@ enum DeliberateDifference {
     NESTED_BUNDLE(DeliberateDifference::withoutNesting),
     COLOCATION_WITHOUT_QUORUM(
             c -> theirs(c, "Stop .* due to colocation with .*") ? c.cib().copy().with("have-quorum", "1") : c.cib()),
-    ORPHAN_AT_SHUTDOWN(c -> has(c.cib(), "shutdown") ? without(c.cib(), "stop-orphan-resources") : c.cib());
+    ORPHAN_AT_SHUTDOWN(c -> has(c.cib(), "shutdown") ? without(c.cib(), "stop-orphan-resources") : c.cib()),
+    /** Has no trigger to remove: Pacemaker must give Systole's plan for the same CIB with other node IDs. */
+    NODE_ID_ORDER(PlanComparison::cib);
 
     @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
     private final Function<PlanComparison, Tag> withoutTrigger;
@@ -58,12 +71,34 @@ enum DeliberateDifference {
     }
 
     private boolean explains(PlanComparison comparison, Schedulers schedulers) {
+        if (this == NODE_ID_ORDER) {
+            return dependsOnNodeIds(comparison, schedulers.reference());
+        }
         Tag changed = withoutTrigger.apply(comparison);
         return !changed.xml().equals(comparison.cib().xml())
                 && schedulers
                         .compare(changed)
                         .filter(c -> !c.differs(PlanComparison.Level.ACTIONS))
                         .isPresent();
+    }
+
+    private static boolean dependsOnNodeIds(PlanComparison comparison, ReferenceScheduler reference) {
+        Tag cib = comparison.cib();
+        return cib.all("nvpair").anyMatch(pair -> pair.get("value").equals("balanced"))
+                && IntStream.range(20, 32)
+                        .boxed()
+                        .flatMap(suffix -> reference.simulate(withNodeIdSuffix(cib, suffix)).stream())
+                        .anyMatch(theirs -> !new PlanComparison(cib, comparison.ours(), theirs)
+                                .differs(PlanComparison.Level.ACTIONS));
+    }
+
+    private static Tag withNodeIdSuffix(Tag original, int suffix) {
+        Tag cib = original.copy().with("dc-uuid", original.get("dc-uuid") + suffix);
+        Stream.concat(cib.all("node"), cib.all("node_state"))
+                .filter(node -> !node.get("type").equals("remote")
+                        && !node.get("remote_node").equals("true"))
+                .forEach(node -> node.with("id", node.get("id") + suffix));
+        return cib;
     }
 
     private static Tag withRecentStopFailures(PlanComparison comparison) {
@@ -105,7 +140,7 @@ enum DeliberateDifference {
         Tag cib = comparison.cib();
         boolean nested = cib.all("bundle")
                 .anyMatch(b -> theirs(
-                        comparison, "\\S+ \\S+-(ip|docker|podman)-.* " + Pattern.quote(b.get("id")) + "-\\d+ \\).*"));
+                        comparison, "(Start|Move|Recover|Promote) .* " + Pattern.quote(b.get("id")) + "-\\d+ \\).*"));
         return cib.without(
                 t -> nested && t.name().equals("rsc_location") && !t.children().isEmpty());
     }

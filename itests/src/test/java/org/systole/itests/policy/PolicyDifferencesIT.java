@@ -36,8 +36,7 @@ class PolicyDifferencesIT {
         }
         assertThat(run.compared()).isGreaterThan(570);
         // The unresolved differences among these seeds.
-        assertThat(run.unexplained())
-                .isSubsetOf("generated-214", "generated-247", "generated-259", "dense-20", "dense-197", "dense-204");
+        assertThat(run.unexplained()).isSubsetOf("generated-247", "dense-20", "dense-197", "dense-204");
     }
 
     @Test

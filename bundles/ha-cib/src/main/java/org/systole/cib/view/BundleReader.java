@@ -2,8 +2,10 @@ package org.systole.cib.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -64,9 +66,14 @@ final class BundleReader {
         int replicas = Math.min(CloneSet.MOST_COPIES, Math.max(1, number("replicas", Math.max(1, promoted))));
         int perHost = Math.max(1, number("replicas-per-host", 1));
         Optional<Element> written = element.child("primitive");
+        List<String> addresses = IntStream.range(0, replicas)
+                .boxed()
+                .flatMap(i -> network.attribute("ip-range-start").flatMap(start -> shifted(start, i)).stream())
+                .toList();
+        BundleParameters parameters = new BundleParameters(element, technology, addresses);
         List<Bundle.Replica> all = new ArrayList<>();
         for (int i = 0; i < replicas; i++) {
-            all.add(replica(i, written.isPresent()));
+            all.add(replica(i, written.isPresent(), parameters));
         }
         return new Bundle(
                 new ResourceId(element.id()),
@@ -79,19 +86,22 @@ final class BundleReader {
                 new ResourceId(element.id() + (promoted > 0 ? "-master" : "-clone")));
     }
 
-    private Bundle.Replica replica(int number, boolean inner) {
+    private Bundle.Replica replica(int number, boolean inner, BundleParameters parameters) {
         String id = element.id();
         String guest = id + "-" + number;
         String container = id + "-" + technology.name() + "-" + number;
-        Optional<Primitive> address = network.attribute("ip-range-start")
-                .flatMap(start -> shifted(start, number))
-                .map(ip -> primitive(id + "-ip-" + ip, "heartbeat", "IPaddr2", "60s", ""));
+        Optional<Primitive> address = parameters.addresses().stream()
+                .skip(number)
+                .findFirst()
+                .map(ip -> primitive(id + "-ip-" + ip, "heartbeat", "IPaddr2", "60s", "", parameters.address(number)));
         return new Bundle.Replica(
                 number,
                 new NodeId(guest),
-                primitive(container, "heartbeat", technology.name(), "60s", ""),
+                primitive(container, "heartbeat", technology.name(), "60s", "", parameters.container(number)),
                 address,
-                inner ? Optional.of(primitive(guest, "pacemaker", "remote", "30s", container)) : Optional.empty());
+                inner
+                        ? Optional.of(primitive(guest, "pacemaker", "remote", "30s", container, Map.of()))
+                        : Optional.empty());
     }
 
     /** The address that many after the first. */
@@ -103,11 +113,18 @@ final class BundleReader {
                 : Optional.of(start.substring(0, dot + 1) + (last + number));
     }
 
-    private Primitive primitive(String id, String provider, String type, String every, String container) {
+    private Primitive primitive(
+            String id, String provider, String type, String every, String container, Map<String, String> parameters) {
+        Element attributes = Element.of("instance_attributes", "id", id + "-attributes");
+        for (Map.Entry<String, String> pair : parameters.entrySet()) {
+            attributes = attributes.and(Element.of(
+                    "nvpair", "id", id + "-" + pair.getKey(), "name", pair.getKey(), "value", pair.getValue()));
+        }
         Element operations = Element.of("operations")
                 .and(Element.of("op", "id", id + "-monitor-" + every, "name", "monitor", "interval", every));
         Element made = Element.of("primitive", "id", id, "class", "ocf", "provider", provider, "type", type)
                 .with(Primitive.IMPLIED, "true")
+                .and(attributes)
                 .and(operations);
         if (!container.isEmpty()) {
             made = made.and(Element.of("meta_attributes", "id", id + "-meta_attributes")

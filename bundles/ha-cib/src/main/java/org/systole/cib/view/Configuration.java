@@ -96,7 +96,9 @@ public final class Configuration {
                 element.id(),
                 element.attribute("type", "member"),
                 sets.of(element, "instance_attributes", context),
-                sets.of(element, "utilization", context));
+                sets.of(element, "utilization", context),
+                true,
+                Score.of(element.attribute("score", "0"), 0));
     }
 
     private static Map<String, Resource> names(List<Resource> resources) {

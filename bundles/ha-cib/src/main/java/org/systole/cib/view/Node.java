@@ -14,6 +14,7 @@ import org.systole.api.model.NodeId;
  * @param attributes permanent attributes
  * @param utilization capacities, by name
  * @param listed whether it stands among the nodes, and is not merely implied by a resource
+ * @param score the location score that every resource starts with on it, in a symmetric cluster
  */
 public record Node(
         NodeId id,
@@ -21,7 +22,8 @@ public record Node(
         String type,
         SortedMap<String, String> attributes,
         SortedMap<String, String> utilization,
-        boolean listed) {
+        boolean listed,
+        int score) {
     public Node {
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         utilization = Collections.unmodifiableSortedMap(new TreeMap<>(utilization));
@@ -34,7 +36,7 @@ public record Node(
             String type,
             SortedMap<String, String> attributes,
             SortedMap<String, String> utilization) {
-        this(id, uuid, type, attributes, utilization, true);
+        this(id, uuid, type, attributes, utilization, true, 0);
     }
 
     /** Whether it is reached through a resource. */

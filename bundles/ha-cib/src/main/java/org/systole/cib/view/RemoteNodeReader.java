@@ -105,7 +105,7 @@ final class RemoteNodeReader {
     }
 
     private static Node unlisted(NodeId id) {
-        return new Node(id, id.value(), "", new TreeMap<>(), new TreeMap<>(), false);
+        return new Node(id, id.value(), "", new TreeMap<>(), new TreeMap<>(), false, 0);
     }
 
     private static Node typed(Node node, RemoteNode remote) {
@@ -115,7 +115,8 @@ final class RemoteNodeReader {
                 remote.guest() ? "guest" : "remote",
                 node.attributes(),
                 node.utilization(),
-                node.listed());
+                node.listed(),
+                node.score());
     }
 
     /** A remote node whose connection was deleted still exists while that connection runs. */

@@ -3,9 +3,12 @@ package org.systole.policy.placement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.RemoteNode;
 import org.systole.cib.view.Resource;
 import org.systole.cib.view.Score;
 import org.systole.policy.ClusterSnapshot;
+import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RuntimeResource;
@@ -55,6 +58,20 @@ final class AssignmentOrder {
         nodes.sort(Comparator.comparing(n -> !n.canRun()));
         order.sort((a, b) -> a.claim.compare(b.claim, nodes));
         return order.stream().map(Claimant::unit).toList();
+    }
+
+    /** The remote nodes in the order in which their connections choose. */
+    List<RemoteNode> connections(List<RemoteNode> remotes, Instances instances) {
+        List<ResourceId> order = sorted(remotes.stream()
+                        .filter(r -> !r.bundle())
+                        .flatMap(r -> instances.unit(r.connection()).stream())
+                        .toList())
+                .stream()
+                .map(RuntimeResource::id)
+                .toList();
+        return remotes.stream()
+                .sorted(Comparator.comparing(r -> order.indexOf(r.connection())))
+                .toList();
     }
 
     private Claim claim(RuntimeResource unit) {

@@ -53,7 +53,9 @@ final class BestNode {
         }
         int highest = highest(scores);
         if (highest < 0) {
-            return Assignment.nowhere("node availability");
+            return offlineGuest(instance, scores)
+                    .map(Assignment::at)
+                    .orElseGet(() -> Assignment.nowhere("node availability"));
         }
         List<NodeStatus> equal = equal(scores, highest);
         NodeStatus best = equal.size() == 1 ? equal.get(0) : best(instance, equal, highest, crowded);
@@ -70,6 +72,19 @@ final class BestNode {
         int highest = highest(scores);
         List<NodeStatus> equal = equal(scores, highest);
         return equal.size() == 1 ? equal.get(0) : first(instance, equal, highest, false);
+    }
+
+    /** A stopped resource that has no other node waits for a guest node that cannot start. */
+    private Optional<NodeStatus> offlineGuest(Instance instance, int[] scores) {
+        return unable.stream()
+                .filter(n ->
+                        instance.active().isEmpty() && !instance.primitive().cloned() && scores[n.index()] >= 0)
+                .filter(n -> n.guest()
+                        && !n.remote().remote().bundle()
+                        && !n.unclean()
+                        && !n.standby()
+                        && n.remote().host() == null)
+                .findFirst();
     }
 
     private int highest(int[] scores) {

@@ -50,7 +50,7 @@ final class CloneAssigner {
         table.rank(clones, copies);
         Set<ResourceId> last = new LinkedHashSet<>();
         for (RuntimeResource copy : copies) {
-            NodeStatus home = home(copy);
+            NodeStatus home = nodes(copy).stream().findFirst().map(health::node).orElse(null);
             boolean room = home != null
                     && !failed(copy) // which has to stop anyway
                     && left > 0
@@ -162,6 +162,7 @@ final class CloneAssigner {
         static final Comparator<Turn> ORDER = Comparator.comparing(Turn::banned)
                 .thenComparing(t -> -t.promise)
                 .thenComparing(t -> t.home == null)
+                .thenComparing(t -> nodes(t.copy).size())
                 .thenComparing(t -> t.home != null && !t.home.canRun())
                 .thenComparing(t -> t.home != null && !t.home.online())
                 .thenComparing(Turn::failed)

@@ -82,7 +82,9 @@ final class CloneColocatedScores {
 
     private void lean(ResolvedColocation link, int[] scores) {
         Instance dependent = link.dependent();
-        if (!attraction.draws(link)) {
+        boolean bothPromoted =
+                link.dependentPromoted() && link.primaryPromoted() && link.influence() && !table.decided(dependent);
+        if (!attraction.draws(link) && !bothPromoted) {
             return;
         }
         double factor = (double) link.score() / Score.INFINITY;

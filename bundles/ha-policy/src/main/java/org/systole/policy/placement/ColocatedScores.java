@@ -92,7 +92,7 @@ final class ColocatedScores {
                 merges++;
                 double factor = here.strength * link.score() / Score.INFINITY;
                 boolean several = links.copies(link) > 0;
-                int[] wishes = several ? own.located(link.dependent()) : liking.apply(link.dependent());
+                int[] wishes = several ? own.ofCollective(link.dependent()) : liking.apply(link.dependent());
                 if (!several && !link.inner() && own.follows(link.dependent())) {
                     wishes = merge(wishes, own.ofGroup(link.dependent()), 1);
                 }

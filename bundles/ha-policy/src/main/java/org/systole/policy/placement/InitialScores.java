@@ -69,6 +69,6 @@ final class InitialScores {
 
     /** A clone as a whole does not stick to where its copies run. */
     private int[] scores(Instance instance, boolean clone) {
-        return clone ? own.located(instance) : own.of(instance);
+        return clone ? own.ofCollective(instance) : own.of(instance);
     }
 }

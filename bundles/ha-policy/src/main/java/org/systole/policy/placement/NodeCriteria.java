@@ -17,12 +17,16 @@ final class NodeCriteria {
     private final Causes causes;
     private final List<NodeHealthScore> wellbeing;
     private final boolean matters;
+    private final List<NodeStatus> scored;
     /** Whether all nodes are members of the cluster. */
     private final boolean plain;
 
     NodeCriteria(ClusterSnapshot snapshot, NodeStatuses health, Causes causes) {
         this.health = health;
         this.causes = causes;
+        this.scored = health.nodes().stream()
+                .filter(n -> n.report().node().score() != 0)
+                .toList();
         this.plain = health.nodes().stream().allMatch(n -> n.remote() == null);
         this.wellbeing = health.nodes().stream()
                 .map(n ->
@@ -103,6 +107,21 @@ final class NodeCriteria {
             if (lack.whole()) {
                 Arrays.fill(scores, Score.MINUS_INFINITY);
             }
+        }
+    }
+
+    /** Adds the {@code score} attribute of each {@code <node>}. */
+    void addNodeScores(Instance instance, int[] scores) {
+        for (NodeStatus node : scored) {
+            int score = node.report().node().score();
+            scores[node.index()] = Score.add(scores[node.index()], score);
+            causes.add(
+                    instance,
+                    node,
+                    "LOCATION",
+                    node.id().value(),
+                    score,
+                    "node " + node.id() + " has a score of " + Score.text(score));
         }
     }
 }

@@ -29,13 +29,13 @@ final class OwnScores {
         return of(instance)[node.index()];
     }
 
-    /** The highest promotion score of the instance on any node where it can and may be. */
+    /** The highest promotion score of the instance on any node where it may be; at least its priority. */
     int promise(Instance instance) {
         if (!instance.primitive().promotable()) {
             return 0;
         }
         int[] scores = of(instance);
-        int best = 0;
+        int best = Math.max(0, instance.primitive().priority());
         for (NodeStatus node : health.nodes()) {
             boolean possible = node.canRun() && scores[node.index()] >= 0;
             best = possible ? Math.max(best, promotion(instance, node)) : best;
@@ -66,7 +66,9 @@ final class OwnScores {
     /** What location constraints alone give a copy of a clone, which the caller may change. */
     int[] located(Instance copy) {
         of(copy);
-        return copy.primitive().implied() ? new int[health.nodes().size()] : preferences.located(copy);
+        return copy.primitive().implied() || copy.inside() != null
+                ? new int[health.nodes().size()]
+                : preferences.located(copy);
     }
 
     private int promotion(Instance instance, NodeStatus node) {
@@ -108,5 +110,11 @@ final class OwnScores {
     /** What the location constraints of a member's group give each node. */
     int[] ofGroup(Instance member) {
         return preferences.ofGroup(member);
+    }
+
+    /** The location scores of the clone or bundle of an instance, as colocated resources see them. */
+    int[] ofCollective(Instance instance) {
+        of(instance);
+        return preferences.located(instance);
     }
 }

@@ -78,9 +78,12 @@ public final class Placement {
         ResolvedColocations links = ResolvedColocations.of(snapshot.configuration(), instances);
         Assigner begin = new Assigner(snapshot, instances, health, links, table, causes, capacity);
         // A running cluster reaches none, and plans what would connect it as any other resource.
-        List<RemoteNode> remotes = snapshot.configuration().remotes().stream()
-                .filter(remote -> health.knows(remote.node()))
-                .toList();
+        List<RemoteNode> remotes = new AssignmentOrder(snapshot, health, capacity, begin)
+                .connections(
+                        snapshot.configuration().remotes().stream()
+                                .filter(remote -> health.knows(remote.node()))
+                                .toList(),
+                        instances);
         remotes.stream()
                 .filter(r -> !r.guest())
                 .forEach(r -> instances.unit(r.connection()).ifPresent(begin::assign));

@@ -66,6 +66,7 @@ final class Preferences {
             return scores;
         }
         base(instance, scores);
+        circumstances.addNodeScores(instance, scores);
         permitted(instance, owners, scores);
         int[] wellbeing = circumstances.wellbeing(instance, owners);
         for (int i = 0; i < wellbeing.length; i++) {
@@ -74,7 +75,7 @@ final class Preferences {
             }
         }
         owners.forEach(owner -> locate(instance, owner, scores));
-        if (instance.primitive().cloned()) {
+        if (instance.primitive().cloned() || instance.primitive().implied()) {
             located.put(instance.id(), located(instance, scores.clone()));
         }
         stick(instance, scores);
@@ -121,6 +122,10 @@ final class Preferences {
         Set<ResourceId> above = new LinkedHashSet<>(List.of(instance.top()));
         instance.primitive().parent().ifPresent(above::add);
         above.removeAll(owners);
+        int[] healthScores = circumstances.wellbeing(instance, List.copyOf(above));
+        for (int i = 0; i < healthScores.length; i++) {
+            scores[i] = healthScores[i] > 0 ? Math.max(scores[i], 0) : scores[i];
+        }
         for (ResourceId owner : above) {
             for (Location location : locations.of(owner)) {
                 int[] wish = location.promotedOnly() ? new int[0] : locations.scores(location, instance);

@@ -88,8 +88,12 @@ final class Promotion {
         boolean restrained = copies.stream()
                 .flatMap(RuntimeResource::roles)
                 .anyMatch(i -> i.primitive().targetRole() == TargetRole.UNPROMOTED);
-        boolean demoted =
-                !health.quorate() && snapshot.configuration().options().quorumPolicy() == QuorumPolicy.DEMOTE;
+        // Instances that cannot start without quorum keep their role in the plan, where they are blocked.
+        boolean demoted = !health.quorate()
+                && snapshot.configuration().options().quorumPolicy() == QuorumPolicy.DEMOTE
+                && copies.stream()
+                        .flatMap(RuntimeResource::roles)
+                        .anyMatch(i -> !i.active().isEmpty() || !WithoutQuorum.affects(i, health));
         if (restrained) {
             copies.forEach(c -> unpromoted(c, "target-role", "it must stay unpromoted (target-role=Unpromoted)"));
         } else if (demoted) {

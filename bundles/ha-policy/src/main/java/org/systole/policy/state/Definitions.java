@@ -30,7 +30,12 @@ public enum Definitions {
         HistoryEntry begun = null;
         for (HistoryEntry entry : state.entries()) {
             boolean renewed = BEGINS.contains(entry.operation()) || tells(entry);
-            if (renewed || entry.probe() && (entry.rc() == 0 || entry.rc() == 8)) {
+            // Pacemaker records an unexpected probe result twice, and the first entry allows no reload.
+            boolean duplicate = begun != null
+                    && begun.probe()
+                    && begun.callId() == entry.callId()
+                    && begun.element().id().endsWith("_last_failure_0");
+            if (renewed || !duplicate && entry.probe() && (entry.rc() == 0 || entry.rc() == 8)) {
                 begun = entry;
             }
         }
@@ -63,8 +68,8 @@ public enum Definitions {
     public static Definitions compare(
             Primitive primitive, HistoryEntry entry, NodeStatus node, ClusterSnapshot snapshot) {
         Operation operation = primitive.operation(entry.operation(), entry.interval());
-        if (primitive.implied()) {
-            return SAME; // made by the cluster, with parameters that depend on its own version
+        if (primitive.implied() && primitive.connection()) {
+            return SAME; // its address follows the container, with which it restarts
         }
         if (!primitive.parametersVary() && primitive.digest(operation).equals(entry.digest())) {
             return SAME; // so it is with nearly all, and takes no context
@@ -84,7 +89,7 @@ public enum Definitions {
             return SAME;
         }
         String restart = entry.element().attribute("op-restart-digest", "");
-        if (restart.isEmpty() || ofOperationOnly(parameters, operation, entry)) {
+        if (restart.isEmpty() || !operation.parameters().isEmpty()) {
             return CHANGED;
         }
         String names = entry.element().attribute("op-force-restart", "").strip();
@@ -105,13 +110,6 @@ public enum Definitions {
                 .filter(e -> e.operation().equals("start") || e.operation().equals("monitor"))
                 .filter(e -> !e.pending() && !e.digest().isEmpty())
                 .anyMatch(e -> compare(primitive, e, node, snapshot) != SAME);
-    }
-
-    /** Whether the resource's own parameters are what they were, so that only those of the operation differ. */
-    private static boolean ofOperationOnly(
-            SortedMap<String, String> parameters, Operation operation, HistoryEntry entry) {
-        return !operation.parameters().isEmpty()
-                && Digest.ofParameters(parameters).equals(entry.digest());
     }
 
     /**

@@ -171,7 +171,8 @@ final class HistoryUnpacker {
      */
     private boolean forgets(HistoryEntry entry) {
         return entry.probe()
-                || !origin.doubtsErrors() && Set.of("monitor", "start").contains(entry.operation());
+                || !origin.doubtsErrors()
+                        && Set.of("monitor", "start", "promote", "demote").contains(entry.operation());
     }
 
     /** An operation under way may already have taken effect, and may not have. */
@@ -407,13 +408,13 @@ final class HistoryUnpacker {
 
     private Role leftBehind(HistoryEntry entry) {
         boolean promoted = entry.rc() == PROMOTED || entry.rc() == PROMOTED_FAILED || entry.rc() == DEGRADED_PROMOTED;
-        if (promoted && !entry.operation().equals("demote")) {
+        if (promoted && !Set.of("demote", "migrate_from").contains(entry.operation())) {
             return Role.PROMOTED; // whatever it was to do
         }
         return switch (entry.operation()) {
             case "promote" -> Role.PROMOTED;
             case "demote" -> answer == OnFail.BLOCK ? Role.PROMOTED : Role.STARTED;
-            case "start", "stop" -> role == Role.STOPPED ? Role.STARTED : role; // it is as it was
+            case "start", "stop", "migrate_from" -> role == Role.STOPPED ? Role.STARTED : role; // it is as it was
             default -> monitored(entry);
         };
     }

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions;
@@ -45,8 +46,9 @@ final class RemoteNodeStates {
         Optional<ResourceState> connection = broken.or(() -> active(remote.connection()));
         boolean startup = options.fencingEnabled() && options.startupFencing();
         boolean unseen = !remote.guest() && !report.known() && startup;
-        RemoteNodeState.State state =
-                remote.guest() ? guest(remote, connection, active) : machine(connection, unseen, active);
+        RemoteNodeState.State state = remote.guest()
+                ? guest(remote, connection, active, report.known())
+                : machine(connection, unseen, active);
         Optional<ResourceState> cause = report.fenced() ? Optional.empty() : connection;
         return new RemoteNodeState(
                 remote,
@@ -74,10 +76,11 @@ final class RemoteNodeStates {
     }
 
     /** A guest that is gone with what ran in it has to be seen off, though there may be nothing left of it. */
-    private RemoteNodeState.State guest(RemoteNode remote, Optional<ResourceState> connection, boolean active) {
+    private RemoteNodeState.State guest(
+            RemoteNode remote, Optional<ResourceState> connection, boolean active, boolean known) {
         Optional<ResourceState> container = active(remote.container().orElseThrow());
         boolean lost = container
-                .map(t -> t.failed() || members.get(t.node()).unclean())
+                .map(t -> t.failed() || known && members.get(t.node()).unclean())
                 .orElse(false);
         boolean cut = connection.map(ResourceState::failed).orElse(false);
         if (lost || cut) {
@@ -96,7 +99,7 @@ final class RemoteNodeStates {
     private RemoteNodeState.State machine(Optional<ResourceState> connection, boolean unseen, boolean active) {
         if (connection.isPresent()) {
             ResourceState state = connection.get();
-            boolean fenced = options.fencingEnabled() && !options.maintenance();
+            boolean fenced = options.fencingEnabled() && !options.maintenance() && (active || !overridesFencing(state));
             RemoteNodeState.State broken = fenced ? RemoteNodeState.State.FAILED : RemoteNodeState.State.CUT;
             boolean unreached = state.failed() && state.failure().operation().equals("start") && !active;
             return unreached ? RemoteNodeState.State.UNREACHED : state.failed() ? broken : RemoteNodeState.State.ONLINE;
@@ -117,5 +120,18 @@ final class RemoteNodeStates {
             return "remote connection is unrecoverable";
         }
         return running.isEmpty() ? "" : running + " is thought to be active there";
+    }
+
+    /** A broken connection fences an idle node only by default; the failed operation's on-fail can say otherwise. */
+    private boolean overridesFencing(ResourceState connection) {
+        return connection.failed()
+                && configuration
+                        .primitive(new ResourceId(connection.id()))
+                        .map(p -> p.operation(
+                                connection.failure().operation(),
+                                connection.failure().interval()))
+                        .filter(o ->
+                                Set.of("restart", "block").contains(o.meta().getOrDefault("on-fail", "")))
+                        .isPresent();
     }
 }

@@ -116,7 +116,9 @@ public final class Decisions {
             ResourceActions connection = place.remote() == null || place.guest()
                     ? null
                     : works.get(place.remote().remote().connection());
-            if (connection != null && connection.unstoppable.none()) {
+            if (connection != null
+                    && connection.unstoppable.none()
+                    && connection.places.stream().noneMatch(NodeStatus::unclean)) {
                 connection.unstoppable = BlockReason.unrunnable(Event.of(work, Act.STOP));
             }
         }

@@ -151,7 +151,7 @@ final class Fences {
         if (node.guest()) {
             ResourceId container = node.remote().remote().container().orElseThrow();
             Action pseudo = new Action.Pseudo(
-                    Action.Pseudo.FENCE + (returns(decisions.works().get(container)) ? how : "off"),
+                    Action.Pseudo.FENCE + (returns(decisions.works().get(container)) ? "reboot" : "off"),
                     container,
                     node.id().value());
             fences.put(node.id(), draft.add(pseudo, false, BlockReason.NONE, node.uncleanReason()));
@@ -173,7 +173,8 @@ final class Fences {
             return false; // it was deleted, and has stopped
         }
         boolean blocked = container.instance.active().stream().anyMatch(t -> t.answer() == OnFail.BLOCK);
-        return container.start || !container.managed() && !blocked;
+        boolean frozen = container.management.rule().equals("TICKET");
+        return container.start || container.outdated || !container.managed() && !blocked && !frozen;
     }
 
     /** The coordinator comes last, as it leads the others' fencing; the others one by one if they must. */

@@ -46,7 +46,18 @@ final class InnerOrder {
                 ResourceActions first = members.get(i - 1);
                 Bond bond = Bond.within(replica.id().value(), first, Act.START, Order.Kind.MANDATORY);
                 contained(replica, members.get(i));
-                bond.bind(first, members.get(i), all);
+                // Only the container restarts what follows it; its address and its connection do not.
+                boolean container = first.instance
+                        == replica.hosted()
+                                .filter(m -> !m.primitive().connection())
+                                .reduce((a, b) -> b)
+                                .orElseThrow();
+                bond.bind(
+                        List.of(first),
+                        1,
+                        members.get(i),
+                        container ? Ordering.Renewal.ALWAYS : Ordering.Renewal.NEVER,
+                        all);
             }
         } else if (unit instanceof RuntimeResource.Clone clones) {
             clones.copies().forEach(this::of);

@@ -81,7 +81,8 @@ record Migration(NodeStatus source, boolean leaving, boolean begun, boolean arri
 
     /** The connection to a remote node can be taken over without anybody there noticing. */
     private static boolean connection(ResourceActions work) {
-        return work.instance.primitive().connection();
+        return work.instance.primitive().connection()
+                && !work.instance.primitive().implied();
     }
 
     /** Its only place, or the one from which it is already on its way to where it should be. */

@@ -137,14 +137,19 @@ final class OrderingUpdates {
         }
         if (relation.renewal() != Ordering.Renewal.NEARBY) {
             boolean acts = first.renews(relation.firstAct()) || relation.firstAct() == Act.START && first.tidied();
-            return relation.renewal() == Ordering.Renewal.ALWAYS && acts;
+            // A group or clone stops and starts as a whole, even if its members migrate.
+            boolean collective = relation.event().is(Event.What.RUNNING) && first.migrates() && !then.migrates();
+            return relation.renewal() == Ordering.Renewal.ALWAYS && (acts || collective);
         }
         if (then.migrates()) {
             return false; // it goes where another copy runs
         }
         boolean changes = first.renews(relation.firstAct())
                 || first.wants(relation.firstAct().opposite());
-        return changes && then.places.stream().anyMatch(p -> near(first, p));
+        return changes
+                && then.places.stream().anyMatch(p -> near(first, p))
+                && (relation.firstAct() == Act.PROMOTE
+                        || relation.first().stream().anyMatch(f -> f.wants(Act.START) || f.unseated));
     }
 
     private static boolean near(ResourceActions first, NodeStatus place) {
@@ -295,10 +300,12 @@ final class OrderingUpdates {
         }
     }
 
-    /** Whether the one is the container of the guest node that the other runs on, and so stops it in any case. */
+    /** Whether the one is the container or connection of a guest node of the other, and so stops it in any case. */
     private static boolean hosts(ResourceActions container, ResourceActions inner) {
         return inner.places.stream()
-                .allMatch(p -> p.guest()
-                        && p.remote().remote().container().orElseThrow().equals(container.instance.id()));
+                .filter(NodeStatus::guest)
+                .map(p -> p.remote().remote())
+                .anyMatch(guest -> guest.container().orElseThrow().equals(container.instance.id())
+                        || guest.connection().equals(container.instance.id()));
     }
 }

@@ -158,8 +158,8 @@ final class RequiredActions {
             return;
         }
         if (state.failed()) {
-            work.recover = true;
-            if (onlyDemote(state) && !changed(work, snapshot)) {
+            work.recover = !onlyDemote(state) || changed(work, snapshot);
+            if (!work.recover) {
                 work.askDemote(BlockReason.NONE);
             } else {
                 work.requireStop(BlockReason.NONE);
@@ -251,7 +251,10 @@ final class RequiredActions {
     private static Definitions change(
             ResourceActions work, ResourceState state, NodeStatus node, ClusterSnapshot snapshot) {
         HistoryEntry begun = Definitions.begun(state);
-        if (begun == null || begun.digest().isEmpty() || work.instance.orphan()) {
+        if (begun == null
+                || begun.digest().isEmpty()
+                || work.instance.orphan()
+                || node.remote() != null && node.remote().host() == null) {
             return Definitions.SAME;
         }
         return Definitions.compare(work.instance.primitive(), begun, node, snapshot);

@@ -82,7 +82,7 @@ public final class UpToDate {
 
     private static boolean same(Primitive primitive, HistoryEntry entry) {
         Operation operation = primitive.operation(entry.operation(), entry.interval());
-        return primitive.implied() || primitive.digest(operation).equals(entry.digest());
+        return primitive.digest(operation).equals(entry.digest());
     }
 
     /** Whether the monitor is one that never runs here, or runs. */
