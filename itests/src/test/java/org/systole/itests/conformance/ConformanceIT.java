@@ -25,6 +25,7 @@ class ConformanceIT {
             "live-migration",
             "promotion-notifications",
             "alert-resource",
+            "quorum-loss",
             "node-loss");
 
     @Test

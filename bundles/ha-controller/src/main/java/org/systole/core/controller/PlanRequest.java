@@ -85,8 +85,9 @@ public record PlanRequest(
 
     /** The state of a node, as far as the one that is alone can tell: nobody else is there. */
     private Element seen(Element state) {
-        boolean there = present.contains(new NodeId(state.attribute("uname", state.id())));
-        return there
+        boolean unchanged = !state.name().equals("node_state")
+                || present.contains(new NodeId(state.attribute("uname", state.id())));
+        return unchanged
                 ? state
                 : state.with("in_ccm", "false").with("crmd", "offline").with("join", "down");
     }

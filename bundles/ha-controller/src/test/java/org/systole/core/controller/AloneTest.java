@@ -17,6 +17,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.change.TicketChange;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
@@ -333,5 +334,15 @@ class AloneTest {
         withoutMajority("freeze", true);
 
         assertThat(operations(decide())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stop", "demote", "fence"})
+    void stopsItsResourcesWhenTheStatusHasATicket(String policy) throws Xml.Malformed {
+        withoutMajority(policy, true);
+        apply(new Entry.Ticket(
+                new TicketChange("site", new TreeMap<>(Map.of("granted", "true")), new TreeSet<>(), false), 102));
+
+        assertThat(operations(decide())).containsExactly("stop");
     }
 }
