@@ -14,6 +14,8 @@ import org.jgroups.Event;
 import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * JGroups' verification of suspected members, on a monotonic clock. The original uses the system clock, so a backward
@@ -26,6 +28,8 @@ import org.jgroups.protocols.VERIFY_SUSPECT2;
 final class SuspectVerification extends VERIFY_SUSPECT2 {
     /** So many timeouts last about as long as {@code deadtime}. */
     static final int MAX_RETRIES = 12;
+
+    private static final Logger logger = LoggerFactory.getLogger(SuspectVerification.class);
 
     private final LongSupplier nanoTime;
     private final Map<Address, Long> deadlines = new LinkedHashMap<>();
@@ -112,7 +116,11 @@ final class SuspectVerification extends VERIFY_SUSPECT2 {
     private synchronized List<Address> removeConfirmed() {
         long now = nanoTime.getAsLong();
         boolean allSuspected = deadlines.keySet().containsAll(peers);
-        List<Address> confirmed = !allSuspected && retries.values().stream().anyMatch(count -> count > MAX_RETRIES)
+        boolean unanswered = !allSuspected && retries.values().stream().anyMatch(count -> count > MAX_RETRIES);
+        if (unanswered) {
+            logger.warn("SY-1132 No member responds to this node's requests; it leaves the cluster and will rejoin");
+        }
+        List<Address> confirmed = unanswered
                 ? List.copyOf(peers)
                 : deadlines.keySet().stream()
                         .filter(member -> now - deadlines.get(member) >= 0)
