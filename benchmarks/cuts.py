@@ -49,9 +49,9 @@ def answer():
         return []
 
 
-def silence(nodes, blow):
+def silence(nodes, blow, delay=None):
     """Seconds from the last answer of the daemon that runs to the first of another, asked a hundred times a second."""
-    time.sleep(CALM + random.random())  # after the first monitors, and anywhere between two
+    time.sleep(delay or CALM + random.random())  # after the first monitors, and anywhere between two
     heard = {}
 
     def ask():
@@ -78,7 +78,10 @@ def measure(cluster, cib=CIB, move="--ban --node {}"):
         until(cluster.name + " runs the group", answer, nodes, LIMIT, 0.02)
         found = {"cold start, s": time.monotonic() - nodes[0].begun}
         time.sleep(CALM)
-        found["killed service, s"] = silence(nodes, lambda node, process: node.start("kill -9 " + process))
+        # A kill waits for the next monitor. Chance would hide a small difference, so versions get evenly spread kills.
+        delays = (1.1, 1.3, 1.5, 1.7, 1.9) if Baseline.home else ()
+        kills = [silence(nodes, lambda node, pid: node.start("kill -9 " + pid), delay) for delay in (None, *delays)]
+        found["killed service, s"] = statistics.mean(kills[1:] or kills)
         found["planned move, s"] = silence(
             nodes, lambda node, _: node.start(cluster.tools + "crm_resource -r web " + move.format(node.name)))
         found["power cut, s"] = silence(nodes, cut)
