@@ -252,8 +252,7 @@ final class Preferences {
         }
         Management management =
                 Management.of(instance, health, snapshot.configuration().options());
-        int firm = management.rule().equals("BLOCKED") ? 0 : Score.INFINITY;
-        int stickiness = management.managed() ? instance.primitive().stickiness() : firm;
+        int stickiness = management.managed() ? instance.primitive().stickiness() : Score.INFINITY;
         NodeStatus node = health.node(instance.active().get(0).node());
         scores[node.index()] = Score.add(scores[node.index()], stickiness + little(instance));
         if (stickiness != 0 && management.managed()) {

@@ -120,7 +120,7 @@ final class MandatoryDependents {
 
     private List<ResourceActions> tell(ResourceActions work, Predicate<Follower> now) {
         List<ResourceActions> news = new ArrayList<>();
-        boolean stuck = work.managed() && work.start && !work.startable && !work.unstartable.none();
+        boolean stuck = work.unseated || (work.managed() && work.start && !work.startable && !work.unstartable.none());
         for (Follower follower : stuck ? byPrimary.getOrDefault(work, List.of()) : List.<Follower>of()) {
             if (now.test(follower) && follower.deserted() && held(follower, work)) {
                 news.add(follower.work());
@@ -157,6 +157,6 @@ final class MandatoryDependents {
     private boolean lost(ResourceActions work) {
         BlockReason why = work.unstartable;
         boolean needs = why.is(BlockReason.Kind.UNRUNNABLE) && !why.event().is(Event.What.MONITOR);
-        return needs || why.is(BlockReason.Kind.COLOCATION);
+        return needs || work.unseated || why.is(BlockReason.Kind.COLOCATION);
     }
 }
