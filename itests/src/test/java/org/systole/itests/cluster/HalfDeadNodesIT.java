@@ -141,6 +141,30 @@ class HalfDeadNodesIT {
     }
 
     @Test
+    void aNodeLosesPowerDuringMaintenance() throws IOException {
+        try (PlainCluster cluster = PlainCluster.start("absent-in-maintenance", 3)) {
+            Bed bed = cluster.bed();
+            cluster.load(3);
+            await().atMost(LIMIT).until(() -> cluster.started("node1").size() == 3);
+            run(bed, "node1", "crm_attribute -n maintenance-mode -v true");
+
+            bed.powerCut("node3");
+
+            for (String node : List.of("node1", "node2")) {
+                await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.status(node))
+                        .contains("partition with quorum", "node3: UNCLEAN (offline)")
+                        .doesNotContain("Started node3"));
+                assertThat(status(bed, node)).contains("online 2/3").containsPattern("r\\d +unknown.* +node3");
+            }
+
+            bed.boot("node3");
+            bed.startNode("node3");
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(cluster.status("node1")).contains("Online: [ node1 node2 node3 ]"));
+        }
+    }
+
+    @Test
     void quorumIsLost() throws IOException {
         try (PlainCluster cluster = PlainCluster.start("lost-quorum", 3)) {
             Bed bed = cluster.bed();

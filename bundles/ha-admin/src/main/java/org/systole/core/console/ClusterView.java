@@ -201,7 +201,7 @@ public record ClusterView(
             String note,
             long failCount,
             List<String> members) {
-        /** The role while there is no quorum and the nodes where it was last active are lost. */
+        /** The role, without quorum or in maintenance mode, if the nodes where it was last active are lost. */
         public static final String UNKNOWN = "Unknown";
 
         public ResourceView {

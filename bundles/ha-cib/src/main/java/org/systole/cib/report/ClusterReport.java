@@ -78,11 +78,13 @@ public record ClusterReport(
         return resources.stream().flatMap(r -> r.instances().stream()).toList();
     }
 
-    /** Whether nobody can tell if the resource runs: there is no quorum, and it was last seen only on lost nodes. */
+    /** Whether the resource was last seen only on lost nodes, which are not fenced without quorum or in maintenance. */
     public boolean isUnknown(List<Instance> instances) {
         List<Place> places =
                 instances.stream().flatMap(i -> i.places().stream()).toList();
-        return !summary.quorate() && !places.isEmpty() && places.stream().allMatch(Place::unclean);
+        return (!summary.quorate() || summary.maintenance())
+                && !places.isEmpty()
+                && places.stream().allMatch(Place::unclean);
     }
 
     /**

@@ -142,7 +142,7 @@ final class NodeReader {
 
     private boolean unclean(Node node) {
         if (Booleans.isTrue(node.state().attribute("unreachable", "false"))) {
-            return true; // as seen without quorum, where nobody can declare it down, with fencing or without
+            return true; // not declared down, so its resources may still run, with fencing or without
         }
         if (!Booleans.isTrue(options.get("stonith-enabled")) || node.online() || node.pending()) {
             return false;

@@ -29,6 +29,7 @@ public final class NodeController {
     private final Requests requests;
     private final SelfFencing selfFencing;
     private final TwoNodeQuorum twoNodes;
+    private final MissingMemberTimer missingMembers;
     private final SettingProblems settingProblems = new SettingProblems();
     private boolean leaving;
 
@@ -40,6 +41,7 @@ public final class NodeController {
         requests = new Requests(known);
         selfFencing = new SelfFencing(known, participant);
         twoNodes = new TwoNodeQuorum(known);
+        missingMembers = new MissingMemberTimer(known);
     }
 
     /**
@@ -54,6 +56,7 @@ public final class NodeController {
         known.wallSeconds = wallSeconds;
         known.followClocks();
         take(event);
+        missingMembers.update();
         if (!leaving) {
             if (event instanceof Event.Tick) {
                 selfFencing.tick();
@@ -152,6 +155,11 @@ public final class NodeController {
     /** The state that operators see: it includes what this node has done without a majority. */
     public ClusterState displayedState() {
         return alone.displayedState();
+    }
+
+    /** Whether a node that the state records as online has been missing from the view for more than a moment. */
+    public boolean hasMissingMembers() {
+        return missingMembers.hasExpired();
     }
 
     /** Up to where the log is known here. */

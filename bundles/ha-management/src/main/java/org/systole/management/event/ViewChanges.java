@@ -53,7 +53,7 @@ public final class ViewChanges {
     public static List<Change> between(ClusterView before, ClusterView after) {
         ViewChanges changes = new ViewChanges(before, after);
         changes.cluster();
-        if (before.nodes() != after.nodes()) {
+        if (before.nodes() != after.nodes() || before.maintenance() != after.maintenance()) {
             changes.nodes();
         }
         changes.fencing();
@@ -113,13 +113,23 @@ public final class ViewChanges {
         Map<String, NodeView> old = byName(before.nodes(), NodeView::name);
         for (NodeView node : after.nodes()) {
             NodeView was = old.get(node.name());
-            if (was == null || was.state().equals(node.state())) {
+            if (was == null) {
                 continue;
             }
-            String offline = node.drained() ? "node.left" : "node.lost";
-            String type = node.online() == was.online() ? "node.changed" : node.online() ? "node.online" : offline;
-            add(type, node.name(), node.name() + " changed from " + was.state() + " to " + node.state() + ".");
+            boolean gone = isMember(was, before) && !isMember(node, after);
+            if (!was.state().equals(node.state())) {
+                String offline = node.drained() ? "node.left" : "node.lost";
+                String type = gone ? offline : node.online() && !was.online() ? "node.online" : "node.changed";
+                add(type, node.name(), node.name() + " changed from " + was.state() + " to " + node.state() + ".");
+            } else if (gone) {
+                add("node.lost", node.name(), node.name() + " is still missing at the end of maintenance mode.");
+            }
         }
+    }
+
+    /** A node may be restarted during maintenance, so it is lost only if it is still missing afterwards. */
+    private static boolean isMember(NodeView node, ClusterView view) {
+        return node.online() || (node.unclean() && view.maintenance());
     }
 
     private void fencing() {

@@ -67,6 +67,20 @@ public final class FakeConsole implements Console {
             List<FencingView> fencing,
             boolean quorate,
             String configuration) {
+        return view(nodes, resources, fencing, quorate, configuration, false);
+    }
+
+    static ClusterView inMaintenance(NodeView node) {
+        return view(List.of(node), List.of(), List.of(), true, "0.1.0", true);
+    }
+
+    private static ClusterView view(
+            List<NodeView> nodes,
+            List<ResourceView> resources,
+            List<FencingView> fencing,
+            boolean quorate,
+            String configuration,
+            boolean maintenance) {
         return new ClusterView(
                 "pvfs",
                 "node1",
@@ -77,7 +91,7 @@ public final class FakeConsole implements Console {
                 "node1",
                 7,
                 quorate,
-                false,
+                maintenance,
                 nodes,
                 resources,
                 fencing,

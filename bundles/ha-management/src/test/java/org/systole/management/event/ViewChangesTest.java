@@ -69,6 +69,19 @@ class ViewChangesTest {
     }
 
     @Test
+    void aNodeThatIsMissingDuringMaintenanceIsLostOnlyWhenMaintenanceEnds() {
+        ClusterView here = FakeConsole.inMaintenance(node("node2", "online"));
+        ClusterView missing = FakeConsole.inMaintenance(node("node2", "UNCLEAN (offline)"));
+        ClusterView lost = view(List.of(node("node2", "UNCLEAN (offline)")), List.of());
+
+        assertThat(types(here, missing)).containsExactly("org.systole.node.changed");
+        assertThat(types(missing, here)).containsExactly("org.systole.node.online");
+        assertThat(types(missing, lost))
+                .containsExactly("org.systole.cluster.maintenance.changed", "org.systole.node.lost");
+        assertThat(types(lost, missing)).containsExactly("org.systole.cluster.maintenance.changed");
+    }
+
+    @Test
     void onlyADrainedNodeHasLeft() {
         ClusterView here = view(List.of(node("node2", "online")), List.of());
 

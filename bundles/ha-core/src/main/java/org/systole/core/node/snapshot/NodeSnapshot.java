@@ -26,6 +26,7 @@ import org.systole.policy.Plan;
  * @param time cluster time in seconds since the epoch
  * @param votes as the log counts them
  * @param displayed the state that operators see
+ * @param membersMissing see {@link NodeController#hasMissingMembers}
  */
 public record NodeSnapshot(
         NodeId self,
@@ -37,7 +38,8 @@ public record NodeSnapshot(
         List<String> problems,
         long time,
         Votes votes,
-        ClusterState displayed) {
+        ClusterState displayed,
+        boolean membersMissing) {
     /** Of a node that has done nothing without a majority. */
     public NodeSnapshot(
             NodeId self,
@@ -49,7 +51,7 @@ public record NodeSnapshot(
             List<String> problems,
             long time,
             Votes votes) {
-        this(self, state, view, leadership, quorate, plan, problems, time, votes, state);
+        this(self, state, view, leadership, quorate, plan, problems, time, votes, state, false);
     }
 
     public static NodeSnapshot of(NodeId self, NodeController controller) {
@@ -63,7 +65,8 @@ public record NodeSnapshot(
                 controller.problems(),
                 controller.time(),
                 controller.votes(),
-                controller.displayedState());
+                controller.displayedState(),
+                controller.hasMissingMembers());
     }
 
     /** Whether both show the same; the cheap way, as states and plans are immutable. */
@@ -72,6 +75,7 @@ public record NodeSnapshot(
                 && displayed == other.displayed
                 && plan.orElse(null) == other.plan.orElse(null)
                 && quorate == other.quorate
+                && membersMissing == other.membersMissing
                 && view.equals(other.view)
                 && leadership.equals(other.leadership)
                 && problems.equals(other.problems);
@@ -113,7 +117,7 @@ public record NodeSnapshot(
     /** The log still names the previous coordinator right after an election, and while there is no quorum. */
     private Element cib(RenderedCib rendered) {
         Element cib = rendered.of(displayed, quorate);
-        Element current = votes.margin() < 0 ? MinorityStatus.of(cib, state, view) : cib;
+        Element current = votes.margin() < 0 || membersMissing ? ObservedStatus.of(cib, state, view) : cib;
         return quorate && state.coordinator().equals(leadership.leader()) ? current : current.without("dc-uuid");
     }
 

@@ -7,9 +7,12 @@ import org.systole.core.model.View;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 
-/** Without a majority the log cannot record losses and reboots. This corrects the displayed status by the view. */
-final class MinorityStatus {
-    private MinorityStatus() {}
+/**
+ * Corrects the displayed status by the view while the log does not record losses and reboots: without a majority,
+ * during maintenance and during a cold start.
+ */
+final class ObservedStatus {
+    private ObservedStatus() {}
 
     static Element of(Element cib, ClusterState state, View view) {
         Element status = cib.childOrEmpty("status");

@@ -29,7 +29,7 @@ import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.RenderedCib;
 
-class MinorityStatusTest {
+class ObservedStatusTest {
     private static final NodeId HOST = new NodeId("n1");
     private static final NodeId OTHER = new NodeId("n2");
     private static final Incarnation LIFE = new Incarnation("uuid", "boot", 1);
@@ -44,13 +44,20 @@ class MinorityStatusTest {
     /** The service runs on the coordinator. Fencing is off, so a lost node would otherwise count as clean. */
     @BeforeEach
     void form() throws Xml.Malformed {
+        form(false);
+    }
+
+    private void form(boolean maintenance) throws Xml.Malformed {
+        state = ClusterState.empty();
         Element cib = Xml.parse(
                 "test",
                 """
                 <cib><configuration><crm_config><cluster_property_set id='o'>
+                <nvpair id='m' name='maintenance-mode' value='%s'/>
                 <nvpair id='f' name='stonith-enabled' value='false'/></cluster_property_set></crm_config><nodes/>
                 <resources><primitive id='web' class='ocf' provider='x' type='Y'/></resources></configuration></cib>
-                """);
+                """
+                        .formatted(maintenance));
         ResourceId web = new ResourceId("web");
         apply(new Entry.Barrier(1, HOST, 100));
         apply(new Entry.Seed("id", cib, List.of(HOST, OTHER), 100));
@@ -84,6 +91,33 @@ class MinorityStatusTest {
         assertThat(view.nodes()).noneMatch(NodeView::coordinator);
         assertThat(view.coordinator()).isEmpty();
         assertThat(view.resources().get(0).role()).isEqualTo("Unknown");
+    }
+
+    private NodeSnapshot seenWithQuorum(boolean membersMissing) {
+        return new NodeSnapshot(
+                OTHER,
+                state,
+                new View(2, new TreeMap<>(Map.of(OTHER, LIFE))),
+                new Leadership(1, Optional.of(OTHER), true),
+                true,
+                Optional.empty(),
+                List.of(),
+                100,
+                new Votes(1, 1),
+                state,
+                membersMissing);
+    }
+
+    @Test
+    void withQuorumAMemberIsUncleanOnceItCountsAsMissing() throws Xml.Malformed {
+        form(true);
+        SnapshotCache cache = new SnapshotCache();
+        ClusterView before = Views.of(cache.get(seenWithQuorum(false), List.of()), 0);
+        ClusterView after = Views.of(cache.get(seenWithQuorum(true), List.of()), 0);
+
+        assertThat(before.nodes()).extracting(NodeView::state).containsExactly("online", "online");
+        assertThat(after.nodes()).extracting(NodeView::state).containsExactly("UNCLEAN (offline)", "online");
+        assertThat(after.resources().get(0).role()).isEqualTo("Unknown");
     }
 
     @Test
