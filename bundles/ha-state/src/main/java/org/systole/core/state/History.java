@@ -219,6 +219,10 @@ final class History {
             refuse(result, "a later operation superseded it");
             return;
         }
+        if (state.level() >= LogLevel.UNIQUE_MONITOR_RESULTS && isRecorded(result, record)) {
+            refuse(result, "it is already recorded");
+            return;
+        }
         boolean stopped = record.certainlyInactive() && state.level() >= LogLevel.STOPPED_MONITORS;
         if (stopped && result.rc() != RC_NOT_RUNNING) {
             settleFound(result, record);
@@ -242,7 +246,7 @@ final class History {
                 IntentId.NONE,
                 Restart.NONE,
                 "");
-        ResourceRecord after = record.withLine(result.resource() + "_monitor_" + result.intervalMillis(), line);
+        ResourceRecord after = record.withLine(recurringId(result), line);
         if (!line.asExpected()) {
             after = after.withLine(failureId(result), line).withKnown(afterFailure(record.known(), line));
         }
@@ -250,6 +254,23 @@ final class History {
         if (!line.asExpected()) {
             count(result);
         }
+    }
+
+    /**
+     * A node submits only changed results, but repeats each until it has applied the entry itself. A failure that an
+     * operator reports has no digest, and is submitted once.
+     */
+    private static boolean isRecorded(Entry.Result result, ResourceRecord record) {
+        OperationRecord line = record.history().get(recurringId(result));
+        return line != null
+                && !result.digest().isEmpty()
+                && line.digest().equals(result.digest())
+                && line.rc() == result.rc()
+                && line.status() == ended(result);
+    }
+
+    private static String recurringId(Entry.Result result) {
+        return result.resource() + "_monitor_" + result.intervalMillis();
     }
 
     /** What was stopped here runs, or nobody can tell: somebody else started it. It is as if a probe had found that. */

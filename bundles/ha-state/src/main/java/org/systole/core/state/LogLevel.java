@@ -108,6 +108,9 @@ public final class LogLevel {
     /** The start, stop, promotion or demotion of a clone instance carries the lists of its notifications. */
     public static final int NOTIFICATION_LISTS = 4;
 
+    /** A monitor result that reaches the log several times is recorded once. */
+    public static final int UNIQUE_MONITOR_RESULTS = 4;
+
     /** What this version knows. */
     public static final int NEWEST = 4;
 
