@@ -263,6 +263,19 @@ final class OwnSteps {
             known.forEach(p -> draft.orderMandatory(p, start));
             fencing.forEach(f -> draft.orderMandatory(f, start));
         }
+        if (work.wants(Act.START) && !work.recover && health.quorate()) {
+            known.stream().filter(draft::underWay).forEach(probe -> stopAfter(probe, steps));
+        }
+    }
+
+    /**
+     * A probe in progress may find a second active copy, and {@code multiple-active} applies only if the first has not
+     * stopped yet. Only a move or a restart waits, because its start needs the probe anyway.
+     */
+    private void stopAfter(int probe, Steps steps) {
+        steps.stops.stream()
+                .filter(stop -> !draft.underWay(stop) && draft.action(stop) instanceof Action.ResourceAction)
+                .forEach(stop -> draft.orderOptional(probe, stop));
     }
 
     /** Stops of other copies on the node where this one starts: there they are one and the same thing. */
