@@ -130,8 +130,9 @@ class LiveOperationsIT {
 
         ask("crm_standby", "-N", "node5", "-v", "on");
 
-        String before = "notify pre stop start= stop=node5";
-        String after = "notify post stop start= stop=node5";
+        // An empty list is one space, as in Pacemaker.
+        String before = "notify pre stop start=  stop=node5";
+        String after = "notify post stop start=  stop=node5";
         List<String> others =
                 bed.nodes().stream().filter(n -> !n.equals("node5")).toList();
         others.forEach(node -> awaitCall(node, after));

@@ -81,7 +81,7 @@ final class Values {
             return Map.entry("create_storage", "maybe");
         }
         if (resource.isMount()) {
-            return random.nextBoolean() ? Map.entry("fstype", "ext44") : Map.entry("directory", "/sun/0");
+            return random.nextBoolean() ? Map.entry("fstype", "ext44") : Map.entry("directory", "san/0");
         }
         return random.nextBoolean() ? Map.entry("ip", supplies.network() + "1011") : Map.entry("cidr_netmask", "244");
     }
