@@ -79,7 +79,7 @@ final class PacemakerCluster {
                         node -> require(
                                 node,
                                 """
-                pgrep nginx || true
+                pgrep -f '^nginx: (master|worker)' || true
                 dumpe2fs -h /dev/disk/by-label/label0 2> /dev/null | grep '^Mount count'
                 stat -c %y /run/Stateful*
                 cat /run/Stateful* /var/tmp/power
