@@ -152,8 +152,7 @@ class HalfDeadNodesIT {
 
             for (String node : List.of("node1", "node2")) {
                 await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.status(node))
-                        .contains("partition with quorum", "node3: UNCLEAN (offline)")
-                        .doesNotContain("Started node3"));
+                        .contains("partition with quorum", "node3: UNCLEAN (offline)", "node3 (UNCLEAN, unmanaged)"));
                 assertThat(status(bed, node)).contains("online 2/3").containsPattern("r\\d +unknown.* +node3");
             }
 
