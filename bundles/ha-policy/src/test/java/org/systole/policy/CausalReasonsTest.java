@@ -71,12 +71,24 @@ class CausalReasonsTest {
                         .as(what + " without only " + fewer)
                         .isEqualTo(fate);
             }
-            boolean first = plan.reasons().stream()
+            List<Plan.Reason> own = plan.reasons().stream()
                     .filter(r -> r.resource().value().replaceFirst(":\\d+$", "").equals(resource.value()))
-                    .findFirst()
-                    .filter(r -> !fate(input, List.of(r), resource).equals(fate))
-                    .isPresent();
-            firstOfPlan += first ? 1 : 0;
+                    .toList();
+            firstOfPlan += !own.isEmpty() && firstIsDecisive(input, own, resource, fate) ? 1 : 0;
+        }
+
+        /** It is necessary, or it is sufficient, as when an ordering and a colocation each stop the resource. */
+        private static boolean firstIsDecisive(
+                SnapshotInput input, List<Plan.Reason> reasons, ResourceId resource, Fate fate) {
+            Plan.Reason first = reasons.get(0);
+            if (!fate(input, List.of(first), resource).equals(fate)) {
+                return true;
+            }
+            List<Plan.Reason> others = reasons.stream()
+                    .filter(r -> !r.rule().equals(first.rule()) || !r.object().equals(first.object()))
+                    .toList();
+            return fate(input, others, resource).equals(fate)
+                    && !fate(input, reasons, resource).equals(fate);
         }
 
         private static Fate fate(SnapshotInput input, List<Plan.Reason> without, ResourceId resource) {
@@ -129,7 +141,7 @@ class CausalReasonsTest {
                 + tally.firstOfPlan + "; unexplained: " + tally.unexplained);
         assertThat(tally.resources).isGreaterThan(600);
         assertThat(tally.unexplained).isEmpty();
-        assertThat(tally.firstOfPlan * 100).isGreaterThanOrEqualTo(tally.resources * 90);
+        assertThat(tally.firstOfPlan * 100).isGreaterThanOrEqualTo(tally.resources * 91);
     }
 
     private static Explanation explain(String scenario, String resource) {
@@ -153,6 +165,22 @@ class CausalReasonsTest {
         assertThat(why.causes()).singleElement().satisfies(c -> assertThat(c.rule())
                 .isEqualTo("FAIL-COUNT"));
         assertThat(why.otherwise().words()).isEqualTo("be left as it is");
+    }
+
+    @Test
+    void theStopThatEndsALiveMigrationIsExplained() {
+        Explanation why = explain(
+                """
+                online n1 n2
+                primitive vm allow-migrate=true
+                running vm n1
+                sent vm n1 n2
+                received vm n2
+                """,
+                "vm");
+        assertThat(why.fate().leaves()).contains("n1");
+        assertThat(why.causes()).singleElement().satisfies(c -> assertThat(c.sentence())
+                .isEqualTo("a live migration of vm still needs its stop on n1"));
     }
 
     @Test

@@ -115,6 +115,7 @@ final class Scenario {
                     "demoted",
                     "stopped",
                     "sent",
+                    "received",
                     "reloadable",
                     "failed",
                     "foretold",
@@ -244,6 +245,7 @@ final class Scenario {
             case "foretold" -> cluster.record(w[3], w[2], w[1], Duration.ZERO, 1, 1, 0);
             case "found" -> found(w);
             case "sent" -> sent(w);
+            case "received" -> cluster.record(w[2], w[1], "migrate_from", Duration.ZERO, 0, 0, 0);
             case "reloadable" -> reloadable(w);
             case "under-way" -> {
                 cluster.record(w[3], w[2], w[1], Duration.ZERO, 193, w[1].equals("monitor") ? 7 : 0, -1);

@@ -41,7 +41,8 @@ public final class Removal {
             case "NO-QUORUM" -> quorate();
             case "AGENT-MISSING" -> document(Histories.equipped(input.cib(), cause.node()));
             case "ORPHAN" -> document(Histories.forgotten(input.cib(), object, ""));
-            case "MULTIPLE-ACTIVE" -> document(Histories.forgotten(input.cib(), Fate.name(cause.resource()), object));
+            case "MULTIPLE-ACTIVE", "MIGRATION" -> document(
+                    Histories.forgotten(input.cib(), Fate.name(cause.resource()), object));
             case "FAIL-COUNT" -> document(Histories.unfailed(input.cib(), Fate.name(cause.resource()), cause.node()));
             case "STANDBY", "MAINTENANCE" -> document(
                     Histories.unfailed(Documents.nodeAttribute(input.cib(), object, cause.rule()), "", object));

@@ -28,6 +28,7 @@ final class RequiredActions {
         if (!work.managed()) {
             return;
         }
+        noteUnfinishedMigrations(work);
         for (NodeStatus place : work.places) {
             work.unstoppable = work.unstoppable.none() ? obstacle(work, place, snapshot, health) : work.unstoppable;
         }
@@ -51,6 +52,15 @@ final class RequiredActions {
         work.migration = Migration.of(work, snapshot).orElse(null);
         if (work.migration != null && changed(work, snapshot)) {
             work.stopReason = BlockReason.itself("resource definition change");
+        }
+    }
+
+    private static void noteUnfinishedMigrations(ResourceActions work) {
+        for (ResourceState state : work.instance.notable()) {
+            if (state.leftover() && !state.active()) {
+                String node = state.node().value();
+                work.note("MIGRATION", node, "a live migration of " + state.id() + " still needs its stop on " + node);
+            }
         }
     }
 
