@@ -29,13 +29,10 @@ public final class Deployer implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Deployer.class);
 
-    /** The interval of passes if nothing wakes the thread; some file systems report no changes. */
-    private static final Duration IDLE_INTERVAL = Duration.ofMillis(500);
-
-    private static final Duration BUSY_INTERVAL = Duration.ofMillis(100);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final Semaphore wakeUps = new Semaphore(0);
+    private final PassInterval interval = new PassInterval(System::nanoTime);
     private final PlugInRuntime runtime;
     private final List<Directory> directories = new ArrayList<>();
     private final Optional<Directory> local;
@@ -74,7 +71,7 @@ public final class Deployer implements AutoCloseable {
     public void deployAll() {
         try {
             while (!closed && pass()) {
-                sleep(BUSY_INTERVAL);
+                sleep(interval.next(true));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -130,7 +127,7 @@ public final class Deployer implements AutoCloseable {
         boolean busy = false;
         try {
             while (!closed) {
-                sleep(busy || settings.isPending() ? BUSY_INTERVAL : IDLE_INTERVAL);
+                sleep(interval.next(busy || settings.isPending()));
                 busy = passOrLog();
             }
         } catch (InterruptedException e) {
@@ -152,6 +149,7 @@ public final class Deployer implements AutoCloseable {
     private void sleep(Duration longest) throws InterruptedException {
         if (wakeUps.tryAcquire(longest.toMillis(), TimeUnit.MILLISECONDS)) {
             wakeUps.drainPermits();
+            interval.onActivity();
         }
     }
 

@@ -41,6 +41,7 @@ public final class ScriptCatalogue {
     private final Surroundings surroundings;
     private final SortedMap<String, Registered> registered = new TreeMap<>();
     private final ScheduledThreadPoolExecutor clock;
+    private final ScanFilter scans = new ScanFilter();
     private Settings settings = Settings.defaults();
     private boolean closed;
 
@@ -59,7 +60,7 @@ public final class ScriptCatalogue {
                 (agent, properties) ->
                         context.getBundleContext().registerService(ResourceAgent.class, agent, properties)::unregister,
                 Surroundings.local(directory(context, "systole.home"), directory(context, "systole.base")));
-        clock.scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        clock.scheduleWithFixedDelay(this::lookIfChanged, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Looks once. */
@@ -80,6 +81,13 @@ public final class ScriptCatalogue {
         clock.shutdownNow();
         registered.values().forEach(old -> old.remove().run());
         registered.clear();
+    }
+
+    /** The periodic check, which is cheap while the settings and the directories stay the same. */
+    synchronized void lookIfChanged() {
+        if (!readSettings().equals(settings) || scans.shouldScan(new ScriptFinder(settings).directories())) {
+            look();
+        }
     }
 
     /** Makes the services equal to what is there. */
@@ -111,13 +119,17 @@ public final class ScriptCatalogue {
         tell(came, gone);
     }
 
-    private void takeSettings() {
+    private Settings readSettings() {
         List<Path> candidates = new ArrayList<>();
         if (surroundings.hasBase()) {
             candidates.add(surroundings.base().resolve(Settings.FILE));
         }
         candidates.add(surroundings.home().resolve("etc").resolve(Settings.FILE));
-        Settings now = Settings.read(candidates);
+        return Settings.read(candidates);
+    }
+
+    private void takeSettings() {
+        Settings now = readSettings();
         if (!now.problems().equals(settings.problems())) {
             now.problems().forEach(problem -> log.warn("SY-1415 {}", problem));
         }

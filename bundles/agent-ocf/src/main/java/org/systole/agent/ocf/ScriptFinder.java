@@ -41,6 +41,16 @@ final class ScriptFinder {
         return found;
     }
 
+    /** The directories whose entries {@link #find} reads. */
+    List<Path> directories() {
+        List<Path> directories = new ArrayList<>(list(settings.ocfRoot().resolve("resource.d")));
+        directories.add(settings.lsbDirectory());
+        if (unitsCount()) {
+            directories.addAll(settings.systemdUnits());
+        }
+        return directories;
+    }
+
     /** A program named by its path is a stand-in that somebody chose; systemd's own is of use only while it runs. */
     boolean unitsCount() {
         return settings.systemctl().startsWith("/")

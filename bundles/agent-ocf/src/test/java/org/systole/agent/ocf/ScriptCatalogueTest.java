@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.agent.ResourceAgent;
 
 class ScriptCatalogueTest {
@@ -100,6 +103,42 @@ class ScriptCatalogueTest {
                 "service:tty@.service",
                 "systemd:web.socket",
                 "service:web.socket");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "init.d/two, lsb:two",
+        "units/two.service, systemd:two",
+        "test/Two, ocf:test:Two",
+        "new/Two, ocf:new:Two"
+    })
+    void thePeriodicCheckOfAnIdleNodeFindsANewFileAtOnce(String file, String type) throws Exception {
+        Files.setLastModifiedTime(scripts.file("One").getParent(), FileTime.fromMillis(0));
+        becomeIdle();
+        Path script = (type.startsWith("ocf:") ? scripts.root.resolve("resource.d") : dir).resolve(file);
+        Files.createDirectories(script.getParent());
+        Files.copy(scripts.file("One"), script);
+
+        catalogue.lookIfChanged();
+
+        assertThat(types).contains(type);
+    }
+
+    @Test
+    void thePeriodicCheckOfAnIdleNodeAppliesNewSettingsAtOnce() throws Exception {
+        becomeIdle();
+        settings("ocf:test:One");
+
+        catalogue.lookIfChanged();
+
+        assertThat(types).contains("systole:native:ocf:test:One");
+    }
+
+    private void becomeIdle() {
+        begin();
+        for (int check = 0; check < ScanFilter.SCANS_AFTER_CHANGE; check++) {
+            catalogue.lookIfChanged();
+        }
     }
 
     @Test

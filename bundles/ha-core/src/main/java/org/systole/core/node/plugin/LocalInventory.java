@@ -18,7 +18,19 @@ final class LocalInventory {
     /** By checksum, so that each jar is read once. */
     private final Map<String, BundlePackages> packages = new HashMap<>();
 
+    private List<NodePlugins.Plugin> lastInput = List.of();
+    private List<PluginFile> lastResult = List.of();
+
+    /** Called every second, and the list rarely changes. */
     List<PluginFile> describe(List<NodePlugins.Plugin> plugins) {
+        if (!plugins.equals(lastInput)) {
+            lastResult = describeAll(plugins);
+            lastInput = List.copyOf(plugins);
+        }
+        return lastResult;
+    }
+
+    private List<PluginFile> describeAll(List<NodePlugins.Plugin> plugins) {
         List<NodePlugins.Plugin> active = plugins.stream()
                 .filter(plugin -> plugin.state() == NodePlugins.State.ACTIVE)
                 .toList();
