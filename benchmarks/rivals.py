@@ -7,6 +7,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Iterator
 from pathlib import Path
 
 NODES = {"node%d" % n: "10.98.0.%d" % n for n in range(1, 1 + int(os.environ.get("NODES", "3")))}
@@ -72,18 +73,24 @@ class Node:
         """The agents' own truth: one file for each resource that is started."""
         return sum(1 for f in os.listdir("/proc/%d/root/run/resource-agents" % self.pid) if f.endswith(".state"))
 
-    def seconds(self):
-        """Processor time of all that lives in the node, and of all that it waited for."""
+    def process_files(self, name: str) -> Iterator[str]:
+        """The text of /proc/PID/NAME for each process of the node."""
         space = os.readlink("/proc/%d/ns/pid" % self.pid)
-        total = 0
         for pid in filter(str.isdigit, os.listdir("/proc")):
             try:
                 if os.readlink("/proc/%s/ns/pid" % pid) == space:
-                    fields = Path("/proc/%s/stat" % pid).read_text().rsplit(")", 1)[1].split()
-                    total += sum(map(int, fields[11:15]))
+                    yield Path("/proc", pid, name).read_text()
             except OSError:
                 pass  # it ended meanwhile, and whoever waited for it has its time
-        return total / TICKS
+
+    def seconds(self):
+        """Processor time of all that lives in the node, and of all that it waited for."""
+        return sum(sum(map(int, stat.rsplit(")", 1)[1].split()[11:15])) for stat in self.process_files("stat")) / TICKS
+
+    def memory_mib(self) -> float:
+        """The proportional set size of its processes: a shared page is divided among those that map it."""
+        sizes = re.findall(r"^Pss: +(\d+) kB", "".join(self.process_files("smaps_rollup")), re.MULTILINE)
+        return sum(map(int, sizes)) / 1024
 
     def end(self):
         run("ip", "link", "delete", self.name)  # the kernel takes its time with those of a namespace that ends

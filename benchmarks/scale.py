@@ -24,6 +24,7 @@ def measure(cluster, count):
         before, begun = seconds(nodes), time.monotonic()
         time.sleep(IDLE)
         found["an idle node, % of a core"] = 100 * (seconds(nodes) - before) / (time.monotonic() - begun) / len(nodes)
+        found["its memory (PSS), MiB"] = sum(node.memory_mib() for node in nodes) / len(nodes)
         left = sum(node.running() for node in nodes)
         if left != count:
             sys.exit("%s: %d of %d resources run in the end" % (cluster.name, left, count))
@@ -31,6 +32,6 @@ def measure(cluster, count):
 
 
 switch()
-for count in map(int, sys.argv[1:] or ("30", "100", "300", "1000")):
+for count in map(int, sys.argv[1:] or ("0", "30", "100", "300", "1000")):
     print("%d nodes, %d resources" % (len(NODES), count), flush=True)
     compared({cluster: measure(cluster, count) for cluster in CHOSEN})
