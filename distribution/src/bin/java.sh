@@ -184,9 +184,14 @@ if [ "$name" = systole ]; then
         for bundle in "$home"/bundle/10-framework/*.jar "$core"/*.jar; do
             platform=$platform:$bundle
         done
+        # Java warns if it is asked for large pages that the kernel does not offer.
+        pages=
+        if grep -qsE '\[(always|madvise)]' /sys/kernel/mm/transparent_hugepage/enabled; then
+            pages=-XX:+UseTransparentHugePages
+        fi
         # The heap in large pages and one compiler thread: a node's start takes a twentieth less work.
         # shellcheck disable=SC2086
-        exec "$java" $common $shared -Xms48m -Xmx512m -XX:+UseTransparentHugePages -XX:CICompilerCount=1 \
+        exec "$java" $common $shared -Xms48m -Xmx512m $pages -XX:CICompilerCount=1 \
             -XX:+ExitOnOutOfMemoryError $ipv4 -Djava.awt.headless=true \
             -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true -Dsun.net.httpserver.maxReqTime=60 \
             $SYSTOLE_JAVA_OPTS -cp "$platform" \

@@ -22,9 +22,22 @@ public record Debian13(Path root) {
             mount --rbind usr /usr
             """;
 
+    /** With Pacemaker and its clients. */
     public static Debian13 build() {
-        Path script = Workspace.find().root().resolve(".ci/build-debian-13");
-        Programs.Ended built = Programs.run(Duration.ofMinutes(20), List.of(script.toString()), "");
+        return build(List.of(script()));
+    }
+
+    /** With only the dependencies of Systole's package. */
+    public static Debian13 buildWithJava() {
+        return build(List.of(script(), "--java"));
+    }
+
+    private static String script() {
+        return Workspace.find().root().resolve(".ci/build-debian-13").toString();
+    }
+
+    private static Debian13 build(List<String> command) {
+        Programs.Ended built = Programs.run(Duration.ofMinutes(20), command, "");
         assertThat(built.exit()).as(built.text()).isZero();
         return new Debian13(Path.of(built.output().strip()));
     }
