@@ -152,7 +152,10 @@ public final class CibRendering {
         if (!node.attributes().isEmpty()) {
             children.add(attributes(id, node));
         }
-        if (known != null && before.node(node.node()).resources() == node.resources()) {
+        if (known != null
+                && before.node(node.node()).resources() == node.resources()
+                && (before.configuration() == state.configuration()
+                        || node.resources().values().stream().allMatch(this::isReusable))) {
             known.child("lrm")
                     .map(lrm -> lrm.id().equals(id) ? lrm : lrm.with("id", id))
                     .ifPresent(children::add);
@@ -212,8 +215,14 @@ public final class CibRendering {
 
     private Element kept(NodeRecord node, ResourceId id, ResourceRecord record, Map<String, Element> known) {
         boolean same = known.containsKey(id.value())
-                && before.nodes().get(node.node()).resources().get(id) == record;
+                && before.nodes().get(node.node()).resources().get(id) == record
+                && isReusable(record);
         return same ? known.get(id.value()) : resource(node, id, record);
+    }
+
+    /** The history of a pending operation also depends on the configuration, see {@link #stopsInstance}. */
+    private boolean isReusable(ResourceRecord record) {
+        return record.pending().isEmpty() || before.configuration() == state.configuration();
     }
 
     private Element resource(NodeRecord node, ResourceId id, ResourceRecord record) {

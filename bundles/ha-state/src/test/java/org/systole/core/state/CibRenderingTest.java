@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.cib.patch.CibPatch;
 
 class CibRenderingTest {
     private static final List<Consumer<StateBuilder>> STEPS = List.of(
@@ -44,6 +45,25 @@ class CibRenderingTest {
             before = cluster.state();
             rendered = again;
         }
+    }
+
+    @Test
+    void aPendingStopIsRenderedAgainWhenItsResourceBecomesAClone() {
+        StateBuilder cluster = cluster("n1").joined("n1").absent("web", "n1").absent("db", "n1");
+        ClusterState before =
+                cluster.started("web", "n1").intent("stop", "web", "n1").state();
+        Element rendered = CibRendering.cib(before, true);
+        Element base = before.configurationDocument();
+        Element cloned = base.with("epoch", String.valueOf(before.version().epoch() + 1))
+                .mapChildren(section -> section.mapChildren(resources -> resources.mapChildren(e ->
+                        e.id().equals("web") ? Element.of("clone", "id", "webs").and(e) : e)));
+        cluster.apply(new Entry.Configure(CibPatch.between(base, cloned), "root", "cibadmin", "", 100));
+
+        Element again = CibRendering.again(cluster.state(), true, before, rendered);
+
+        assertThat(history(again, "web").children()).extracting(Element::id).contains("web_before_0");
+        assertThat(again).isEqualTo(CibRendering.cib(cluster.state(), true));
+        assertThat(history(again, "db")).isSameAs(history(rendered, "db"));
     }
 
     @Test
