@@ -73,6 +73,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <!-- Tests with these tags are left out; each form of ./test sets its own value. -->
     <excluded.groups>soak,cluster</excluded.groups>
+    <concurrent.clusters>1</concurrent.clusters>
     <!-- The coverage profile puts JaCoCo's agent here. -->
     <argLine></argLine>
     <!-- Most test JVMs end before the optimizing compiler has saved the processor time that it takes. -->

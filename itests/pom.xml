@@ -108,11 +108,28 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <argLine>@{argLine} ${test.jvm.options}</argLine>
-          <excludedGroups>${excluded.groups}</excludedGroups>
           <!-- The package cluster comes last, when the simulator has had time to finish. -->
           <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
+        <executions>
+          <!-- One at a time: these use the host's ports, or need the processors to themselves. -->
+          <execution>
+            <id>default</id>
+            <configuration>
+              <excludedGroups>${excluded.groups},cluster &amp; !exclusive</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>clusters</id>
+            <goals><goal>integration-test</goal></goals>
+            <configuration>
+              <groups>cluster &amp; !exclusive</groups>
+              <excludedGroups>${excluded.groups}</excludedGroups>
+              <forkCount>${concurrent.clusters}</forkCount>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

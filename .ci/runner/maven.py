@@ -48,7 +48,7 @@ def _options(selection: Selection) -> list[str]:
     options.append("-Plint")
     if selection.form is Form.FULL:
         seeds = [f"-D{name}={selection.seed}" for name in SEED_PROPERTIES]
-        return [*options, "-Pcoverage", *ENDURANCE_LENGTHS, *seeds]
+        return [*options, "-Pcoverage", "-Dconcurrent.clusters=2", *ENDURANCE_LENGTHS, *seeds]
     return [*options, *SHORT_SEED_RANGES]
 
 

@@ -20,6 +20,7 @@ import org.systole.testbed.Programs;
 
 /** Nodes that have much to do, or whose machine has no time for them. */
 @Tag("cluster")
+@Tag("exclusive")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class BusyNodesIT {
     private static final Duration SOON = Duration.ofMinutes(3);

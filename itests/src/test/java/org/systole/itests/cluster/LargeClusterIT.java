@@ -18,6 +18,7 @@ import org.systole.testbed.Bed;
 
 /** So many nodes that most of them do not hear each other's keepalives. */
 @Tag("cluster")
+@Tag("exclusive")
 @Tag("soak")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class LargeClusterIT {

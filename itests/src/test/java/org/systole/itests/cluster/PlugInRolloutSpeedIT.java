@@ -22,6 +22,7 @@ import org.systole.testbed.Bed;
 
 /** The measurement of {@code benchmarks/rollout}. Without its properties, it is one round with no time limit. */
 @Tag("cluster")
+@Tag("exclusive")
 @Tag("soak")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class PlugInRolloutSpeedIT {
