@@ -120,7 +120,7 @@ class CausalReasonsTest {
         assertThat(tally.unexplained).hasSizeLessThanOrEqualTo(tally.resources / 50);
         assertThat(tally.firstOfPlan * 100)
                 .as("first reasons of the plan that are decisive, of " + tally.resources)
-                .isGreaterThanOrEqualTo(tally.resources * 85);
+                .isGreaterThanOrEqualTo(tally.resources * 92);
     }
 
     @Test

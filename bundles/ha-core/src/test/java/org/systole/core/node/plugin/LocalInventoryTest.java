@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.jar.JarOutputStream;
@@ -48,6 +49,20 @@ class LocalInventoryTest {
         assertThat(files).extracting(PluginFile::requiredBy).containsExactly(List.of("user"), List.of(), List.of());
         assertThat(files.get(0).services()).containsExactly("notifier library");
         assertThat(files.get(0).isActive()).isTrue();
+    }
+
+    @Test
+    void theResultIsReusedUntilTheListChanges() throws IOException {
+        LocalInventory inventory = new LocalInventory();
+        List<NodePlugins.Plugin> plugins = new ArrayList<>(List.of(bundle("library", "a", "")));
+        List<PluginFile> first = inventory.describe(plugins);
+        assertThat(inventory.describe(List.copyOf(plugins))).isSameAs(first);
+
+        plugins.add(bundle("user", "", "a"));
+
+        assertThat(inventory.describe(plugins))
+                .extracting(PluginFile::requiredBy)
+                .containsExactly(List.of("user"), List.of());
     }
 
     @Test
