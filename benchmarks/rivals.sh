@@ -5,7 +5,7 @@
 . .ci/setup
 
 beside() {
-    local name=$1
+    local name=$1 directory
     shift
     setup "$name" /usr/lib/ocf/resource.d/heartbeat/Dummy=resource-agents /usr/sbin/corosync=corosync \
         /usr/sbin/pacemakerd=pacemaker /usr/sbin/cibadmin=pacemaker-cli-utils /usr/sbin/fence_dummy=fence-agents
@@ -14,6 +14,15 @@ beside() {
     fi
     home=$(ls -d "$PWD"/distribution/target/systole-*/bin)
     home=${DISTRIBUTION:-${home%/bin}}
+    for directory in "$PWD" "$home" ${BASELINE:+"$BASELINE"}; do
+        case $(realpath -m -- "$directory")/ in
+        /run/* | /dev/shm/* | /var/log/* | /var/tmp/*)
+            echo "$name: the nodes cannot see $directory, because each has its own /run, /dev/shm, /var/log and" \
+                "/var/tmp; move it to another directory" >&2
+            exit 64
+            ;;
+        esac
+    done
     [ -e "$home/lib/node.jsa" ] || "$home/bin/systole" archive || exit 1
     disk=$(mktemp -d "$PWD/distribution/target/disks.XXXXXX") || exit 1
     trap 'rm -rf "$disk"' EXIT
