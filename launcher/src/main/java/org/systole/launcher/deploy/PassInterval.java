@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 /**
  * How long the deployer waits for a notification before it scans anyway. Scans find changes that the file system does
- * not report, and plug-ins that fail later. They are the largest cost of an idle node, so they become rare.
+ * not report, and plug-ins that fail later. They become rare on an idle node, to save CPU time.
  */
 final class PassInterval {
     static final Duration BUSY = Duration.ofMillis(100);
