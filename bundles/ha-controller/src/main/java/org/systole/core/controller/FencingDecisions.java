@@ -95,7 +95,7 @@ final class FencingDecisions {
         FencingRound round =
                 watchdog.map(w -> devices.thenWatchdog(known.self(), w)).orElse(devices);
         if (round.tries().isEmpty()) {
-            problems.put(target, executors.nobody(target, levels, kind) + watchdogs.trouble(target));
+            problems.put(target, whyNoAttempt(target, levels, kind));
             return;
         }
         if (kind == Kind.ON && isGivenUp(target, round)) {
@@ -117,6 +117,14 @@ final class FencingDecisions {
         if (known.nowMillis >= notBefore.getOrDefault(target, 0L)) {
             next(target, round).filter(t -> underWay.add(target)).ifPresent(t -> propose(target, fence, t));
         }
+    }
+
+    private String whyNoAttempt(NodeId target, Levels levels, Kind kind) {
+        if (kind == Kind.OFF && watchdogs.covers(target)) {
+            return target + " must be fenced, and no device can do that; waiting for its watchdog to reset it. If it"
+                    + " is not reset, switch it off and run: stonith_admin --confirm " + target;
+        }
+        return executors.nobody(target, levels, kind) + watchdogs.trouble(target);
     }
 
     /** What the cluster wants a node switched on by is asked of all those devices; all else goes by the topology. */

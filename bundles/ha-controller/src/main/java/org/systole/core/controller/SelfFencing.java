@@ -72,6 +72,9 @@ final class SelfFencing {
         if (member || fed && (drained || !participant.hasPromised())) {
             fed = true;
             starvedAt = OptionalLong.empty();
+            if (told) {
+                known.info("SY-1509 feeding the watchdog again");
+            }
             told = false;
             known.effect(new Effect.FeedWatchdog());
         } else if (fed && starvedAt.isEmpty()) {
@@ -81,8 +84,15 @@ final class SelfFencing {
             told = true;
             known.effect(new Effect.Say(
                     Effect.Say.Level.ERROR,
-                    "SY-1508 quorum lost: no longer feeding the watchdog; this node will be reset when the"
-                            + " watchdog expires"));
+                    "SY-1508 " + reasonNotToFeed() + ": no longer feeding the watchdog; this node will be reset when"
+                            + " the watchdog expires"));
         }
+    }
+
+    private String reasonNotToFeed() {
+        if (!known.me().isLiving(known.incarnation)) {
+            return "this node is to be fenced";
+        }
+        return known.quorate() ? "the cluster does not confirm this node's membership" : "quorum lost";
     }
 }

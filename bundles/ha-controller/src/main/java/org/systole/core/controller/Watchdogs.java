@@ -28,13 +28,15 @@ final class Watchdogs {
     Optional<Duration> wait(NodeId target) {
         OptionalLong needed = NodesChanges.certainlyOffMillis(known.state, target);
         boolean gone = !known.view.members().containsKey(target);
-        if (needed.isEmpty()
-                || !gone
-                || !SelfFencing.isCountedOn(known.state)
-                || !trouble(target).isEmpty()) {
+        if (needed.isEmpty() || !gone || !covers(target)) {
             return Optional.empty();
         }
         return Optional.of(SelfFencing.waited(known.state, Duration.ofMillis(needed.getAsLong())));
+    }
+
+    /** Whether the target's watchdog can fence it once it has left the view. */
+    boolean covers(NodeId target) {
+        return SelfFencing.isCountedOn(known.state) && trouble(target).isEmpty();
     }
 
     /** Why it proves nothing here, such as a broken inequality, as the end of a sentence; empty if it does. */

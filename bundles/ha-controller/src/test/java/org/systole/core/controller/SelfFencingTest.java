@@ -143,6 +143,65 @@ class SelfFencingTest {
         assertThat(cluster.effects()).singleElement().asString().contains("SY-1508");
     }
 
+    /** What is logged once the watchdog has not been fed for long enough. */
+    private String starvationMessage() {
+        dog.tick();
+        cluster.known.nowMillis += SelfFencing.TELL_AFTER_MILLIS;
+        dog.tick();
+        return cluster.effects().toString();
+    }
+
+    @Test
+    void theMessageNamesWhyFeedingStopped() {
+        feeding("30");
+        cluster.see(List.of(Members.SELF));
+        assertThat(starvationMessage()).contains("SY-1508 quorum lost");
+
+        feeding("30");
+        cluster.lost(Members.SELF);
+        assertThat(starvationMessage()).contains("SY-1508 this node is to be fenced");
+
+        feeding("30");
+        dog.viewChanged();
+        cluster.known.nowMillis += SelfFencing.ANSWER_MILLIS;
+        assertThat(starvationMessage()).contains("SY-1508 the cluster does not confirm this node's membership");
+    }
+
+    @Test
+    void resumedFeedingIsLoggedOnce() {
+        feeding("30");
+        cluster.see(List.of(Members.SELF));
+        starvationMessage();
+        cluster.see(Members.NODES);
+        participant.decide();
+        cluster.effects();
+
+        dog.tick();
+        dog.tick();
+
+        assertThat(cluster.effects())
+                .filteredOn(Effect.Say.class::isInstance)
+                .singleElement()
+                .asString()
+                .contains("SY-1509 feeding the watchdog again");
+    }
+
+    @Test
+    void aNodeThatWaitsForItsResetIsNotReportedAsImpossibleToFence() {
+        cluster = cluster("30");
+        FencingDecisions decisions = new FencingDecisions(cluster.known);
+        cluster.lost(Members.NODE1);
+
+        decisions.decide(due());
+
+        assertThat(cluster.submitted()).isEmpty();
+        assertThat(decisions.problems())
+                .singleElement()
+                .asString()
+                .contains("waiting for its watchdog to reset it")
+                .doesNotContain("not recovered");
+    }
+
     @Test
     void isNotFedByANodeThatWasGivenUp() {
         feeding("30");
