@@ -1,16 +1,21 @@
 package org.systole.core.transport;
 
 import static org.jgroups.Message.TransientFlag.DONT_BLOCK;
+import static org.jgroups.Message.TransientFlag.DONT_LOOPBACK;
 
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jgroups.Address;
+import org.jgroups.BytesMessage;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Event;
+import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.View;
 import org.jgroups.ViewId;
@@ -44,6 +49,7 @@ final class MergeSearch extends MERGE3 {
             () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
             members -> up_prot.up(new Event(Event.SUSPECT, members)));
     private volatile Supplier<Collection<PhysicalAddress>> hosts;
+    private volatile ObjLongConsumer<Address> alone = (sender, viewId) -> {};
     private volatile Future<?> resumption = CompletableFuture.completedFuture(null);
     private volatile int nodes;
     private volatile long betweenChecks;
@@ -66,6 +72,11 @@ final class MergeSearch extends MERGE3 {
     /** What makes use of the search to find out that this node was given up. */
     LeftBehind leftBehind() {
         return leftBehind;
+    }
+
+    /** Reports each node that announces that it is alone, with the ID of its view. */
+    void onAlone(ObjLongConsumer<Address> listener) {
+        alone = listener;
     }
 
     /** From now on the cluster has so many nodes; counts from the next view on. */
@@ -109,6 +120,10 @@ final class MergeSearch extends MERGE3 {
     @Override
     public void sendInfo() {
         View own = view;
+        if (hosts == null && hasLeftAView(own)) {
+            down_prot.down(info(null).setFlag(DONT_LOOPBACK));
+            return;
+        }
         if (hosts == null || own == null || !Lookouts.isLarge(nodes) && own.size() < nodes) {
             super.sendInfo();
             // A node that receives nothing gets no answers, and its former members would never learn that it has left.
@@ -125,7 +140,34 @@ final class MergeSearch extends MERGE3 {
     }
 
     private void tell(PhysicalAddress host) {
-        down_prot.down(new EmptyMessage(host).putHeader(id, createInfo()).setFlag(DONT_BLOCK));
+        down_prot.down(info(host));
+    }
+
+    /** A node that has left a view adds the ID of its own as a payload, which earlier releases ignore. */
+    private Message info(Address recipient) {
+        View own = view;
+        Message message = hasLeftAView(own)
+                ? new BytesMessage(
+                        recipient,
+                        ByteBuffer.allocate(Long.BYTES)
+                                .putLong(own.getViewId().getId())
+                                .array())
+                : new EmptyMessage(recipient);
+        return message.putHeader(id, createInfo()).setFlag(DONT_BLOCK);
+    }
+
+    /** The view with which a node starts has the ID 0. */
+    private static boolean hasLeftAView(View own) {
+        return own != null && own.size() == 1 && own.getViewId().getId() > 0;
+    }
+
+    /** The only other payload is a whole view, which is longer. */
+    @Override
+    protected Object handle(MergeHeader header, Message message) {
+        if (message.hasArray() && message.getLength() == Long.BYTES && !local_addr.equals(message.getSrc())) {
+            alone.accept(message.getSrc(), ByteBuffer.wrap(message.getArray()).getLong(message.getOffset()));
+        }
+        return super.handle(header, message);
     }
 
     @Override

@@ -38,6 +38,8 @@ final class SilenceWatch extends FD_ALL3 {
     /** When each member was last heard, or vouched for, in nanoseconds. */
     private final Map<Address, Long> heardAt = new ConcurrentHashMap<>();
 
+    private final DepartedMembers departed = new DepartedMembers();
+
     /** Those this node relies on; none if it watches everybody itself. */
     private volatile List<Address> lookouts = List.of();
 
@@ -72,6 +74,16 @@ final class SilenceWatch extends FD_ALL3 {
         doubts = listener;
     }
 
+    /** The members that count as silent whatever they send. */
+    DepartedMembers departed() {
+        return departed;
+    }
+
+    @Override
+    protected boolean unsuspect(Address member) {
+        return !departed.contains(member) && super.unsuspect(member);
+    }
+
     @Override
     protected void suspect(List<Address> silent) {
         doubts.accept(silent);
@@ -93,6 +105,9 @@ final class SilenceWatch extends FD_ALL3 {
 
     @Override
     protected void update(Address sender, boolean logged, boolean onlyIfNew) {
+        if (departed.contains(sender)) {
+            return;
+        }
         if (sender != null && !(onlyIfNew && heardAt.containsKey(sender))) {
             heardAt.put(sender, System.nanoTime());
         }
@@ -105,6 +120,7 @@ final class SilenceWatch extends FD_ALL3 {
         lookouts = first.contains(local_addr) ? List.of() : first;
         callers.keySet().retainAll(view.getMembers());
         heardAt.keySet().retainAll(view.getMembers());
+        departed.onView(view).forEach(this::vouchedFor);
         super.handleViewChange(view);
     }
 
@@ -133,7 +149,7 @@ final class SilenceWatch extends FD_ALL3 {
         }
     }
 
-    /** A lookout is there to judge this member: its silence counts from the last word of one. */
+    /** The silence of this member counts from now, because a lookout watches it or a merge has taken it back. */
     private void vouchedFor(Address member) {
         update(member, false, false);
         if (has_suspected_mbrs) {

@@ -15,7 +15,6 @@ import org.jgroups.protocols.MFC;
 import org.jgroups.protocols.PING;
 import org.jgroups.protocols.TP;
 import org.jgroups.protocols.UFC;
-import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.STABLE;
 import org.jgroups.stack.DiagnosticsHandler;
@@ -45,7 +44,7 @@ final class StackDesign {
     private final MergeSearch merging;
     private final Relay relay;
     private final GuardedGms gms;
-    private final VERIFY_SUSPECT2 doubts = new SuspectVerification(System::nanoTime);
+    private final SuspectVerification doubts = new SuspectVerification(System::nanoTime);
     private final InetAddress bind;
     private final Detours detours = new Detours();
     private final Condemnation condemnation;
@@ -59,6 +58,8 @@ final class StackDesign {
         this.gms = new GuardedGms(settings.nodes().size(), timings);
         this.condemnation = new Condemnation(merging.leftBehind());
         this.bind = bindAddress(settings);
+        merging.onAlone(silence.departed()::onAlone);
+        doubts.ignoreResponsesOf(silence.departed()::contains);
         waitForMerges(timings);
     }
 

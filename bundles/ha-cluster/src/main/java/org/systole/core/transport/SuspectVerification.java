@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.View;
@@ -41,11 +42,17 @@ final class SuspectVerification extends VERIFY_SUSPECT2 {
     private final Set<Address> peers = new LinkedHashSet<>();
 
     private long retriedAt;
+    private Predicate<Address> departed = member -> false;
 
     SuspectVerification(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.retriedAt = nanoTime.getAsLong();
         setId(ClassConfigurator.getProtocolId(VERIFY_SUSPECT2.class)); // the wire format is unchanged
+    }
+
+    /** A response of these members does not clear them. */
+    synchronized void ignoreResponsesOf(Predicate<Address> members) {
+        departed = members;
     }
 
     @Override
@@ -76,7 +83,7 @@ final class SuspectVerification extends VERIFY_SUSPECT2 {
     @Override
     protected synchronized boolean removeSuspect(Address member) {
         retries.clear();
-        return deadlines.remove(member) != null;
+        return !departed.test(member) && deadlines.remove(member) != null;
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jgroups.Event;
 import org.jgroups.JChannel;
@@ -73,6 +74,24 @@ class MergeSearchTest {
             network.discardAll(false);
             await().atMost(SOON).until(() -> first.getView().size() == 2);
             await().atMost(SOON).until(() -> second.getView().size() == 2);
+        }
+    }
+
+    @Test
+    void aMemberThatGivesUpAllOthersAnnouncesItsView() throws Exception {
+        try (JChannel first = channel(new DISCARD());
+                JChannel second = channel(new DISCARD())) {
+            await().atMost(SOON)
+                    .until(() -> first.getView().size() == 2 && second.getView().size() == 2);
+            long shared = second.getView().getViewId().getId();
+            List<List<Object>> announcements = new CopyOnWriteArrayList<>();
+            MergeSearch search = first.getProtocolStack().findProtocol(MergeSearch.class);
+            search.onAlone((sender, viewId) -> announcements.add(List.of(sender, viewId)));
+            GMS views = second.getProtocolStack().findProtocol(GMS.class);
+
+            views.up(new Event(Event.SUSPECT, List.of(first.getAddress())));
+
+            await().atMost(SOON).until(() -> announcements.contains(List.of(second.getAddress(), shared + 1)));
         }
     }
 
