@@ -103,6 +103,26 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Failsafe adds to an existing summary, so an earlier failure would fail every later run. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>failsafe-summary</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/failsafe-reports</directory>
+                  <includes><include>failsafe-summary.xml</include></includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- *IT: tests of the built distribution; those with the tag cluster only when ./test asks for them. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
