@@ -9,13 +9,17 @@ import org.jgroups.MergeView;
 import org.jgroups.View;
 
 /**
- * The members of this node's view that have announced that they are alone in a later view. Their messages are no sign
- * of life: only the first live member installs the next view, and the others would wait for one of these forever.
+ * The members of this node's view that have announced that they are alone. Their messages are no sign of life: only the
+ * first live member installs the next view, and the others would wait for one of these forever.
  */
 final class DepartedMembers {
+    /** An announcement of an earlier view may have been in transit. So many show that the member has missed the merge. */
+    static final int MAX_OUTDATED_ANNOUNCEMENTS = 8;
+
     /** The ID of the view in which each member last joined or was merged. Earlier announcements are outdated. */
     private final Map<Address, Long> memberSince = new HashMap<>();
 
+    private final Map<Address, Integer> outdatedAnnouncements = new HashMap<>();
     private final Set<Address> departed = new HashSet<>();
 
     /** Returns the departed members that this view has taken back. */
@@ -23,19 +27,30 @@ final class DepartedMembers {
         Set<Address> returned = new HashSet<>();
         departed.retainAll(view.getMembers());
         memberSince.keySet().retainAll(view.getMembers());
+        outdatedAnnouncements.keySet().retainAll(view.getMembers());
         if (view instanceof MergeView) {
             returned.addAll(departed);
             departed.clear();
             memberSince.clear();
+            outdatedAnnouncements.clear();
         }
         view.forEach(member -> memberSince.putIfAbsent(member, view.getViewId().getId()));
         return returned;
     }
 
     synchronized void onAlone(Address sender, long viewId) {
-        if (viewId > memberSince.getOrDefault(sender, Long.MAX_VALUE)) {
+        Long since = memberSince.get(sender);
+        if (since != null
+                && (viewId > since
+                        || outdatedAnnouncements.merge(sender, 1, Integer::sum) >= MAX_OUTDATED_ANNOUNCEMENTS)) {
             departed.add(sender);
         }
+    }
+
+    /** The member has reported this node's own view, so it was only slow to install it. */
+    synchronized void onSameView(Address sender) {
+        outdatedAnnouncements.remove(sender);
+        departed.remove(sender);
     }
 
     synchronized boolean contains(Address member) {

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jgroups.Address;
@@ -50,6 +51,7 @@ final class MergeSearch extends MERGE3 {
             members -> up_prot.up(new Event(Event.SUSPECT, members)));
     private volatile Supplier<Collection<PhysicalAddress>> hosts;
     private volatile ObjLongConsumer<Address> alone = (sender, viewId) -> {};
+    private volatile Consumer<Address> sameView = sender -> {};
     private volatile Future<?> resumption = CompletableFuture.completedFuture(null);
     private volatile int nodes;
     private volatile long betweenChecks;
@@ -77,6 +79,11 @@ final class MergeSearch extends MERGE3 {
     /** Reports each node that announces that it is alone, with the ID of its view. */
     void onAlone(ObjLongConsumer<Address> listener) {
         alone = listener;
+    }
+
+    /** Reports each node that announces the view that this node has. */
+    void onSameView(Consumer<Address> listener) {
+        sameView = listener;
     }
 
     /** From now on the cluster has so many nodes; counts from the next view on. */
@@ -210,6 +217,9 @@ final class MergeSearch extends MERGE3 {
         super.addInfo(sender, theirs, name, address);
         if (own != null) {
             leftBehind.told(local_addr, own, sender, theirs);
+            if (theirs.equals(own.getViewId())) {
+                sameView.accept(sender);
+            }
         }
         if (seldom > 1
                 && own != null

@@ -59,6 +59,7 @@ final class StackDesign {
         this.condemnation = new Condemnation(merging.leftBehind());
         this.bind = bindAddress(settings);
         merging.onAlone(silence.departed()::onAlone);
+        merging.onSameView(silence.departed()::onSameView);
         doubts.ignoreResponsesOf(silence.departed()::contains);
         waitForMerges(timings);
     }

@@ -52,6 +52,39 @@ class DepartedMembersTest {
         assertThat(departed.contains(other)).isFalse();
     }
 
+    private void announceOutdatedView(int times) {
+        for (int count = 0; count < times; count++) {
+            departed.onAlone(other, 4);
+        }
+    }
+
+    @Test
+    void aMemberThatKeepsAnnouncingAnEarlierViewHasDeparted() {
+        announceOutdatedView(DepartedMembers.MAX_OUTDATED_ANNOUNCEMENTS - 1);
+        assertThat(departed.contains(other)).isFalse();
+
+        announceOutdatedView(1);
+        assertThat(departed.contains(other)).isTrue();
+    }
+
+    @Test
+    void aMemberThatInstallsTheViewLateIsTakenBack() {
+        announceOutdatedView(DepartedMembers.MAX_OUTDATED_ANNOUNCEMENTS);
+        departed.onSameView(other);
+        announceOutdatedView(1);
+
+        assertThat(departed.contains(other)).isFalse();
+    }
+
+    @Test
+    void eachMergeRestartsTheCount() {
+        announceOutdatedView(DepartedMembers.MAX_OUTDATED_ANNOUNCEMENTS - 1);
+        departed.onView(new MergeView(self, 7, List.of(self, other), List.of()));
+        announceOutdatedView(1);
+
+        assertThat(departed.contains(other)).isFalse();
+    }
+
     @Test
     void aRemovedMemberIsForgotten() {
         departed.onAlone(other, 6);

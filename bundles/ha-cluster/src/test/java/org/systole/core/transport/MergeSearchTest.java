@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
@@ -92,6 +93,19 @@ class MergeSearchTest {
             views.up(new Event(Event.SUSPECT, List.of(first.getAddress())));
 
             await().atMost(SOON).until(() -> announcements.contains(List.of(second.getAddress(), shared + 1)));
+        }
+    }
+
+    @Test
+    void aMemberThatSharesTheViewIsReported() throws Exception {
+        try (JChannel first = channel(new DISCARD());
+                JChannel second = channel(new DISCARD())) {
+            List<Address> reported = new CopyOnWriteArrayList<>();
+            MergeSearch search = first.getProtocolStack().findProtocol(MergeSearch.class);
+            search.onSameView(reported::add);
+
+            await().atMost(SOON).until(() -> reported.contains(second.getAddress()));
+            assertThat(first.getView().size()).isEqualTo(2);
         }
     }
 

@@ -17,8 +17,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jgroups.Message;
 import org.jgroups.View;
-import org.jgroups.stack.Protocol;
-import org.jgroups.util.MessageBatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,36 +38,15 @@ class RelayTest {
     private final AtomicInteger dropped = new AtomicInteger();
     private TestChannels channels;
 
-    private final class Filter extends Protocol {
-        private final int node;
+    private boolean isCut(int node, Message message) {
+        return cuts.contains(MemberAddress.nameOf(message.getSrc()) + ">n" + node)
+                || (message.getDest() != null && withoutUnicast.contains(node));
+    }
 
-        Filter(int node) {
-            this.node = node;
-        }
-
-        private boolean isCut(Message message) {
-            return cuts.contains(MemberAddress.nameOf(message.getSrc()) + ">n" + node)
-                    || (message.getDest() != null && withoutUnicast.contains(node));
-        }
-
-        boolean isForeign(Message message) {
-            boolean is = foreign.contains(MemberAddress.nameOf(message.getSrc()) + ">n" + node);
-            dropped.addAndGet(is ? 1 : 0);
-            return is;
-        }
-
-        @Override
-        public Object up(Message message) {
-            return isCut(message) ? null : up_prot.up(message);
-        }
-
-        @Override
-        public void up(MessageBatch batch) {
-            batch.removeIf(this::isCut, true);
-            if (!batch.isEmpty()) {
-                up_prot.up(batch);
-            }
-        }
+    private boolean isForeign(int node, Message message) {
+        boolean is = foreign.contains(MemberAddress.nameOf(message.getSrc()) + ">n" + node);
+        dropped.addAndGet(is ? 1 : 0);
+        return is;
     }
 
     @AfterEach
@@ -80,11 +57,11 @@ class RelayTest {
     }
 
     private void connect(int node) throws IOException {
-        Filter filter = new Filter(node);
+        LossFilter filter = new LossFilter(message -> isCut(node, message));
         ends.put(
                 node,
                 channels.connect(
-                        node, TestChannels.keys(1, "secret"), channel -> channel.screen(filter, filter::isForeign)));
+                        node, TestChannels.keys(1, "secret"), channel -> channel.screen(filter, message -> isForeign(node, message))));
     }
 
     private void start(int size, int... nodes) throws IOException {

@@ -65,6 +65,20 @@ class SilenceWatchTest {
     }
 
     @Test
+    void aDepartedMemberIsRemovedAlthoughItSendsKeepalives() throws Exception {
+        SilenceWatch watch = new SilenceWatch(CROWDED);
+        try (JChannel first = channel(watch);
+                JChannel second = channel(new SilenceWatch(CROWDED));
+                JChannel third = channel(new SilenceWatch(CROWDED))) {
+            await().atMost(SOON).until(() -> first.getView().size() == 3);
+            watch.departed().onAlone(second.getAddress(), Long.MAX_VALUE);
+
+            await().atMost(SOON).until(() -> first.getView().size() == 2);
+            assertThat(first.getView().getMembers()).containsExactly(first.getAddress(), third.getAddress());
+        }
+    }
+
+    @Test
     void inALargeViewKeepalivesGoToAndFromTheFirstThree() throws Exception {
         try (LargeView cluster = new LargeView(member -> new SilenceWatch(CROWDED))) {
             List<List<Integer>> sent = cluster.during(LONGER_THAN_A_SILENCE, KEEPALIVES);

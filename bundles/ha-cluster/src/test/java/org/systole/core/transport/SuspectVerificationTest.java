@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.Event;
@@ -20,8 +22,15 @@ class SuspectVerificationTest {
     private final Address first = UUID.randomUUID();
     private final Address second = UUID.randomUUID();
     private long now = Long.MAX_VALUE - 1;
-    private final VERIFY_SUSPECT2 verification = new SuspectVerification(() -> now).setTimeout(250);
+    private final Set<Address> departed = new HashSet<>();
+    private final VERIFY_SUSPECT2 verification = create();
     private final SuspicionRecorder recorder = new SuspicionRecorder(verification);
+
+    private VERIFY_SUSPECT2 create() {
+        SuspectVerification created = new SuspectVerification(() -> now);
+        created.ignoreResponsesOf(departed::contains);
+        return created.setTimeout(250);
+    }
 
     private void suspectBoth() {
         verification.up(new Event(Event.SUSPECT, List.of(first, second)));
@@ -49,6 +58,16 @@ class SuspectVerificationTest {
         verification.unsuspect(first);
 
         assertThat(confirmedAfter(250)).containsExactly(second);
+    }
+
+    @Test
+    void confirmsADepartedMemberAlthoughItResponds() {
+        departed.add(first);
+        suspectBoth();
+        verification.unsuspect(first);
+        verification.unsuspect(second);
+
+        assertThat(confirmedAfter(250)).containsExactly(first);
     }
 
     @Test

@@ -10,12 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jgroups.Message;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
-import org.jgroups.stack.Protocol;
-import org.jgroups.util.MessageBatch;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.protocols.pbcast.GMS.GmsHeader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,42 +29,20 @@ import org.systole.core.transport.TestChannels.End;
 class ViewSuccessionTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final short VERIFICATION = ClassConfigurator.getProtocolId(VERIFY_SUSPECT2.class);
+    private static final short VIEWS = ClassConfigurator.getProtocolId(GMS.class);
 
     private final List<End> ends = new ArrayList<>();
 
     /** What each node fails to receive. */
     private final Map<Integer, Predicate<Message>> losses = new ConcurrentHashMap<>();
 
-    private final class Filter extends Protocol {
-        private final int node;
-
-        Filter(int node) {
-            this.node = node;
-        }
-
-        private boolean isLost(Message message) {
-            return losses.getOrDefault(node, any -> false).test(message);
-        }
-
-        @Override
-        public Object up(Message message) {
-            return isLost(message) ? null : up_prot.up(message);
-        }
-
-        @Override
-        public void up(MessageBatch batch) {
-            batch.removeIf(this::isLost, true);
-            if (!batch.isEmpty()) {
-                up_prot.up(batch);
-            }
-        }
-    }
-
     @BeforeEach
     void start(@TempDir Path base) throws IOException {
         TestChannels channels = new TestChannels(base, false, 5);
         for (int node = 1; node <= 5; node++) {
-            Filter filter = new Filter(node);
+            int receiver = node;
+            LossFilter filter = new LossFilter(
+                    message -> losses.getOrDefault(receiver, any -> false).test(message));
             ends.add(channels.connect(
                     node, TestChannels.keys(1, "secret"), channel -> channel.screen(filter, any -> false)));
             awaitSizes(ends.stream().map(end -> ends.size()).toArray(Integer[]::new));
@@ -105,5 +84,23 @@ class ViewSuccessionTest {
 
         awaitSizes(5, 5, 5, 5, 5);
         await().during(Duration.ofSeconds(6)).until(() -> ends.stream().allMatch(end -> end.members() == 5));
+    }
+
+    @Test
+    void aMemberThatNeverInstallsTheMergedViewIsRemovedAgain() {
+        leaveButKeepResponding(1);
+        awaitSizes(1, 4, 4, 4, 4);
+
+        AtomicBoolean merged = new AtomicBoolean();
+        losses.put(1, message -> {
+            GmsHeader header = message.getHeader(VIEWS);
+            if (header != null && header.getType() == GmsHeader.INSTALL_MERGE_VIEW) {
+                merged.set(true);
+            }
+            return merged.get() && message.getHeader(VERIFICATION) == null;
+        });
+
+        awaitSizes(1, 5, 5, 5, 5);
+        awaitSizes(1, 4, 4, 4, 4);
     }
 }
