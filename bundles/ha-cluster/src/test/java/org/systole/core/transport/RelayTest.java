@@ -61,7 +61,9 @@ class RelayTest {
         ends.put(
                 node,
                 channels.connect(
-                        node, TestChannels.keys(1, "secret"), channel -> channel.screen(filter, message -> isForeign(node, message))));
+                        node,
+                        TestChannels.keys(1, "secret"),
+                        channel -> channel.screen(filter, message -> isForeign(node, message))));
     }
 
     private void start(int size, int... nodes) throws IOException {
