@@ -1,8 +1,11 @@
 package org.systole.itests.cluster;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** A temporary control group. Closing it moves its processes to the parent group. */
@@ -40,8 +43,17 @@ final class ControlGroup implements AutoCloseable {
         set("cgroup.procs", pid);
     }
 
+    /** Retries, because a process that is exiting cannot be moved, and one that is being forked is not listed yet. */
     @Override
     public void close() throws IOException {
+        await("the removal of " + directory)
+                .pollDelay(Duration.ZERO)
+                .atMost(Duration.ofSeconds(30))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(this::remove);
+    }
+
+    private void remove() throws IOException {
         for (String pid : Files.readAllLines(directory.resolve("cgroup.procs"))) {
             Files.writeString(directory.resolveSibling("cgroup.procs"), pid);
         }
