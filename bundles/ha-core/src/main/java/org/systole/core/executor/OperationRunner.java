@@ -351,8 +351,11 @@ public final class OperationRunner implements AutoCloseable {
             return new Said(End.AGENT_MISSING, new Result(Status.NOT_INSTALLED, e.getMessage()));
         } catch (Exception | Error e) {
             log.error("SY-1404 Agent {} failed in {}.", call.agent, call, e);
+            String cause = e instanceof OutOfMemoryError
+                    ? "because the node is out of threads or memory"
+                    : "which is a bug in the agent";
             return Said.failed("agent " + call.agent + " failed with "
-                    + e.getClass().getName() + ", which is a bug in the agent; see this node's log file");
+                    + e.getClass().getName() + ", " + cause + "; see this node's log file");
         }
     }
 

@@ -122,6 +122,19 @@ class OperationRunnerTest {
     }
 
     @Test
+    void doesNotBlameTheAgentForALackOfThreads() throws Exception {
+        offer("ocf:x:Limited", request -> {
+            throw new OutOfMemoryError("unable to create native thread");
+        });
+
+        assertThat(outcome(submit("ocf:x:Limited", Operation.START, "a"))
+                        .result()
+                        .reason())
+                .contains("out of threads or memory")
+                .doesNotContain("bug");
+    }
+
+    @Test
     void turnsWhateverAnAgentThrowsIntoAFailureThatNamesIt() throws Exception {
         offer("ocf:x:Broken", request -> {
             throw new IllegalStateException("boom");
