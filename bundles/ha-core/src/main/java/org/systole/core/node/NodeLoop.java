@@ -88,6 +88,13 @@ final class NodeLoop implements AutoCloseable {
         thread.start();
     }
 
+    /** Where the controller is now, in a form that a logger prints as a stack trace. */
+    Throwable stackTrace() {
+        Throwable trace = new Throwable("the controller is " + thread.getState());
+        trace.setStackTrace(thread.getStackTrace());
+        return trace;
+    }
+
     /** Queues an event; waits only if the controller is hopelessly behind. */
     void tell(Event event) {
         try {

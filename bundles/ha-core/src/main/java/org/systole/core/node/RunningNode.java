@@ -194,7 +194,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.clocks = new ClockRounds(settings.self(), dispatch, System::currentTimeMillis, this::tell);
         this.status = statusExchange();
         Stalls stalls = new Stalls(link, looks, this::tell, exit::fail);
-        this.watchdog = new StallWatchdog(stepLimit, System::nanoTime, stalls::begins, stalls::ends);
+        this.watchdog = new StallWatchdog(
+                stepLimit,
+                System::nanoTime,
+                what -> stalls.begins(what, RunningNode.this.loop.stackTrace()),
+                stalls::ends);
         this.loop = new NodeLoop(
                 controller,
                 this::carryOut,

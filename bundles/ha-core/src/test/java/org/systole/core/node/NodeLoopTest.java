@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -55,6 +56,19 @@ class NodeLoopTest {
         }
 
         assertThat(List.copyOf(order).subList(0, order.indexOf("carried out"))).contains("published 7");
+    }
+
+    @Test
+    void theStackTraceShowsWhereAStepIsBlocked() {
+        Semaphore gate = new Semaphore(0);
+        try (NodeLoop loop = loop(effect -> {}, controller -> gate.acquireUninterruptibly(), LONG)) {
+            loop.start();
+            await().atMost(LONG).until(gate::hasQueuedThreads);
+
+            assertThat(loop.stackTrace()).hasStackTraceContaining("Semaphore.acquireUninterruptibly");
+        } finally {
+            gate.release(1000);
+        }
     }
 
     /** Tells a loop that its node is a member, alone in its cluster. */

@@ -35,11 +35,12 @@ public final class Stalls {
         this.fail = fail;
     }
 
-    public void begins(String what) {
+    public void begins(String what, Throwable stackTrace) {
         log.error(
                 "SY-1107 {}; leaving the cluster so that other nodes can take over. This node will rejoin"
                         + " when it responds again.",
-                what);
+                what,
+                stackTrace);
         link.stayAway();
         end = timer.schedule(
                 () -> fail.accept(what + ", and did not recover within another " + LIMIT.toSeconds() + " s"),
