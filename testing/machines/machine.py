@@ -24,7 +24,7 @@ def host(*command: str | Path) -> None:
     assert ended.returncode == 0, f"{command}: {ended.stdout}{ended.stderr}"
 
 
-def wait_until(description: str, condition: Callable[[], object], seconds: int = 300) -> None:
+def wait_until(description: str, condition: Callable[[], object], seconds: int = 600) -> None:
     """Polls slowly, because each poll takes processor time from a guest."""
     deadline = time.monotonic() + seconds
     while not condition():
@@ -41,6 +41,8 @@ class Machine:
         self.process: subprocess.Popen[bytes] | None = None
         self.disk = directory / f"{self.name}.qcow2"
         host("qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", IMAGE / "root.img", self.disk)
+        self.own_disk = directory / f"{self.name}-own.img"
+        host("truncate", "--size=64M", self.own_disk)
         for network in NETWORKS:
             host("ip", "tuntap", "add", f"tap{network}-{number}", "mode", "tap")
             host("ip", "link", "set", f"tap{network}-{number}", "master", f"br{network}", "up")
@@ -55,7 +57,7 @@ class Machine:
         ).split()
         command += ["-kernel", str(IMAGE / "vmlinux"), "-initrd", str(IMAGE / "initrd.img")]
         command += ["-append", f"{KERNEL_ARGUMENTS} systemd.hostname={self.name}"]
-        for disk in self.shared_disks:
+        for disk in [*self.shared_disks, self.own_disk]:
             command += ["-drive", f"file={disk.name},format=raw,if=none,id={disk.stem},file.locking=off"]
             command += ["-device", f"virtio-blk-pci,drive={disk.stem},share-rw=on"]
         for network in NETWORKS:
@@ -68,6 +70,11 @@ class Machine:
         if self.process:
             self.process.kill()
             self.process.wait()
+
+    def shut_down(self, target: str) -> None:
+        """Starts reboot.target or poweroff.target, and waits until the machine is off."""
+        self.attempt(f"systemctl start --no-block {target}.target")
+        wait_until(f"{self.name} has shut down", lambda: not self.is_on())
 
     def is_on(self) -> bool:
         return self.process is not None and self.process.poll() is None
@@ -88,7 +95,17 @@ class Machine:
         return ended.stdout.strip()
 
     def wait_for(self, script: str, expected: str) -> None:
-        wait_until(f"{self.name}: '{script}' prints '{expected}'", lambda: expected in self.attempt(script).stdout)
+        outputs = [""]
+
+        def is_printed() -> bool:
+            outputs[0] = self.attempt(script).stdout
+            return expected in outputs[0]
+
+        try:
+            wait_until(f"{self.name}: '{script}' prints '{expected}'", is_printed)
+        except AssertionError as failure:
+            failure.add_note(outputs[0])
+            raise
 
     def close(self) -> None:
         if self.is_on():

@@ -10,9 +10,18 @@
       <primitive id="daemon" class="ocf" provider="test" type="Daemon">
         <operations><op id="daemon-m" name="monitor" interval="5s"/></operations>
       </primitive>
-      <primitive id="unit" class="systemd" type="idle"/>
+      <group id="nfs">
+        <primitive id="server" class="systemd" type="nfs-server"/>
+        <primitive id="import" class="ocf" provider="heartbeat" type="Filesystem">
+          <instance_attributes id="import-p">
+            <nvpair id="import-device" name="device" value="127.0.0.1:/"/>
+            <nvpair id="import-directory" name="directory" value="/mnt"/>
+            <nvpair id="import-type" name="fstype" value="nfs4"/>
+          </instance_attributes>
+        </primitive>
+      </group>
     </resources>
-    <constraints><rsc_order id="order" first="unit" then="daemon"/></constraints>
+    <constraints><rsc_order id="order" first="nfs" then="daemon"/></constraints>
     <op_defaults>
       <meta_attributes id="op-defaults"><nvpair id="op-timeout" name="timeout" value="120s"/></meta_attributes>
     </op_defaults>

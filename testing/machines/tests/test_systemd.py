@@ -3,7 +3,6 @@
 import unittest
 
 from cluster import cluster
-from machine import wait_until
 
 STATUS_LINE = "systemctl show --property=StatusText --value systole"
 DAEMON = "/proc/$(cat /run/daemon.pid)"
@@ -52,15 +51,21 @@ class SystemdTest(unittest.TestCase):
         self.assertNotIn("NOTE", self.node.run("systole status"))
         self.assertNotIn("left-over process", self.node.run("journalctl"))
 
-    def test_5_a_reboot_stops_the_daemon_through_its_agent(self):
-        self.node.attempt(": >operations; systemctl start --no-block reboot.target")
-        wait_until("the machine has shut down", lambda: not self.node.is_on())
+    def test_5_a_configuration_without_nodes_keeps_the_nodes(self):
+        daemon = self.wait_for_daemon()
+        self.node.run("sed 's/ epoch=\"1\"/ epoch=\"1000\"/' guest/single.xml >new.xml; cibadmin -R -x new.xml")
+        self.assertIn('uname="node1"', self.node.run("cibadmin -Q -o nodes"))
+        self.assertEqual(self.wait_for_daemon(), daemon)
+
+    def test_6_a_reboot_leaves_the_daemon_and_its_nfs_mount_to_the_node(self):
+        self.node.run(": >operations")
+        self.node.shut_down("reboot")
         self.node.power_on()
         self.wait_for_daemon()
-        self.assertIn("stop\nkilled", self.node.run("cat operations"))
+        self.assertIn("stop\nkilled\nNFS is mounted", self.node.run("cat operations"))
         self.assertNotIn("SY-1009", self.node.run("cat /var/lib/systole/var/log/systole.log"))
 
-    def test_6_a_purge_leaves_no_unit_and_no_directory_of_the_clients(self):
+    def test_7_a_purge_leaves_no_unit_and_no_directory_of_the_clients(self):
         self.node.run("systole clients; dpkg --no-triggers --purge systole")
         self.assertEqual(self.node.run("systemctl --no-legend --state=active,failed list-units 'systole*'"), "")
         self.assertEqual(self.node.run("find /etc /var/l?? -maxdepth 1 -name corosync -o -name pacemaker"), "")
