@@ -14,12 +14,17 @@ HERE = Path(__file__).parent
 
 
 @contextmanager
-def cluster(name: str, size: int) -> Iterator[list[Machine]]:
-    """Uses guest/NAME.xml, and leaves logs in target/NAME. The shared disks are vdb (ext4) and vdc (SBD)."""
+def cluster(name: str, size: int, clients: int = 0, package: str = os.environ["PACKAGE"]) -> Iterator[list[Machine]]:
+    """Uses guest/NAME.xml if it exists, and leaves logs in target/NAME. The clients come last, and have no Systole.
+
+    The shared disks are vdb (ext4) and vdc (SBD), and vde is a machine's own. The given package is installed,
+    and /root/update.deb is the package under test.
+    """
     directory = HERE / "target" / name
     shutil.rmtree(directory, ignore_errors=True)
     directory.mkdir(parents=True)
-    disks = create_disks(directory)
+    disks = create_disks(directory, package)
+    host("ip", "link", "set", "lo", "up")
     with ExitStack() as cleanup:
         for network in NETWORKS:
             bridge = f"br{network}"
@@ -27,26 +32,30 @@ def cluster(name: str, size: int) -> Iterator[list[Machine]]:
                  "mcast_snooping", "0")
             cleanup.callback(host, "ip", "link", "delete", bridge)
             host("ip", "address", "add", f"10.0.{network}.1/24", "dev", bridge)
-        machines = [cleanup.enter_context(closing(Machine(n + 1, directory, disks))) for n in range(size)]
-        names = " ".join(machine.name for machine in machines)
+        machines = [cleanup.enter_context(closing(Machine(n + 1, directory, disks))) for n in range(size + clients)]
+        names = " ".join(machine.name for machine in machines[:size])
         key = os.urandom(20).hex()
 
         def install(machine: Machine) -> None:
             machine.power_on()
             machine.wait_for("uname -n", machine.name)
-            machine.run(f"tar xf /dev/vdd; sh guest/install {name}.xml {names}", key)
+            if machine.number <= size:
+                machine.run(f"tar xf /dev/vdd; sh guest/install {name} {names}", key)
+            else:
+                machine.run("tar xf /dev/vdd guest")
 
         with ThreadPoolExecutor() as pool:
             list(pool.map(install, machines))
         yield machines
 
 
-def create_disks(directory: Path) -> list[Path]:
+def create_disks(directory: Path, package: str) -> list[Path]:
     data, sbd, files = (directory / name for name in ("data.img", "sbd.img", "files.tar"))
     host("mkfs.ext4", data, "64M")
     host("truncate", "--size=8M", sbd)
     host("sh", "-c", 'disk=$(losetup -f --show "$0") && trap "losetup -d $disk" EXIT && sbd -d $disk -4 30 create', sbd)
     with tarfile.open(files, "w") as archive:  # much faster than SSH under emulation
-        archive.add(os.environ["PACKAGE"], "systole.deb")
+        archive.add(package, "systole.deb")
+        archive.add(os.environ["PACKAGE"], "update.deb")
         archive.add(HERE / "guest", "guest")
     return [data, sbd, files]
