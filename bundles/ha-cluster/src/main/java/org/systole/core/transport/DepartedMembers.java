@@ -13,7 +13,7 @@ import org.jgroups.View;
  * first live member installs the next view, and the others would wait for one of these forever.
  */
 final class DepartedMembers {
-    /** An announcement of an earlier view may have been in transit. So many show that the member has missed the merge. */
+    /** An outdated announcement may have been in transit. So many show that the member has missed the merge. */
     static final int MAX_OUTDATED_ANNOUNCEMENTS = 8;
 
     /** The ID of the view in which each member last joined or was merged. Earlier announcements are outdated. */

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -194,11 +195,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.clocks = new ClockRounds(settings.self(), dispatch, System::currentTimeMillis, this::tell);
         this.status = statusExchange();
         Stalls stalls = new Stalls(link, looks, this::tell, exit::fail);
-        this.watchdog = new StallWatchdog(
-                stepLimit,
-                System::nanoTime,
-                what -> stalls.begins(what, RunningNode.this.loop.stackTrace()),
-                stalls::ends);
+        Consumer<String> stalled = what -> stalls.begins(what, RunningNode.this.loop.stackTrace());
+        this.watchdog = new StallWatchdog(stepLimit, System::nanoTime, stalled, stalls::ends);
         this.loop = new NodeLoop(
                 controller,
                 this::carryOut,
