@@ -19,6 +19,7 @@ import org.systole.api.notify.Notifier;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.thread.ExecutorShutdown;
 import org.systole.support.DaemonThreads;
 import org.systole.support.SecretNames;
 
@@ -129,6 +130,6 @@ public final class DeclaredSecrets implements AutoCloseable {
     public void close() {
         scanners.forEach(scanner -> scanner.offers().forget(onOffersChanged));
         onChange = () -> {};
-        thread.shutdown();
+        ExecutorShutdown.finishDueTasks(thread);
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -77,6 +78,22 @@ class DeclaredSecretsTest {
         assertThat(secrets.words()).containsExactly("systole:secret:bell_key", "systole:secret:db_pin");
         assertThat(SecretNames.declared()).contains("bell_key", "db_pin").doesNotContain("ordinary");
         assertThat(changes).hasPositiveValue();
+    }
+
+    @Test
+    void aNameThatArrivesJustBeforeTheShutdownIsStored() {
+        AtomicBoolean closing = new AtomicBoolean();
+        secrets.start(base, () -> {
+            changes.incrementAndGet();
+            await().until(closing::get);
+        });
+        notifiers.add(new Bell(secret("late_key")), Map.of(Notifier.TYPE, "bell"));
+        await().until(() -> changes.get() > 0);
+
+        closing.set(true);
+        secrets.close();
+
+        assertThat(new SecretNamesFile(base).read()).containsExactly("late_key");
     }
 
     @Test

@@ -25,6 +25,7 @@ import org.systole.core.settings.TimeLines;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodesChanges;
 import org.systole.core.state.Roll;
+import org.systole.core.thread.ExecutorShutdown;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.DaemonThreads;
@@ -133,6 +134,6 @@ public final class SettingsKeeper implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        ExecutorShutdown.finishDueTasks(thread);
     }
 }
