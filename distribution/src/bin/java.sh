@@ -189,9 +189,10 @@ if [ "$name" = systole ]; then
         if grep -qsE '\[(always|madvise)]' /sys/kernel/mm/transparent_hugepage/enabled; then
             pages=-XX:+UseTransparentHugePages
         fi
-        # The heap in large pages and one compiler thread: a node's start takes a twentieth less work.
+        # The heap in large pages and one compiler thread: a node's start takes a twentieth less work. Higher
+        # thresholds keep the compiler from code that only the start needs.
         # shellcheck disable=SC2086
-        exec "$java" $common $shared -Xms48m -Xmx512m $pages -XX:CICompilerCount=1 \
+        exec "$java" $common $shared -Xms48m -Xmx512m $pages -XX:CICompilerCount=1 -XX:CompileThresholdScaling=2 \
             -XX:+ExitOnOutOfMemoryError $ipv4 -Djava.awt.headless=true \
             -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true -Dsun.net.httpserver.maxReqTime=60 \
             $SYSTOLE_JAVA_OPTS -cp "$platform" \

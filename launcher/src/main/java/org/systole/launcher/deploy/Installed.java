@@ -3,9 +3,14 @@ package org.systole.launcher.deploy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
@@ -22,11 +27,11 @@ record Installed(PlugInFile file, Bundle bundle) {
     private static final String LOCATION = "plug-in:";
     private static final AtomicLong NUMBER = new AtomicLong();
 
-    /** Service types by the property that lists their names. */
-    private static final Map<String, String> TYPES = Map.of(
-            "org.systole.agent.type", "agent",
-            "org.systole.fencing.type", "fencing",
-            "org.systole.notify.type", "notifier");
+    /** By service type, the property that lists the names. */
+    private static final SortedMap<String, String> TYPES = new TreeMap<>(Map.of(
+            "agent", "org.systole.agent.type",
+            "fencing", "org.systole.fencing.type",
+            "notifier", "org.systole.notify.type"));
 
     /** Installs the file under a new location, so that it can run beside an earlier version. */
     static Installed install(BundleContext context, PlugInFile file) throws BundleException, IOException {
@@ -59,19 +64,20 @@ record Installed(PlugInFile file, Bundle bundle) {
 
     /** The agents, fencing drivers and notifiers among some services, sorted. */
     static List<Service> services(Stream<ServiceReference<?>> references) {
-        return references
-                .flatMap(reference -> TYPES.entrySet().stream()
-                        .flatMap(type -> names(reference.getProperty(type.getKey()))
-                                .map(name -> new Service(type.getValue(), name))))
-                .distinct()
-                .sorted(Comparator.comparing(Service::type).thenComparing(Service::name))
-                .toList();
+        List<ServiceReference<?>> all = references.toList();
+        List<Service> services = new ArrayList<>();
+        TYPES.forEach((type, property) -> {
+            SortedSet<String> names = new TreeSet<>();
+            all.forEach(reference -> names.addAll(names(reference.getProperty(property))));
+            names.forEach(name -> services.add(new Service(type, name)));
+        });
+        return List.copyOf(services);
     }
 
-    private static Stream<String> names(Object property) {
+    private static List<String> names(Object property) {
         if (property instanceof String[] many) {
-            return Stream.of(many);
+            return Arrays.asList(many);
         }
-        return property instanceof String one ? Stream.of(one) : Stream.empty();
+        return property instanceof String one ? List.of(one) : List.of();
     }
 }

@@ -21,9 +21,14 @@ final class ScanFilter {
     private int remaining;
     private int skipped;
 
+    /** Call it before the first scan, so that the directories as they are now do not count as a change. */
+    void start(List<Path> directories) {
+        previous = versions(directories);
+    }
+
     /** Returns whether to scan now. */
     boolean shouldScan(List<Path> directories) {
-        List<String> current = directories.stream().map(ScanFilter::version).toList();
+        List<String> current = versions(directories);
         if (!current.equals(previous)) {
             previous = current;
             remaining = SCANS_AFTER_CHANGE;
@@ -35,6 +40,10 @@ final class ScanFilter {
         remaining = Math.max(0, remaining - 1);
         skipped = 0;
         return true;
+    }
+
+    private static List<String> versions(List<Path> directories) {
+        return directories.stream().map(ScanFilter::version).toList();
     }
 
     private static String version(Path directory) {

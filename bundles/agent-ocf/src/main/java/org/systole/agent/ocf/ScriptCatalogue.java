@@ -68,6 +68,8 @@ public final class ScriptCatalogue {
         this.services = services;
         this.surroundings = surroundings;
         this.clock = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("systole-scripts"));
+        takeSettings();
+        scans.start(new ScriptFinder(settings).directories());
         look();
     }
 

@@ -24,7 +24,7 @@ class ScanFilterTest {
         Path scripts = Files.createDirectory(root.resolve("scripts"));
         Files.setLastModifiedTime(scripts, FileTime.fromMillis(0));
         directories = List.of(scripts, root.resolve("later"));
-        assertThat(scansIn(ScanFilter.SCANS_AFTER_CHANGE)).isEqualTo(ScanFilter.SCANS_AFTER_CHANGE);
+        filter.start(directories);
     }
 
     private long scansIn(int calls) {

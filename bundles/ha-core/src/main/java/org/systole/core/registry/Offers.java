@@ -6,8 +6,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -36,7 +38,11 @@ public final class Offers<S> {
     private final String typeProperty;
     private final Ticker ticker;
     private final List<Offer<S>> offers = new CopyOnWriteArrayList<>();
+    private final String sourceProperty;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+    /** The offers for each type, best first; null after a change. Guarded by this. */
+    private NavigableMap<String, List<Offer<S>>> byType;
 
     /**
      * @param spi name of the SPI, for messages
@@ -49,6 +55,7 @@ public final class Offers<S> {
     Offers(String spi, String typeProperty, Ticker ticker) {
         this.spi = spi;
         this.typeProperty = typeProperty;
+        this.sourceProperty = typeProperty.replaceFirst("[.]type$", ".source");
         this.ticker = ticker;
     }
 
@@ -219,7 +226,7 @@ public final class Offers<S> {
 
     /** The property beside that of the types, such as {@code org.systole.agent.source}. */
     private String source(Map<String, ?> properties) {
-        Object source = properties.get(typeProperty.replaceFirst("[.]type$", ".source"));
+        Object source = properties.get(sourceProperty);
         return source instanceof String text ? text : "";
     }
 
@@ -241,6 +248,9 @@ public final class Offers<S> {
     }
 
     private void changed() {
+        synchronized (this) {
+            byType = null;
+        }
         listeners.forEach(Runnable::run);
     }
 
@@ -255,8 +265,7 @@ public final class Offers<S> {
 
     /** Everything that is offered now. */
     public SortedSet<String> types() {
-        return Collections.unmodifiableSortedSet(
-                offers.stream().flatMap(o -> o.types().stream()).collect(Collectors.toCollection(TreeSet::new)));
+        return Collections.unmodifiableSortedSet(index().navigableKeySet());
     }
 
     /**
@@ -283,7 +292,21 @@ public final class Offers<S> {
     }
 
     private Stream<Offer<S>> registeredFor(String type) {
-        return offers.stream().filter(o -> o.types().contains(type)).sorted(BEST_FIRST);
+        return index().getOrDefault(type, List.of()).stream();
+    }
+
+    /** A machine has hundreds of scripts, and every operation looks up its agent. */
+    private synchronized NavigableMap<String, List<Offer<S>>> index() {
+        if (byType == null) {
+            NavigableMap<String, List<Offer<S>>> index = new TreeMap<>();
+            for (Offer<S> offer : offers.stream().sorted(BEST_FIRST).toList()) {
+                for (String type : offer.types()) {
+                    index.computeIfAbsent(type, any -> new ArrayList<>()).add(offer);
+                }
+            }
+            byType = index;
+        }
+        return byType;
     }
 
     @SuppressWarnings("unchecked") // only resource agents are templates, and their instances are resource agents
