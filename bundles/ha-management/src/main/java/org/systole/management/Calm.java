@@ -1,24 +1,27 @@
 package org.systole.management;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
 import org.systole.core.console.Patience;
 
 /**
- * Waits until this node has nothing urgent to do: it has quorum, and neither configuration nor status of the cluster
- * changed between two looks. A cluster that starts, or recovers, needs its processors for that first.
+ * Waits until this node has nothing urgent to do: it has quorum, no operation is pending, and neither configuration nor
+ * status of the cluster changed between two looks. A cluster that starts, or recovers, needs its processors first.
  */
 final class Calm {
     private final Console console;
     private final Duration every;
     private final Patience patience;
+    private final BooleanSupplier operationsPending;
 
     /**
      * @param every time between two looks
      * @param patience for how many looks it waits
      */
-    Calm(Console console, Duration every, Patience patience) {
+    Calm(Console console, Duration every, Patience patience, BooleanSupplier operationsPending) {
+        this.operationsPending = operationsPending;
         this.console = console;
         this.every = every;
         this.patience = patience;
@@ -30,7 +33,7 @@ final class Calm {
         for (int look = 0; !patience.isOver(look); look++) {
             Thread.sleep(every.toMillis());
             String now = state();
-            if (!now.isEmpty() && now.equals(before)) {
+            if (!now.isEmpty() && now.equals(before) && !operationsPending.getAsBoolean()) {
                 return true;
             }
             before = now;

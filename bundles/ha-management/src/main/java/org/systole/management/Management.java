@@ -82,7 +82,9 @@ public final class Management {
                 new Node(console, accounts, instruments),
                 process.base(),
                 ManagementFactory::getPlatformMBeanServer,
-                new Calm(console, LOOK_EVERY, Patience.of(LONGEST_WAIT)),
+                new Calm(console, LOOK_EVERY, Patience.of(LONGEST_WAIT), () -> !instruments
+                        .underWay()
+                        .isEmpty()),
                 new Offer() {
                     @Override
                     public <T> AutoCloseable of(Class<T> type, T service) {

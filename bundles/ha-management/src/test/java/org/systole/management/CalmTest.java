@@ -15,6 +15,7 @@ import org.systole.management.event.FakeConsole;
 class CalmTest {
     private final Deque<ClusterView> views = new ArrayDeque<>();
     private int looks;
+    private int busyUntil;
 
     private static ClusterView view(boolean quorate, String version) {
         ClusterView v = FakeConsole.view(List.of(), List.of());
@@ -50,7 +51,8 @@ class CalmTest {
                 throw new AssertionError("nothing is run");
             }
         };
-        return new Calm(console, Duration.ofMillis(1), new Patience(most, () -> false)).await();
+        return new Calm(console, Duration.ofMillis(1), new Patience(most, () -> false), () -> looks < busyUntil)
+                .await();
     }
 
     @Test
@@ -65,6 +67,15 @@ class CalmTest {
 
         assertThat(calmWithin(100)).isTrue();
         assertThat(looks).isEqualTo(6);
+    }
+
+    @Test
+    void waitsForAPendingOperation() throws InterruptedException {
+        views.add(view(true, "0.1.1"));
+        busyUntil = 7;
+
+        assertThat(calmWithin(100)).isTrue();
+        assertThat(looks).isEqualTo(7);
     }
 
     @Test

@@ -61,7 +61,8 @@ final class Rehearsal implements AutoCloseable {
         NodeSnapshot snapshot = now.get();
         boolean coming = snapshot.view().members().keySet().stream()
                 .anyMatch(member -> snapshot.state().node(member).life() == Life.UNSEEN);
-        calmLooks = snapshot.quorate() && !coming && snapshot.state() == before ? calmLooks + 1 : 0;
+        boolean idle = snapshot.state() == before && !snapshot.hasPendingOperations();
+        calmLooks = snapshot.quorate() && !coming && idle ? calmLooks + 1 : 0;
         before = snapshot.state();
         if (calmLooks < CALM_LOOKS || isEnough()) {
             return;

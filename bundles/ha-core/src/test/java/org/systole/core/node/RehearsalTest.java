@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Xml;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
@@ -19,6 +20,7 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.Intent;
 
 class RehearsalTest {
     private static final List<NodeId> NODES =
@@ -99,6 +101,18 @@ class RehearsalTest {
         coming = List.of();
         looks(4);
         assertThat(rehearsal.plans()).isPositive();
+    }
+
+    @Test
+    void waitsForAPendingOperation() {
+        NodeId node = NODES.get(0);
+        Intent probe = new Intent("monitor", new ResourceId("web"), node, life(node), 1000, 7, "", 100);
+        apply(new Entry.Intents(1, List.of(probe), 100));
+
+        looks(10);
+
+        assertThat(snapshot().hasPendingOperations()).isTrue();
+        assertThat(rehearsal.plans()).isZero();
     }
 
     @Test

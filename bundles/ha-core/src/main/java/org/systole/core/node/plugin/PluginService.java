@@ -137,7 +137,8 @@ public final class PluginService implements PluginJars, AutoCloseable {
         // The first inventory hashes every jar. No resource waits for it unless there are cluster-wide plug-ins.
         boolean urgent = !state.plugins().installed().isEmpty()
                 || state.plugins().rollout().isPresent();
-        if (!startupDelay.isOver(state.nodes(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())) && !urgent) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        if (!startupDelay.isOver(state.nodes(), snapshot.hasPendingOperations(), millis) && !urgent) {
             return false;
         }
         Instant time = Instant.now();

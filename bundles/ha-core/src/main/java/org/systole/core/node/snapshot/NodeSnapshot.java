@@ -16,6 +16,7 @@ import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.NodeRecord;
 import org.systole.core.state.RenderedCib;
 import org.systole.core.transport.LostNetwork;
 import org.systole.policy.Plan;
@@ -67,6 +68,14 @@ public record NodeSnapshot(
                 controller.votes(),
                 controller.displayedState(),
                 controller.hasMissingMembers());
+    }
+
+    /** Whether an online node is running an operation other than a recurring monitor. */
+    public boolean hasPendingOperations() {
+        return state.nodes().values().stream()
+                .filter(NodeRecord::online)
+                .flatMap(node -> node.resources().values().stream())
+                .anyMatch(resource -> resource.pending().isPresent());
     }
 
     /** Whether both show the same; the cheap way, as states and plans are immutable. */

@@ -9,17 +9,24 @@ class StartupDelayTest {
 
     @Test
     void endsForGoodWhenNothingChanges() {
-        assertThat(delay.isOver("a", 90_000)).isFalse();
-        assertThat(delay.isOver("b", 91_000)).isFalse();
-        assertThat(delay.isOver("b", 91_100)).isFalse();
-        assertThat(delay.isOver("b", 92_000)).isTrue();
-        assertThat(delay.isOver("c", 92_001)).isTrue();
+        assertThat(delay.isOver("a", false, 90_000)).isFalse();
+        assertThat(delay.isOver("b", false, 91_000)).isFalse();
+        assertThat(delay.isOver("b", false, 91_100)).isFalse();
+        assertThat(delay.isOver("b", false, 92_000)).isTrue();
+        assertThat(delay.isOver("c", false, 92_001)).isTrue();
+    }
+
+    @Test
+    void waitsForASlowOperationUpToTheLimit() {
+        assertThat(delay.isOver("a", true, 0)).isFalse();
+        assertThat(delay.isOver("a", true, 3 * StartupDelay.QUIET_MILLIS)).isFalse();
+        assertThat(delay.isOver("a", true, StartupDelay.LIMIT_MILLIS)).isTrue();
     }
 
     @Test
     void endsAtTheLimitInABusyCluster() {
-        assertThat(delay.isOver("a", 0)).isFalse();
-        assertThat(delay.isOver("b", StartupDelay.LIMIT_MILLIS - 1)).isFalse();
-        assertThat(delay.isOver("c", StartupDelay.LIMIT_MILLIS)).isTrue();
+        assertThat(delay.isOver("a", false, 0)).isFalse();
+        assertThat(delay.isOver("b", false, StartupDelay.LIMIT_MILLIS - 1)).isFalse();
+        assertThat(delay.isOver("c", false, StartupDelay.LIMIT_MILLIS)).isTrue();
     }
 }
