@@ -134,7 +134,7 @@ final class MergeSearch extends MERGE3 {
         if (hosts == null || own == null || !Lookouts.isLarge(nodes) && own.size() < nodes) {
             super.sendInfo();
             // A node that receives nothing gets no answers, and its former members would never learn that it has left.
-            if (hosts == null || own == null || own.size() > 1) {
+            if (hosts == null || !hasLeftAView(own)) {
                 return;
             }
         }

@@ -29,7 +29,7 @@ final class RelayLink {
      *
      * @param tick how often requests and keepalives are sent
      * @param silence a node that is not heard for so long is missing
-     * @param hold how long a route is kept after it was last needed
+     * @param hold how long a route is kept after an outage
      */
     record Limits(long tick, long silence, long hold) {
         private static final long MIN_HOLD = 10_000;
@@ -106,10 +106,15 @@ final class RelayLink {
     }
 
     void expire(long now, Limits limits) {
-        if (now - anyOffered > limits.hold()) {
+        if (now - anyOffered > limits.hold() || wasFalseAlarm(now, limits)) {
             path = List.of();
             forgetOutages();
         }
+    }
+
+    /** A route triples the traffic. Holding one for each late keepalive would make a busy machine busier still. */
+    private boolean wasFalseAlarm(long now, Limits limits) {
+        return outages == 0 && heardDirectly >= anyOffered && now - anyOffered > limits.fresh();
     }
 
     List<NodeId> path() {

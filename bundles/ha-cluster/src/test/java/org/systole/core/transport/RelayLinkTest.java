@@ -71,6 +71,36 @@ class RelayLinkTest {
     }
 
     @Test
+    void theRouteForALateKeepaliveEndsWhenTheNodeIsHeardAndNeitherEndNeedsIt() {
+        link.offered(path("a", "b", "z"), 0, LIMITS);
+        link.heardDirectly(100);
+
+        link.expire(LIMITS.fresh(), LIMITS);
+        assertThat(link.path()).as("the other end may still need it").isNotEmpty();
+        link.expire(LIMITS.fresh() + 1, LIMITS);
+        assertThat(link.path()).isEmpty();
+    }
+
+    @Test
+    void aRouteIsHeldWhileTheNodeIsNotHeardDirectly() {
+        link.heardDirectly(0);
+        link.offered(path("a", "b", "z"), 2000, LIMITS);
+
+        link.expire(2000 + LIMITS.hold(), LIMITS);
+        assertThat(link.path()).isNotEmpty();
+    }
+
+    @Test
+    void aRouteIsHeldAfterAnOutage() {
+        link.offered(path("a", "b", "z"), 0, LIMITS);
+        link.offered(path("a", "b", "z"), 750, LIMITS);
+        link.heardDirectly(800);
+
+        link.expire(750 + LIMITS.hold(), LIMITS);
+        assertThat(link.path()).isNotEmpty();
+    }
+
+    @Test
     void onlyASeriesOfMessagesCountsAsUnanswered() {
         link.sent(0, 1000);
         link.sent(60_000, 1000);
