@@ -136,6 +136,7 @@ final class DeviceCalls implements AutoCloseable {
         return MailboxPoller.driver(drivers, type).isPresent();
     }
 
+    /** Empty if the driver is missing or fails. Each call to its devices then fails, and says why. */
     Optional<FencingDriver.Metadata> metadata(String type) {
         Optional<Lease<FencingDriver>> lease = drivers.lease(type, METADATA);
         if (lease.isEmpty()) {
@@ -143,9 +144,10 @@ final class DeviceCalls implements AutoCloseable {
         }
         try (Lease<FencingDriver> held = lease.get()) {
             return Optional.of(held.service().metadata());
-        } catch (LinkageError | AssertionError | StackOverflowError e) {
-            // As an Error, the fault of a plug-in would end an essential thread, and with it the process.
-            throw new IllegalStateException("the fencing driver " + type + " cannot provide its metadata: " + e, e);
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+            // The fault of a plug-in would end the caller's timer, or an essential thread and with it the process.
+            log.trace("The fencing driver {} cannot provide its metadata.", type, e);
+            return Optional.empty();
         }
     }
 
@@ -155,6 +157,8 @@ final class DeviceCalls implements AutoCloseable {
         if (lease.isEmpty()) {
             return noDriver(device);
         }
+        Request request;
+        Duration limit;
         try (Lease<FencingDriver> held = lease.get()) {
             FencingDriver.Metadata said = held.service().metadata();
             List<Problem> unknown = FencingParameters.unknown(device.type(), said, device.parameters());
@@ -169,9 +173,12 @@ final class DeviceCalls implements AutoCloseable {
             // Drivers get one spelling of the duration.
             told.remove(STATUS_TIMEOUT);
             device.options().timeout(Kind.STATUS).ifPresent(t -> told.put(STATUS_TIMEOUT, t.toMillis() + "ms"));
-            Request request = new Request(call.kind(), call.plugs(), told, call.timeout());
-            return drive(device, request, held.service().timeLimit(request), wanted);
+            request = new Request(call.kind(), call.plugs(), told, call.timeout());
+            limit = held.service().timeLimit(request);
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+            return new Outcome.Failed("not started: " + reportBug(e), List.of());
         }
+        return drive(device, request, limit, wanted);
     }
 
     /** Takes a lease of its own, because the time limit is known only after the driver was asked. */
@@ -234,14 +241,18 @@ final class DeviceCalls implements AutoCloseable {
             answer.cancel(true);
             return new Outcome.Unknown("no response within " + timeout.toMillis() + " ms", List.of());
         } catch (ExecutionException e) {
-            log.error("SY-1502 A fencing driver failed; this is a bug in the driver.", e.getCause());
-            return new Outcome.Unknown(
-                    "the driver failed with " + e.getCause().getClass().getName(), List.of());
+            return new Outcome.Unknown(reportBug(e.getCause()), List.of());
         } catch (InterruptedException e) {
             answer.cancel(true);
             Thread.currentThread().interrupt();
             return new Outcome.Unknown("the node is stopping", List.of());
         }
+    }
+
+    /** Logs a driver's exception, and returns the text for the outcome. */
+    private static String reportBug(Throwable cause) {
+        log.error("SY-1502 A fencing driver failed; this is a bug in the driver.", cause);
+        return "the driver failed with " + cause.getClass().getName();
     }
 
     /** A parameter that nobody reads may be the one that says which outlet is meant. */

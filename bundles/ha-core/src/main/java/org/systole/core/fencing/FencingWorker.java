@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.FencingEffect;
 
 /**
  * Drives fencing devices from this node. A node counts as fenced only when every one of its plugs on every device of
@@ -157,6 +159,11 @@ public final class FencingWorker implements AutoCloseable {
 
     /** @return whether every device confirms */
     private boolean all(Job job, Kind kind, PowerState wanted, BiConsumer<Fencing.Outcome, String> then) {
+        Optional<String> conflict = conflictWithTraits(job);
+        if (conflict.isPresent()) {
+            then.accept(Fencing.Outcome.FAILED, "not started: " + conflict.get());
+            return false;
+        }
         for (Device device : job.devices()) {
             if (device.isHeuristic() && kind == Kind.OFF) {
                 Outcome condition = command(job, device, kind);
@@ -185,6 +192,27 @@ public final class FencingWorker implements AutoCloseable {
                                 .map(a -> a.device().id() + ": " + a.said())
                                 .collect(Collectors.joining("; ")));
         return outcome == Fencing.Outcome.CONFIRMED;
+    }
+
+    /** The order may have been decided before any node had published the traits of these drivers. */
+    private Optional<String> conflictWithTraits(Job job) {
+        Fencing attempt = job.attempt();
+        if (attempt.order().effect() == FencingEffect.POWER_CUT
+                && job.devices().stream().allMatch(device -> device.leavesPowerOn(traits(device)))) {
+            return Optional.of("this attempt must cut the power, which " + job.devices() + " cannot do");
+        }
+        // fence_scsi would give this node the target's key, and fencing this node would then leave its access intact.
+        if (!attempt.cuts()
+                && !attempt.executor().equals(attempt.target())
+                && job.devices().stream().anyMatch(device -> traits(device).contains(FencingDriver.Trait.ON_TARGET))) {
+            return Optional.of("with " + job.devices() + ", " + attempt.target() + " must unfence itself");
+        }
+        return Optional.empty();
+    }
+
+    /** None if the driver is missing or fails, because its command then fails with a more specific reason. */
+    private Set<FencingDriver.Trait> traits(Device device) {
+        return metadata(device.type()).map(FencingDriver.Metadata::traits).orElse(Set.of());
     }
 
     /** This node may resolve the device differently than the coordinator did, or from a newer configuration. */

@@ -21,12 +21,14 @@ import org.systole.support.DaemonThreads;
 
 /**
  * What is out of the ordinary about the drivers of configured devices. Asking a driver may run a program, so only those
- * that are configured are asked, once, on a thread of its own.
+ * that are configured are asked, on a thread of its own. They are asked again twice a minute, because a driver can
+ * be updated, and an agent that was too slow to describe itself counts as a fabric device.
  */
 final class DriverTraits implements AutoCloseable {
     private static final long LOOK_EVERY_MILLIS = 200;
     private static final int LOOKS_FOR_MISSING = 10;
     private static final int LOOKS_FOR_SBD = 25;
+    private static final int LOOKS_FOR_REFRESH = 150;
 
     private final FencingWorker fencing;
     private final Supplier<Element> configuration;
@@ -85,19 +87,20 @@ final class DriverTraits implements AutoCloseable {
                 .toList();
     }
 
-    private void look() {
+    void look() {
         Element now = configuration.get();
         if (looks % LOOKS_FOR_SBD == 0) {
             lookForSbd(now);
         }
         looks++;
-        if (now == seen && (complete || looks % LOOKS_FOR_MISSING != 0)) {
+        boolean refresh = looks % LOOKS_FOR_REFRESH == 0;
+        if (!refresh && now == seen && (complete || looks % LOOKS_FOR_MISSING != 0)) {
             return;
         }
         seen = now;
         SortedSet<String> before = words();
         SortedSet<String> missing = new TreeSet<>();
-        types(now).stream().filter(type -> !said.containsKey(type)).forEach(type -> fencing.metadata(type)
+        types(now).stream().filter(type -> refresh || !said.containsKey(type)).forEach(type -> fencing.metadata(type)
                 .ifPresentOrElse(m -> said.put(type, words(type, m.traits())), () -> missing.add(type)));
         // A driver that comes later is asked then.
         complete = missing.isEmpty();

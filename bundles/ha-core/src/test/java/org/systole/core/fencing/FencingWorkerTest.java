@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Fencing.Outcome;
+import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.IntentId;
 
@@ -43,6 +45,7 @@ class FencingWorkerTest {
     private volatile boolean mayCut = true;
     private volatile boolean maySwitchOn = true;
     private volatile boolean overtaken;
+    private FencingEffect effect = FencingEffect.UNKNOWN;
     private final TreeSet<String> watched = new TreeSet<>(List.of("45fb", "77aa"));
 
     FencingWorkerTest() {
@@ -64,10 +67,11 @@ class FencingWorkerTest {
         private volatile String refuses = "";
         private volatile boolean monitorsHang;
         private volatile boolean silent;
+        private volatile Set<Trait> traits = Set.of();
 
         @Override
         public Metadata metadata() {
-            return new Metadata("test", List.of(Parameter.optional("name", "", "of the device")));
+            return new Metadata("test", List.of(Parameter.optional("name", "", "of the device")), traits);
         }
 
         @Override
@@ -117,7 +121,8 @@ class FencingWorkerTest {
                 LIMIT.toMillis(),
                 "a test",
                 "tester",
-                100);
+                100,
+                effect);
         Fencing attempt = new Fencing(new IntentId(1, 7), order, Outcome.PENDING, "", 0);
         FencingWorker.Orders orders = new FencingWorker.Orders() {
             @Override
@@ -140,6 +145,54 @@ class FencingWorkerTest {
                 new FencingWorker.Job(attempt, List.of(devices), watched, Duration.ZERO, orders),
                 (o, said) -> outcome.complete(o + ": " + said));
         return outcome;
+    }
+
+    @Test
+    void aFabricDeviceDoesNotExecuteAnOrderThatCountsAsAPowerCut() {
+        strip.traits = Set.of(FencingDriver.Trait.UNFENCES);
+
+        effect = FencingEffect.POWER_CUT;
+        assertThat(fence("node2", "off", PDU).join())
+                .startsWith("FAILED: not started")
+                .contains("pdu");
+        assertThat(strip.asked).isEmpty();
+
+        effect = FencingEffect.ACCESS_CUT;
+        assertThat(fence("node2", "off", PDU).join()).startsWith("CONFIRMED");
+    }
+
+    @Test
+    void aPowerDeviceExecutesAnOrderThatCountsAsAPowerCut() {
+        effect = FencingEffect.POWER_CUT;
+
+        assertThat(fence("node2", "off", PDU).join()).startsWith("CONFIRMED");
+    }
+
+    @Test
+    void aDriverWhoseMetadataThrowsFailsTheAttempt() {
+        strip.traits = null;
+        effect = FencingEffect.POWER_CUT;
+
+        assertThat(fence("node2", "off", PDU))
+                .succeedsWithin(Duration.ofSeconds(20))
+                .asString()
+                .startsWith("FAILED: not started")
+                .contains("NullPointerException");
+    }
+
+    @Test
+    void aDriverThatUnfencesOnTheTargetIsNotRunForAnotherNode() {
+        strip.traits = Set.of(FencingDriver.Trait.ON_TARGET);
+        FencingDevices.Device disk = new FencingDevices.Device(
+                "disk",
+                "strip",
+                new TreeMap<>(Map.of("name", "disk")),
+                new TreeMap<>(Map.of("node1", List.of("1"), "node2", List.of("2"))),
+                new TreeSet<>());
+
+        assertThat(fence("node2", "on", disk).join()).startsWith("FAILED").endsWith("node2 must unfence itself");
+        assertThat(strip.asked).isEmpty();
+        assertThat(fence("node1", "on", disk).join()).startsWith("CONFIRMED");
     }
 
     /** Waits for the watchdog of node2; whether the attempt is wanted is asked of this, time after time. */

@@ -10,9 +10,11 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.systole.api.fencing.FencingDriver;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.fencing.FencingWorker;
@@ -28,6 +30,7 @@ class DriverTraitsTest {
     private final AtomicInteger news = new AtomicInteger();
     private volatile Element configuration = Element.of("configuration");
     private volatile SortedSet<String> disks = new TreeSet<>();
+    private volatile Supplier<Set<Trait>> declared = () -> Set.of(Trait.UNFENCES, Trait.ON_TARGET, Trait.OFF_ONLY);
     private final DriverTraits traits =
             new DriverTraits(worker, () -> configuration, () -> disks, news::incrementAndGet);
 
@@ -43,7 +46,7 @@ class DriverTraitsTest {
                     @Override
                     public Metadata metadata() {
                         asked.incrementAndGet();
-                        return new Metadata("test", List.of(), Set.of(Trait.UNFENCES, Trait.ON_TARGET, Trait.OFF_ONLY));
+                        return new Metadata("test", List.of(), declared.get());
                     }
 
                     @Override
@@ -52,6 +55,49 @@ class DriverTraitsTest {
                     }
                 },
                 Map.of(FencingDriver.TYPE, "fence_scsi"));
+    }
+
+    private void configureAndDeploy() throws Xml.Malformed {
+        configuration = Xml.parse(
+                "test",
+                "<configuration><resources><primitive id='a' class='stonith' type='fence_scsi'/>"
+                        + "</resources></configuration>");
+        deploy();
+    }
+
+    private void runForHalfAMinute() {
+        for (int pass = 0; pass < 150; pass++) {
+            traits.look();
+        }
+    }
+
+    /** An agent whose metadata times out on a busy machine counts as a fabric device, but only for that time. */
+    @Test
+    void followsMetadataThatChanges() throws Xml.Malformed {
+        declared = () -> Set.of(Trait.OFF_ONLY);
+        configureAndDeploy();
+        traits.look();
+        assertThat(traits.words()).containsExactly(NodeRecord.OFF_ONLY + "fence_scsi");
+
+        declared = Set::of;
+        runForHalfAMinute();
+
+        assertThat(traits.words()).isEmpty();
+        assertThat(news).hasValue(2);
+    }
+
+    @Test
+    void retriesADriverThatThrows() throws Xml.Malformed {
+        declared = () -> {
+            throw new IllegalStateException("not ready");
+        };
+        configureAndDeploy();
+        traits.look();
+
+        declared = () -> Set.of(Trait.UNFENCES);
+        runForHalfAMinute();
+
+        assertThat(traits.words()).containsExactly(NodeRecord.UNFENCES + "fence_scsi");
     }
 
     @Test

@@ -19,6 +19,7 @@ final class SelfDescription {
     private final Set<Trait> traits;
     private final CommandRunner runner;
     private Known known = new Known(-1, AgentMetadata.NOTHING, "");
+    private boolean timedOut;
 
     /** @param reason why nothing is known; empty where it is */
     private record Known(long changed, AgentMetadata said, String reason) {}
@@ -45,13 +46,16 @@ final class SelfDescription {
         return known.said().can(action);
     }
 
-    Metadata metadata() {
+    synchronized Metadata metadata() {
         Known now = ask();
         String description =
                 now.said().description().isEmpty() ? type : now.said().description();
         Set<Trait> all = EnumSet.noneOf(Trait.class);
         all.addAll(traits);
         all.addAll(now.said().traits());
+        if (timedOut && type.startsWith("fence_")) {
+            all.add(Trait.ON_TARGET); // it may be a slow fence_scsi, which no other node must run for an unfencing
+        }
         return new Metadata(
                 description + ", using " + program
                         + (now.reason().isEmpty() ? "" : ", which provides no metadata: " + now.reason()),
@@ -74,6 +78,7 @@ final class SelfDescription {
         }
         try {
             Command.Completed done = runner.run(question, LIMIT);
+            timedOut = done.timedOut();
             int begin = done.out().indexOf('<');
             return done.ok() && begin >= 0
                     ? new Known(changed, AgentMetadata.parse(done.out().substring(begin)), "")
