@@ -8,10 +8,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.core.fencing.config.FencingDeviceCache;
+import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
+import org.systole.core.state.NodeRecord;
 
 /**
  * Has this node look at every fencing device it could have to drive, once an hour and when its parameters changed, so
@@ -32,6 +34,7 @@ final class Proofs {
     private long begun = -1;
     private final FencingDeviceCache cache = new FencingDeviceCache();
     private List<Device> devices = List.of();
+    private List<Object> evaluated = List.of();
 
     Proofs(Knowledge known) {
         this.known = known;
@@ -48,14 +51,28 @@ final class Proofs {
         if (known.nowMillis < begun + (turn() + 1) * TURN_MILLIS || isFencing()) {
             return;
         }
-        devices = cache.of(known.state).all();
+        FencingDevices configured = cache.of(known.state);
+        // This runs after every event, and the digests of all devices would cost more than the rest of the step.
+        List<Object> inputs = List.of(
+                known.at(),
+                configured,
+                known.me().agents(),
+                known.state.fencing().reports());
+        if (!inputs.equals(evaluated)) {
+            evaluated = inputs;
+            devices = configured.all();
+            startDueChecks();
+        }
+        report();
+    }
+
+    private void startDueChecks() {
         for (Device device : devices) {
             if (drives(device) && isDue(device) && underWay.add(device.id())) {
                 known.effect(
                         new Effect.ProveDevice(device.id(), known.state.nodes().keySet()));
             }
         }
-        report();
     }
 
     /** Nodes come one after the other, in the order of their names. */
@@ -83,11 +100,23 @@ final class Proofs {
         long asked = known.state.fencing().reports().asked();
         long wait = turn() * TURN_MILLIS / 1000;
         return age >= (last.get().ok() ? GOOD_SECONDS : BAD_SECONDS)
-                || last.get().at() < asked && known.at() >= asked + wait;
+                || last.get().at() < asked && known.at() >= asked + wait
+                || failedBeforeUnfencing(last.get());
+    }
+
+    /** A fabric device such as fence_scsi fails its check until it has unfenced this node. */
+    private boolean failedBeforeUnfencing(DeviceReport report) {
+        String text = known.me().attributes().getOrDefault(NodeRecord.UNFENCED, "");
+        if (report.ok() || !text.matches("\\d{1,18}")) {
+            return false;
+        }
+        long unfencedAt = Long.parseLong(text);
+        return report.at() <= unfencedAt && unfencedAt < known.at();
     }
 
     void proved(Event.DeviceProved e) {
         underWay.remove(e.device());
+        evaluated = List.of();
         Optional<Device> device =
                 devices.stream().filter(d -> d.id().equals(e.device())).findFirst();
         if (device.isPresent() && e.looked()) {

@@ -3,10 +3,12 @@ package org.systole.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.Entry;
+import org.systole.core.state.NodeRecord;
 
 class ProofsTest {
     private final Members cluster = new Members(
@@ -62,6 +64,21 @@ class ProofsTest {
         at(70_100);
         assertThat(at(3_600_000)).isEmpty();
         assertThat(at(3_671_000)).hasSize(1);
+    }
+
+    /** fence_scsi fails its monitor until the node has registered a key. */
+    @Test
+    void aCheckThatFailedBeforeTheNodeWasUnfencedIsRepeatedOnce() {
+        at(0);
+        at(9_000);
+        found(false);
+        assertThat(at(9_200)).isEmpty();
+
+        cluster.apply(new Entry.SetAttribute(Members.SELF, NodeRecord.UNFENCED, Optional.of("112"), 112));
+        assertThat(at(12_000)).as("within the same second").isEmpty();
+        assertThat(at(13_000)).hasSize(1);
+        found(false);
+        assertThat(at(15_000)).isEmpty();
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -392,6 +393,19 @@ class FenceDeviceSettingsTest {
 
         cluster.apply(new Entry.Joined(1, NODE2, new Incarnation("uuid-node2", "next boot", 3), 103));
         assertThat(unfencings()).extracting(Fencing::how).containsExactly("on");
+    }
+
+    @Test
+    void theCacheFollowsNodeAttributesAndIgnoresOtherEntries() {
+        configure(device("<meta_attributes>" + pairs("target-role=Started") + "</meta_attributes>"), "");
+        FencingDeviceCache cache = new FencingDeviceCache();
+        var devices = cache.of(cluster.known.state);
+
+        cluster.apply(new Entry.ProveDevices(200));
+        assertThat(cache.of(cluster.known.state)).isSameAs(devices);
+
+        cluster.apply(new Entry.SetAttribute(NODE2, "rack", Optional.of("2"), 200));
+        assertThat(cache.of(cluster.known.state)).isNotSameAs(devices);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.systole.core.fencing.config;
 
-import org.systole.cib.view.FenceDevices;
 import org.systole.core.state.ClusterState;
 
 /** Gives the devices of a state, and reads the configuration again only when the result may differ. For one thread. */
@@ -14,8 +13,11 @@ public final class FencingDeviceCache {
             boolean current = last != null
                     && state.configuration() == last.configuration()
                     && (state.time() == last.time() || !devices.view().dependsOnTime());
-            FenceDevices view = current ? devices.view() : FencingDevices.read(state);
-            devices = FencingDevices.of(view, state);
+            if (!current) {
+                devices = FencingDevices.of(state);
+            } else if (!FencingDevices.nodes(state).equals(FencingDevices.nodes(last))) {
+                devices = FencingDevices.of(devices.view(), state);
+            }
             last = state;
         }
         return devices;

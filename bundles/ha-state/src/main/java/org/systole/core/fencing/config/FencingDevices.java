@@ -201,12 +201,12 @@ public final class FencingDevices {
         return new FencingDevices(view, nodes, view.devicesOn(executor, nodes, state.secrets()::revealed));
     }
 
-    static FenceDevices read(ClusterState state) {
+    private static FenceDevices read(ClusterState state) {
         RuleZone zone = ClusterZone.of(state).map(RuleZone::of).orElse(RuleZone.UTC);
         return FenceDevices.of(Element.of("cib").and(state.configuration()), Instant.ofEpochSecond(state.time()), zone);
     }
 
-    private static SortedMap<NodeId, SortedMap<String, String>> nodes(ClusterState state) {
+    static SortedMap<NodeId, SortedMap<String, String>> nodes(ClusterState state) {
         SortedMap<NodeId, SortedMap<String, String>> nodes = new TreeMap<>();
         state.nodes().forEach((node, record) -> nodes.put(node, record.attributes()));
         return nodes;
