@@ -27,9 +27,6 @@ final class NodeLoop implements AutoCloseable {
     /** More events than this waiting means that the controller is stuck; senders then wait. */
     private static final int QUEUE_LIMIT = 10_000;
 
-    /** So often the controller is told that time passes, however many events come. */
-    static final long TICK_MILLIS = 100;
-
     /** How long one step may take before this node leaves the view: far more than any configuration needs. */
     static final Duration STEP_LIMIT = Duration.ofSeconds(30);
 
@@ -40,6 +37,7 @@ final class NodeLoop implements AutoCloseable {
     private final Consumer<Effect> edge;
     private final Consumer<NodeController> published;
     private final PauseDetector pauses;
+    private final TickInterval interval;
     private final StallWatchdog.Progress progress;
     private final LongSupplier monotonicMillis;
     private final LongSupplier wallSeconds;
@@ -52,10 +50,16 @@ final class NodeLoop implements AutoCloseable {
     private volatile boolean closed;
 
     /**
+     * The settings that determine the loop's timing.
+     *
+     * @param pauseLimit a longer gap between two steps is reported to the controller first, and an older decision does
+     *     not feed the watchdog
+     */
+    record Timing(Duration pauseLimit, boolean hasWatchdogDevice) {}
+
+    /**
      * @param edge carries one effect out; must not wait
      * @param published told after each event, before its effects, on the loop's thread: time for a new snapshot
-     * @param pauseLimit the loop runs several times a second; a gap longer than this is told to the controller first,
-     *     and what was known longer ago than this does not feed the watchdog
      * @param watchdog watches that no step takes too long
      */
     NodeLoop(
@@ -64,16 +68,19 @@ final class NodeLoop implements AutoCloseable {
             Consumer<NodeController> published,
             LongSupplier monotonicMillis,
             LongSupplier wallSeconds,
-            Duration pauseLimit,
+            Timing timing,
             StallWatchdog watchdog) {
         this.controller = controller;
         this.edge = edge;
+        this.interval = new TickInterval(timing.hasWatchdogDevice(), System.nanoTime());
         this.published = published;
         this.monotonicMillis = monotonicMillis;
         this.wallSeconds = wallSeconds;
-        this.pauseNanos = pauseLimit.toNanos();
+        this.pauseNanos = timing.pauseLimit().toNanos();
         this.pauses = new PauseDetector(
-                pauseLimit, System::nanoTime, gap -> stepNow(new Event.Paused(gap.toMillis()), System.nanoTime()));
+                timing.pauseLimit(),
+                System::nanoTime,
+                gap -> stepNow(new Event.Paused(gap.toMillis()), System.nanoTime()));
         this.progress = watchdog.watch("the controller");
         this.thread = new EssentialThread(this::run, "systole-controller");
     }
@@ -117,7 +124,7 @@ final class NodeLoop implements AutoCloseable {
     private void run() {
         while (!closed) {
             try {
-                Event event = queue.poll(TICK_MILLIS, TimeUnit.MILLISECONDS);
+                Event event = queue.poll(interval.next(pauseNanos, System.nanoTime()), TimeUnit.NANOSECONDS);
                 Event.StateAdvanced state = newest.getAndSet(null);
                 if (state != null) {
                     step(state);
@@ -141,7 +148,7 @@ final class NodeLoop implements AutoCloseable {
     /** Behind what waits already: whatever depends on the time must know all that came before. */
     private void queueTick() {
         long now = System.nanoTime();
-        if (!tickWaits && now - ticked >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS) && queue.offer(TICK)) {
+        if (!tickWaits && now - ticked >= interval.next(pauseNanos, now) && queue.offer(TICK)) {
             tickWaits = true;
             ticked = now;
         }
@@ -171,6 +178,7 @@ final class NodeLoop implements AutoCloseable {
         progress.begin();
         try {
             List<Effect> effects = controller.handle(event, monotonicMillis.getAsLong(), wallSeconds.getAsLong());
+            interval.onStep(event, effects, controller.quorate(), known);
             // First, because the edge and its threads look into the snapshot for what they were just told to do.
             published.accept(controller);
             for (Effect effect : effects) {

@@ -203,7 +203,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 this::show,
                 ClockRounds::monotonicMillis,
                 () -> TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
-                settings.deadtime(),
+                new NodeLoop.Timing(settings.deadtime(), settings.watchdog().isPresent()),
                 watchdog);
     }
 

@@ -39,7 +39,8 @@ class NodeLoopTest {
         NodeController controller = new NodeController(
                 ControllerSettings.of(N1, List.of(N1), Duration.ofSeconds(30)), new PolicyBrain(), LIFE);
         StallWatchdog watchdog = new StallWatchdog(LONG, System::nanoTime, what -> {}, who -> {});
-        return new NodeLoop(controller, edge, published, () -> 1000, () -> 100, pauseLimit, watchdog);
+        return new NodeLoop(
+                controller, edge, published, () -> 1000, () -> 100, new NodeLoop.Timing(pauseLimit, true), watchdog);
     }
 
     /** Otherwise a fencing begins by looking for itself in a snapshot that does not know of it yet, and gives up. */

@@ -92,6 +92,9 @@ final class PluginInbox {
     }
 
     private List<Path> files(String suffix) throws IOException {
+        if (!directory.toFile().exists()) {
+            return List.of(); // the usual case, and much cheaper than an exception
+        }
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.getFileName().toString().endsWith(suffix))
                     .filter(file -> !file.getFileName().toString().startsWith("."))
