@@ -47,11 +47,13 @@ platform=$home/lib/launcher.jar:$home/lib/org.apache.felix.framework.jar:$home/l
 archive=$home/lib/node.jsa
 quiet_archive="-Xlog:cds=off -Xlog:cds+dynamic=off -Xlog:class+path=off"
 
-# What the lone node of "systole archive" runs: resources of which nothing is there to start or stop.
+# What the lone node of "systole archive" runs: resources that do nothing, and a fence device without a driver.
 rehearsed_cib() {
     echo '<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config>
         <cluster_property_set id="cluster"><nvpair id="off" name="stonith-enabled" value="false"/></cluster_property_set>
-        </crm_config><nodes/><resources>'
+        </crm_config><nodes/><resources><primitive id="device" class="stonith" type="systole-archive">
+        <instance_attributes id="hosts"><nvpair id="host" name="pcmk_host_list" value="archive"/></instance_attributes>
+        </primitive>'
     for group in 0 1; do
         echo "<group id='group$group'><meta_attributes id='meta$group'>
             <nvpair id='stick$group' name='resource-stickiness' value='200'/></meta_attributes>"
@@ -117,6 +119,7 @@ starts faster. Run it once after unpacking, and again after changing the Java ve
     rehearsed 'part12.*Started archive'
     "$home/bin/crm_resource" --base "$base" -r group1 -p target-role -v stopped --meta >"$base/log.asked" 2>&1
     rehearsed 'part12.*Stopped'
+    "$home/bin/crm_resource" --base "$base" --fail -r part02 -N archive >>"$base/log.asked" 2>&1
     "$home/bin/cibadmin" --base "$base" -Q >>"$base/log.asked" 2>&1
     "$home/bin/systole" why part02 --base "$base" >>"$base/log.asked" 2>&1
     # The page opens last. Where it does not, the archive only lacks its classes.
@@ -190,10 +193,11 @@ if [ "$name" = systole ]; then
             pages=-XX:+UseTransparentHugePages
         fi
         # The heap in large pages and one compiler thread: a node's start takes a twentieth less work. Higher
-        # thresholds keep the compiler from code that only the start needs.
+        # thresholds keep the compiler from code that only the start needs. With a dynamic number of threads, the
+        # compiler would read the free memory from the kernel after each method.
         # shellcheck disable=SC2086
         exec "$java" $common $shared -Xms48m -Xmx512m $pages -XX:CICompilerCount=1 -XX:CompileThresholdScaling=2 \
-            -XX:+ExitOnOutOfMemoryError $ipv4 -Djava.awt.headless=true \
+            -XX:-UseDynamicNumberOfCompilerThreads -XX:+ExitOnOutOfMemoryError $ipv4 -Djava.awt.headless=true \
             -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true -Dsun.net.httpserver.maxReqTime=60 \
             $SYSTOLE_JAVA_OPTS -cp "$platform" \
             org.systole.launcher.Main "$home" "$@"

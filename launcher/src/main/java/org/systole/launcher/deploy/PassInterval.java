@@ -11,7 +11,7 @@ final class PassInterval {
     static final Duration BUSY = Duration.ofMillis(100);
     static final Duration RECENT = Duration.ofMillis(500);
     static final Duration IDLE = Duration.ofSeconds(5);
-    static final Duration IDLE_AFTER = Duration.ofSeconds(10);
+    static final Duration IDLE_AFTER = IDLE.multipliedBy(2);
 
     private final LongSupplier nanos;
     private long lastActivity;
@@ -32,6 +32,7 @@ final class PassInterval {
             onActivity();
             return BUSY;
         }
-        return nanos.getAsLong() - lastActivity < IDLE_AFTER.toNanos() ? RECENT : IDLE;
+        long quiet = Math.min(nanos.getAsLong() - lastActivity, IDLE_AFTER.toNanos());
+        return Duration.ofNanos(Math.max(RECENT.toNanos(), quiet / 2));
     }
 }

@@ -2,6 +2,7 @@ package org.systole.launcher.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -11,10 +12,13 @@ class PassIntervalTest {
 
     @Test
     void scansBecomeRareWithoutActivity() {
-        nanos.addAndGet(PassInterval.IDLE_AFTER.toNanos() - 1);
+        nanos.addAndGet(Duration.ofSeconds(1).toNanos());
         assertThat(interval.next(false)).isEqualTo(PassInterval.RECENT);
 
-        nanos.incrementAndGet();
+        nanos.addAndGet(Duration.ofSeconds(3).toNanos());
+        assertThat(interval.next(false)).hasSeconds(2);
+
+        nanos.addAndGet(PassInterval.IDLE_AFTER.toNanos());
         assertThat(interval.next(false)).isEqualTo(PassInterval.IDLE);
     }
 

@@ -21,8 +21,7 @@ public final class Patience {
 
     /** By the processors of this machine. */
     public static Patience of(int looks) {
-        Processors processors = Processors.local();
-        return new Patience(looks, () -> processors.wanted() > processors.count());
+        return new Patience(looks, Processors.local()::isBusy);
     }
 
     /** Whether it is over after so many looks. */

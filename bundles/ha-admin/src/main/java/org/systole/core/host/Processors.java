@@ -10,6 +10,11 @@ public interface Processors {
     /** How many threads of all processes run or would like to, at this moment. */
     int wanted();
 
+    /** Whether a thread is waiting for a processor at this moment. */
+    default boolean isBusy() {
+        return wanted() > count();
+    }
+
     /** Those of this machine; where the kernel does not tell, nobody wants them. */
     static Processors local() {
         return new Processors() {

@@ -3,17 +3,21 @@ package org.systole.core.node;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
+import org.systole.core.console.Patience;
 import org.systole.core.controller.ImaginedLoss;
+import org.systole.core.host.Processors;
 import org.systole.core.node.snapshot.NodeSnapshot;
-import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
+import org.systole.core.state.NodeRecord;
 import org.systole.support.DaemonThreads;
 
 /**
@@ -38,18 +42,24 @@ final class Rehearsal implements AutoCloseable {
     private static final int CALM_LOOKS = 3;
 
     private final Supplier<NodeSnapshot> now;
+    private final Patience patience;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread rehearsal = DaemonThreads.create(task, "systole-rehearsal");
         rehearsal.setPriority(Thread.MIN_PRIORITY);
         return rehearsal;
     });
-    private ClusterState before;
+    private Map<NodeId, NodeRecord> before;
     private int calmLooks;
     private int plans;
     private int resources;
 
     Rehearsal(Supplier<NodeSnapshot> now) {
+        this(now, Processors.local()::isBusy);
+    }
+
+    Rehearsal(Supplier<NodeSnapshot> now, BooleanSupplier machineBusy) {
         this.now = now;
+        this.patience = new Patience(CALM_LOOKS, machineBusy);
     }
 
     void start() {
@@ -61,10 +71,12 @@ final class Rehearsal implements AutoCloseable {
         NodeSnapshot snapshot = now.get();
         boolean coming = snapshot.view().members().keySet().stream()
                 .anyMatch(member -> snapshot.state().node(member).life() == Life.UNSEEN);
-        boolean idle = snapshot.state() == before && !snapshot.hasPendingOperations();
+        boolean idle = snapshot.state().nodes().equals(before) && !snapshot.hasPendingOperations();
         calmLooks = snapshot.quorate() && !coming && idle ? calmLooks + 1 : 0;
-        before = snapshot.state();
-        if (calmLooks < CALM_LOOKS || isEnough()) {
+        before = snapshot.state().nodes();
+        // Before the first plan, a pause on a busy machine may be only a gap in the cluster's start.
+        boolean due = plans == 0 ? patience.isOver(calmLooks) : calmLooks >= CALM_LOOKS;
+        if (!due || isEnough()) {
             return;
         }
         try {

@@ -30,7 +30,8 @@ class RehearsalTest {
     private long index;
     private List<NodeId> coming = List.of();
     private boolean quorate = true;
-    private final Rehearsal rehearsal = new Rehearsal(this::snapshot);
+    private boolean busy;
+    private final Rehearsal rehearsal = new Rehearsal(this::snapshot, () -> busy);
 
     RehearsalTest() throws Xml.Malformed {
         apply(new Entry.Barrier(1, NODES.get(0), 100));
@@ -113,6 +114,15 @@ class RehearsalTest {
 
         assertThat(snapshot().hasPendingOperations()).isTrue();
         assertThat(rehearsal.plans()).isZero();
+    }
+
+    @Test
+    void waitsLongerOnABusyMachine() {
+        busy = true;
+        looks(12);
+        assertThat(rehearsal.plans()).isZero();
+        looks(1);
+        assertThat(rehearsal.plans()).isPositive();
     }
 
     @Test

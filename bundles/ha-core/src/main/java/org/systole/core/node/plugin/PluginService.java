@@ -20,6 +20,7 @@ import org.systole.api.model.NodeId;
 import org.systole.boot.NodePlugins;
 import org.systole.core.command.PluginJars;
 import org.systole.core.controller.Event;
+import org.systole.core.host.Processors;
 import org.systole.core.model.Incarnation;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.snapshot.NodeSnapshot;
@@ -48,7 +49,7 @@ public final class PluginService implements PluginJars, AutoCloseable {
     private final JarStore store;
     private final JarTransfer transfer;
     private final PluginReconciler reconciler;
-    private final StartupDelay startupDelay = new StartupDelay();
+    private final StartupDelay startupDelay = new StartupDelay(Processors.local()::isBusy);
     private final Semaphore changes = new Semaphore(0);
     private final Runnable wake = changes::release;
     private final Thread thread = DaemonThreads.create(this::run, "systole-plugins");
@@ -90,9 +91,9 @@ public final class PluginService implements PluginJars, AutoCloseable {
     public void onStep() {
         ClusterPlugins current = now.get().state().plugins();
         if (!current.equals(seen)) {
-            seen = current;
             wake.run();
         }
+        seen = current; // also if they are equal: comparing an object with itself is quick
     }
 
     /** Answers another node's request for a jar. */

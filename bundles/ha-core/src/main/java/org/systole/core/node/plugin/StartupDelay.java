@@ -1,14 +1,23 @@
 package org.systole.core.node.plugin;
 
+import java.util.function.BooleanSupplier;
+
 /** Lets a node's probes and starts go before work that is not urgent: until they have ended, within a limit. */
 final class StartupDelay {
     static final long QUIET_MILLIS = 800;
+    static final long BUSY_QUIET_MILLIS = 2800;
     static final long LIMIT_MILLIS = 15_000;
 
+    private final BooleanSupplier machineBusy;
     private Object seen;
     private long begunAt;
     private long changedAt;
     private boolean over;
+
+    /** On a busy machine, a pause between two operations does not show that the start has ended. */
+    StartupDelay(BooleanSupplier machineBusy) {
+        this.machineBusy = machineBusy;
+    }
 
     /** Once true, always true. {@code progress} is a value that changes whenever an operation begins or ends. */
     boolean isOver(Object progress, boolean operationsPending, long nowMillis) {
@@ -22,7 +31,8 @@ final class StartupDelay {
             seen = progress;
             changedAt = nowMillis;
         }
-        over = nowMillis - changedAt >= QUIET_MILLIS || nowMillis - begunAt >= LIMIT_MILLIS;
+        long quietMillis = machineBusy.getAsBoolean() ? BUSY_QUIET_MILLIS : QUIET_MILLIS;
+        over = nowMillis - changedAt >= quietMillis || nowMillis - begunAt >= LIMIT_MILLIS;
         return over;
     }
 }

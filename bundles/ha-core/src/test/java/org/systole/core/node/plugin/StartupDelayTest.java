@@ -5,7 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class StartupDelayTest {
-    private final StartupDelay delay = new StartupDelay();
+    private boolean busy;
+    private final StartupDelay delay = new StartupDelay(() -> busy);
+
+    @Test
+    void needsALongerPauseOnABusyMachine() {
+        busy = true;
+        assertThat(delay.isOver("a", false, 0)).isFalse();
+        assertThat(delay.isOver("a", false, StartupDelay.QUIET_MILLIS)).isFalse();
+        assertThat(delay.isOver("a", false, StartupDelay.BUSY_QUIET_MILLIS)).isTrue();
+    }
 
     @Test
     void endsForGoodWhenNothingChanges() {

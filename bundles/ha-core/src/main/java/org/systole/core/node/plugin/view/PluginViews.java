@@ -34,17 +34,19 @@ public final class PluginViews {
         List<NodeRecord> online = state.nodes().values().stream()
                 .filter(node -> node.online() && present.contains(node.node()))
                 .toList();
+        // Compared instead of the nodes' attributes, which change with every failure.
+        List<String> missing = users.missingOn(online);
         List<Object> current = new ArrayList<>(
-                List.of(users, state.plugins(), state.level(), state.nodes().keySet()));
-        online.forEach(node -> current.add(List.of(node.node(), node.incarnation(), node.agents(), node.attributes())));
+                List.of(users, state.plugins(), state.level(), state.nodes().keySet(), missing));
+        online.forEach(node -> current.add(List.of(node.node(), node.incarnation())));
         if (!current.equals(inputs)) {
             inputs = current;
-            view = build(state, online);
+            view = build(state, online, missing);
         }
         return view;
     }
 
-    private PluginView build(ClusterState state, List<NodeRecord> online) {
+    private PluginView build(ClusterState state, List<NodeRecord> online, List<String> missing) {
         ClusterPlugins plugins = state.plugins();
         List<NodeId> reporting = online.stream()
                 .filter(node -> plugins.inventories().containsKey(node.node())
@@ -74,7 +76,7 @@ public final class PluginViews {
                     copies(files, reporting),
                     users.of(files.values().stream().flatMap(List::stream).toList())));
         });
-        problems.addAll(users.missingOn(online));
+        problems.addAll(missing);
         List<String> nodes = state.nodes().keySet().stream().map(NodeId::value).toList();
         return new PluginView(state.level() >= LogLevel.PLUGINS, nodes, all, rollouts(plugins), problems);
     }

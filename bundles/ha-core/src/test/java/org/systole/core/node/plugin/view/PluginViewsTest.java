@@ -105,6 +105,18 @@ class PluginViewsTest {
     }
 
     @Test
+    void theViewIsReusedAfterAFailureButNotAfterAnAgentIsRemoved() throws Exception {
+        cluster("<resources>" + WEB + "</resources>");
+        PluginView before = views.of(state, present);
+
+        apply(new Entry.SetAttribute(NODES.get(0), "fail-count-web#monitor_1000", Optional.of("1"), 100));
+        assertThat(views.of(state, present)).isSameAs(before);
+
+        offer("n2", "ocf:x:Z");
+        assertThat(problems()).hasSize(1);
+    }
+
+    @Test
     void shippedPlugInsAreComparedByVersionOnly() throws Exception {
         cluster("");
         publish("n1", file("1", "a", "shipped"));
