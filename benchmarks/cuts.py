@@ -101,14 +101,25 @@ def measure_pair(cluster: type) -> dict[str, float]:
     return found
 
 
+def measure_round(cluster: type) -> dict[str, float]:
+    """An earlier release can hang at a cold start, which must not cost the rounds so far."""
+    scenario = measure_pair if len(NODES) == 2 else measure
+    try:
+        return scenario(cluster)
+    except SystemExit as failure:
+        if cluster is not Baseline:
+            raise
+        print(f"{failure}; repeating its round once", flush=True)
+        return scenario(cluster)
+
+
 switch()
 run("ip", "address", "add", "10.98.0.100/24", "dev", "switch")
 agents = Path(shutil.copytree(AGENTS, os.environ["disk"] + "/agents", symlinks=True))
 (agents / "bench").mkdir()
 shutil.copy("benchmarks/listener", agents / "bench")
 run("mount", "--bind", agents, AGENTS)
-scenario = measure_pair if len(NODES) == 2 else measure
 clusters = [Systole, Baseline] if Baseline.home else CHOSEN
-rounds = [{cluster: scenario(cluster) for cluster in clusters} for _ in range(int((sys.argv + ["5"])[1]))]
+rounds = [{cluster: measure_round(cluster) for cluster in clusters} for _ in range(int((sys.argv + ["5"])[1]))]
 print("medians of %d" % len(rounds))
 compared({c: {what: statistics.median(r[c][what] for r in rounds) for what in rounds[0][c]} for c in clusters})
