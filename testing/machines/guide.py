@@ -1,10 +1,9 @@
 """Runs the commands of a guide in docs/: each code block that begins with "# on NODE" or "# on every node"."""
 
 import re
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from machine import Machine
+from machine import Machine, run_on_all
 
 DOCS = Path(__file__).parents[2] / "docs"
 BLOCK = re.compile(r"^```\n# on ([\w ]+)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
@@ -26,5 +25,4 @@ def follow(page: str, places: dict[str, list[Machine]]) -> None:
     for place, script in blocks:
         for example, actual in SUBSTITUTIONS.items():
             script = script.replace(example, actual)
-        with ThreadPoolExecutor() as pool:
-            list(pool.map(Machine.run, places[place], [script] * len(places[place])))
+        run_on_all(places[place], script)

@@ -4,6 +4,7 @@ import os
 import subprocess
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 IMAGE = Path(os.environ["IMAGE"])
@@ -14,7 +15,7 @@ KERNEL_ARGUMENTS = (
 )
 SSH_OPTIONS = (
     "IdentitiesOnly=yes BatchMode=yes StrictHostKeyChecking=no UserKnownHostsFile=/dev/null ConnectTimeout=30"
-    " ServerAliveInterval=5 ServerAliveCountMax=6"
+    " ServerAliveInterval=5 ServerAliveCountMax=12 ControlMaster=auto ControlPersist=yes"
 )
 
 
@@ -33,14 +34,16 @@ def wait_until(description: str, condition: Callable[[], object], seconds: int =
 
 
 class Machine:
-    def __init__(self, number: int, directory: Path, shared_disks: list[Path]) -> None:
+    def __init__(self, number: int, image: Path, shared_disks: list[Path]) -> None:
+        """The machine's files are created beside the image, which it only reads."""
         self.number = number
         self.name = f"node{number}"
-        self.directory = directory
+        self.directory = directory = image.parent
         self.shared_disks = shared_disks
         self.process: subprocess.Popen[bytes] | None = None
+        self.boots = 0
         self.disk = directory / f"{self.name}.qcow2"
-        host("qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", IMAGE / "root.img", self.disk)
+        host("qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", image, self.disk)
         self.own_disk = directory / f"{self.name}-own.img"
         host("truncate", "--size=64M", self.own_disk)
         for network in NETWORKS:
@@ -64,6 +67,7 @@ class Machine:
             address = f"52:54:00:00:0{network}:1{self.number}"
             command += ["-netdev", f"tap,id=net{network},ifname=tap{network}-{self.number},script=no,downscript=no"]
             command += ["-device", f"virtio-net-pci,netdev=net{network},mac={address},romfile="]
+        self.boots += 1
         self.process = subprocess.Popen(command, cwd=self.directory, stdin=subprocess.DEVNULL)
 
     def power_off(self) -> None:
@@ -86,15 +90,19 @@ class Machine:
     def attempt(self, script: str, text: str = "") -> subprocess.CompletedProcess[str]:
         command = ["ssh", "-F", "/dev/null", "-q", "-i", str(IMAGE / "id")]
         command += [f"-o{option}" for option in SSH_OPTIONS.split()]
+        # One connection for each boot: under emulation, a key exchange costs more than most commands.
+        command += [f"-oControlPath={self.name}-{self.boots}.ssh"]
         command += [f"root@10.0.6.1{self.number}", f"set -e; PATH=/opt/systole/bin:$PATH; {script}"]
-        return subprocess.run(command, input=text, capture_output=True, errors="replace", timeout=600)
+        return subprocess.run(
+            command, cwd=self.directory, input=text, capture_output=True, errors="replace", timeout=600
+        )
 
     def run(self, script: str, text: str = "") -> str:
         ended = self.attempt(script, text)
         assert ended.returncode == 0, f"{self.name}: {script}: exit {ended.returncode}\n{ended.stdout}{ended.stderr}"
         return ended.stdout.strip()
 
-    def wait_for(self, script: str, expected: str) -> None:
+    def wait_for(self, script: str, expected: str, seconds: int = 600) -> None:
         outputs = [""]
 
         def is_printed() -> bool:
@@ -102,16 +110,22 @@ class Machine:
             return expected in outputs[0]
 
         try:
-            wait_until(f"{self.name}: '{script}' prints '{expected}'", is_printed)
+            wait_until(f"{self.name}: '{script}' prints '{expected}'", is_printed, seconds)
         except AssertionError as failure:
             failure.add_note(outputs[0])
             raise
 
     def close(self) -> None:
         if self.is_on():
-            logs = self.attempt("journalctl --merge; systole status")
+            logs = self.attempt("journalctl --merge; timeout 30 systole status")
             (self.directory / f"{self.name}-journal.log").write_text(logs.stdout)
         self.power_off()
         self.disk.unlink()
         for network in NETWORKS:
             host("ip", "link", "delete", f"tap{network}-{self.number}")
+
+
+def run_on_all(machines: list[Machine], script: str) -> None:
+    """Runs the script on the machines concurrently."""
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(Machine.run, machines, [script] * len(machines)))

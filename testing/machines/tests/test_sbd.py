@@ -40,7 +40,7 @@ class SbdTest(unittest.TestCase):
         self.fail_over(lambda: self.victim.run("systemctl kill --kill-who=main --signal=STOP systole"))
 
     def test_3_the_watchdog_resets_a_kernel_that_panicked(self):
-        self.fail_over(lambda: self.victim.attempt("echo c >/proc/sysrq-trigger"))
+        self.fail_over(lambda: self.victim.run("setsid -f sh -c 'sleep 2; echo c >/proc/sysrq-trigger' >&- 2>&-"))
 
     def test_4_a_power_cut_leaves_a_consistent_file_system(self):
         self.fail_over(self.victim.power_off)
