@@ -11,7 +11,7 @@ import org.systole.core.controller.PolicyBrain;
 
 /** Clusters so large that they have lookouts; {@code -Dsimulation.large=N} plays so many. */
 class HearingTest {
-    private static final long SEEDS = Long.getLong("simulation.large", 8);
+    private static final long SEEDS = Long.getLong("simulation.large", 10);
 
     private static Simulation.Outcome ofNine(long seed) {
         Options few = Options.of(seed);
