@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -151,6 +152,17 @@ final class DeviceCalls implements AutoCloseable {
         }
     }
 
+    /** For decisions in which unknown traits must not count as none. */
+    Set<FencingDriver.Trait> traits(Device device) throws DriverUnavailableException {
+        try (Lease<FencingDriver> held = drivers.lease(device.type(), METADATA)
+                .orElseThrow(
+                        () -> new DriverUnavailableException(noDriver(device).reason()))) {
+            return held.service().metadata().traits();
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+            throw new DriverUnavailableException(reportBug(e));
+        }
+    }
+
     private Outcome drive(Call call, BooleanSupplier wanted) {
         Device device = call.device();
         Optional<Lease<FencingDriver>> lease = drivers.lease(device.type(), call.timeout());
@@ -197,7 +209,7 @@ final class DeviceCalls implements AutoCloseable {
         }
     }
 
-    private static Outcome noDriver(Device device) {
+    private static Outcome.Failed noDriver(Device device) {
         return new Outcome.Failed("no driver for " + device + " is deployed on this node", List.of());
     }
 

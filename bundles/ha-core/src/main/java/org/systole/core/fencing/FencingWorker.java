@@ -197,22 +197,25 @@ public final class FencingWorker implements AutoCloseable {
     /** The order may have been decided before any node had published the traits of these drivers. */
     private Optional<String> conflictWithTraits(Job job) {
         Fencing attempt = job.attempt();
-        if (attempt.order().effect() == FencingEffect.POWER_CUT
-                && job.devices().stream().allMatch(device -> device.leavesPowerOn(traits(device)))) {
+        boolean cutsPower = false;
+        boolean unfencesOnTarget = false;
+        try {
+            for (Device device : job.devices()) {
+                Set<FencingDriver.Trait> traits = calls.traits(device);
+                cutsPower |= !device.leavesPowerOn(traits);
+                unfencesOnTarget |= traits.contains(FencingDriver.Trait.ON_TARGET);
+            }
+        } catch (DriverUnavailableException e) {
+            return Optional.of(e.getMessage());
+        }
+        if (attempt.order().effect() == FencingEffect.POWER_CUT && !cutsPower) {
             return Optional.of("this attempt must cut the power, which " + job.devices() + " cannot do");
         }
         // fence_scsi would give this node the target's key, and fencing this node would then leave its access intact.
-        if (!attempt.cuts()
-                && !attempt.executor().equals(attempt.target())
-                && job.devices().stream().anyMatch(device -> traits(device).contains(FencingDriver.Trait.ON_TARGET))) {
+        if (!attempt.cuts() && !attempt.executor().equals(attempt.target()) && unfencesOnTarget) {
             return Optional.of("with " + job.devices() + ", " + attempt.target() + " must unfence itself");
         }
         return Optional.empty();
-    }
-
-    /** None if the driver is missing or fails, because its command then fails with a more specific reason. */
-    private Set<FencingDriver.Trait> traits(Device device) {
-        return metadata(device.type()).map(FencingDriver.Metadata::traits).orElse(Set.of());
     }
 
     /** This node may resolve the device differently than the coordinator did, or from a newer configuration. */

@@ -67,10 +67,15 @@ class FencingWorkerTest {
         private volatile String refuses = "";
         private volatile boolean monitorsHang;
         private volatile boolean silent;
+        private volatile boolean metadataFailsOnce;
         private volatile Set<Trait> traits = Set.of();
 
         @Override
         public Metadata metadata() {
+            if (metadataFailsOnce) {
+                metadataFailsOnce = false;
+                throw new IllegalStateException("not ready");
+            }
             return new Metadata("test", List.of(Parameter.optional("name", "", "of the device")), traits);
         }
 
@@ -178,6 +183,19 @@ class FencingWorkerTest {
                 .asString()
                 .startsWith("FAILED: not started")
                 .contains("NullPointerException");
+    }
+
+    @Test
+    void anOrderIsRefusedIfTheMetadataFailsOnlyWhileTheTraitsAreChecked() {
+        strip.traits = Set.of(FencingDriver.Trait.UNFENCES, FencingDriver.Trait.ON_TARGET);
+
+        strip.metadataFailsOnce = true;
+        assertThat(fence("node2", "on", PDU).join()).startsWith("FAILED: not started");
+        strip.metadataFailsOnce = true;
+        effect = FencingEffect.POWER_CUT;
+        assertThat(fence("node2", "off", PDU).join()).startsWith("FAILED: not started");
+
+        assertThat(strip.asked).isEmpty();
     }
 
     @Test

@@ -31,6 +31,9 @@ final class FenceAgentDriver implements FencingDriver {
 
     private static final List<String> PLUG_NAMES = List.of("plug", "port");
 
+    /** These register the target's key for the node that runs them, whether or not their metadata can be read. */
+    private static final Set<String> RESERVATION_AGENTS = Set.of("fence_scsi", "fence_mpath");
+
     private final String type;
     private final Program program;
     private final CommandRunner runner;
@@ -42,7 +45,8 @@ final class FenceAgentDriver implements FencingDriver {
         this.program = program;
         this.runner = runner;
         this.ticker = ticker;
-        this.description = new SelfDescription(type, program, command().input("action=metadata\n"), Set.of(), runner);
+        Set<Trait> traits = RESERVATION_AGENTS.contains(type) ? Set.of(Trait.UNFENCES, Trait.ON_TARGET) : Set.of();
+        this.description = new SelfDescription(type, program, command().input("action=metadata\n"), traits, runner);
     }
 
     private Command command() {
@@ -51,14 +55,19 @@ final class FenceAgentDriver implements FencingDriver {
 
     @Override
     public Metadata metadata() {
-        Metadata said = description.metadata();
-        // An agent whose metadata cannot be read is not known to cut power either.
-        if (description.declares("reboot")) {
-            return said;
+        synchronized (description) { // the three results must belong to one run of the agent
+            Metadata said = description.metadata();
+            // An agent whose metadata cannot be read is not known to cut power either.
+            if (description.declares("reboot")) {
+                return said;
+            }
+            Set<Trait> traits = EnumSet.of(Trait.OFF_ONLY);
+            traits.addAll(said.traits());
+            if (description.timedOut()) {
+                traits.add(Trait.ON_TARGET); // it may be a reservation agent under another name
+            }
+            return new Metadata(said.shortDescription(), said.parameters(), traits);
         }
-        Set<Trait> traits = EnumSet.of(Trait.OFF_ONLY);
-        traits.addAll(said.traits());
-        return new Metadata(said.shortDescription(), said.parameters(), traits);
     }
 
     /** For each plug at most two commands and four readings, and the time in which the state is awaited. */

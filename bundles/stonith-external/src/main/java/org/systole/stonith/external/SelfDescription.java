@@ -46,6 +46,11 @@ final class SelfDescription {
         return known.said().can(action);
     }
 
+    /** Whether the last request for the metadata timed out. */
+    synchronized boolean timedOut() {
+        return timedOut;
+    }
+
     synchronized Metadata metadata() {
         Known now = ask();
         String description =
@@ -53,9 +58,6 @@ final class SelfDescription {
         Set<Trait> all = EnumSet.noneOf(Trait.class);
         all.addAll(traits);
         all.addAll(now.said().traits());
-        if (timedOut && type.startsWith("fence_")) {
-            all.add(Trait.ON_TARGET); // it may be a slow fence_scsi, which no other node must run for an unfencing
-        }
         return new Metadata(
                 description + ", using " + program
                         + (now.reason().isEmpty() ? "" : ", which provides no metadata: " + now.reason()),
