@@ -15,6 +15,21 @@ import org.systole.itests.page.Page;
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class QuickstartPageIT {
     @Test
+    void anOutletThatDoesNotExistDegradesTheStatusUntilItIsCorrected() throws IOException {
+        String setOutlets = "crm_resource -r power -p pcmk_host_map -v ";
+        try (QuickstartCluster cluster = new QuickstartCluster("wrong-outlet")) {
+            cluster.start();
+            cluster.type(3);
+
+            cluster.run("node1", setOutlets + "'node1:1;node2:42'; ! systole fencing drill");
+            assertThat(cluster.run("node1", "! systole status")).contains("node2 failed their device check");
+
+            cluster.run("node1", setOutlets + "'node1:1;node2:2'; systole fencing drill");
+            cluster.awaitHealthy();
+        }
+    }
+
+    @Test
     void tenCommandsMakeAWebServerThatSurvivesAPowerCut() throws IOException {
         assertThat(QuickstartCluster.BLOCKS).hasSize(6);
         assertThat(QuickstartCluster.BLOCKS.stream()

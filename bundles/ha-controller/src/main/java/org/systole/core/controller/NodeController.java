@@ -31,6 +31,7 @@ public final class NodeController {
     private final TwoNodeQuorum twoNodes;
     private final MissingMemberTimer missingMembers;
     private final SettingProblems settingProblems = new SettingProblems();
+    private final DeviceCheckProblems deviceCheckProblems = new DeviceCheckProblems();
     private boolean leaving;
 
     public NodeController(ControllerSettings settings, Brain brain, Incarnation incarnation) {
@@ -205,6 +206,13 @@ public final class NodeController {
         all.addAll(participant.problems());
         all.addAll(known.clock.problems());
         all.addAll(settingProblems.of(known.state));
+        return all;
+    }
+
+    /** The {@link #problems}, and those that would keep the cluster from recovering from the next failure. */
+    public List<String> statusProblems() {
+        List<String> all = problems();
+        all.addAll(deviceCheckProblems.of(known.state));
         return all;
     }
 

@@ -63,7 +63,7 @@ public record NodeSnapshot(
                 controller.leadership(),
                 controller.quorate(),
                 controller.plan(),
-                controller.problems(),
+                controller.statusProblems(),
                 controller.time(),
                 controller.votes(),
                 controller.displayedState(),
