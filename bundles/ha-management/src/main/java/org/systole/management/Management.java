@@ -82,9 +82,7 @@ public final class Management {
                 new Node(console, accounts, instruments),
                 process.base(),
                 ManagementFactory::getPlatformMBeanServer,
-                new Calm(console, LOOK_EVERY, Patience.of(LONGEST_WAIT), () -> !instruments
-                        .underWay()
-                        .isEmpty()),
+                new Calm(instruments::isStarting, LOOK_EVERY, Patience.of(LONGEST_WAIT)),
                 new Offer() {
                     @Override
                     public <T> AutoCloseable of(Class<T> type, T service) {

@@ -44,7 +44,7 @@ class JConsoleTest {
         }
         Files.writeString(base.resolve("management.conf"), "jolokia.port=0\njmx.port=" + port + "\n");
         FakeConsole console = new FakeConsole();
-        Calm calm = new Calm(console, Duration.ofMillis(1), Patience.of(10), () -> false);
+        Calm calm = new Calm(() -> false, Duration.ofMillis(1), Patience.of(10));
         management = new Management(
                 new Management.Node(console, new FakeAccounts(), new FakeInstruments()),
                 base,

@@ -50,7 +50,7 @@ class JolokiaTest {
                 new Management.Node(console, new FakeAccounts().with("vic", Role.VIEWER, "pw"), new FakeInstruments()),
                 base,
                 ManagementFactory::getPlatformMBeanServer,
-                new Calm(console, Duration.ofMillis(1), Patience.of(10), () -> false));
+                new Calm(() -> false, Duration.ofMillis(1), Patience.of(10)));
         management.awaitOpen();
     }
 

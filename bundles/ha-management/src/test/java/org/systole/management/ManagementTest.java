@@ -98,7 +98,7 @@ class ManagementTest {
     }
 
     private Calm calm() {
-        return new Calm(console, Duration.ofMillis(1), Patience.of(10), () -> false);
+        return new Calm(() -> false, Duration.ofMillis(1), Patience.of(10));
     }
 
     @AfterEach
@@ -426,7 +426,7 @@ class ManagementTest {
                 new Management.Node(console, accounts, new FakeInstruments()),
                 other,
                 MBeanServerFactory::newMBeanServer,
-                new Calm(console, Duration.ofMinutes(10), Patience.of(6), () -> false));
+                new Calm(() -> false, Duration.ofMinutes(10), Patience.of(6)));
         third.end();
         third.awaitOpen();
 

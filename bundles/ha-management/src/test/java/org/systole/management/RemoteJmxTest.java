@@ -94,7 +94,7 @@ class RemoteJmxTest {
                 new Management.Node(console, new FakeAccounts(), new FakeInstruments()),
                 base,
                 ManagementFactory::getPlatformMBeanServer,
-                new Calm(console, Duration.ofMillis(1), Patience.of(10), () -> false));
+                new Calm(() -> false, Duration.ofMillis(1), Patience.of(10)));
         open.add(management::end);
         management.awaitOpen();
         password = Files.readString(base.resolve("var/admin.password")).strip();

@@ -73,9 +73,11 @@ public final class Metrics {
         try {
             for (int looks = 1; ; looks++) {
                 rest(endpoint == null ? FIRST_LOOKS : LOOK_EVERY);
-                boolean calm = !watch.look();
-                boolean early = looks < LONGEST_WAIT;
-                if (endpoint == null && (told ? early || looks - tried >= TRY_EVERY : calm || patience.isOver(looks))) {
+                if (tried == 0 && cluster.isStarting() && !patience.isOver(looks)) {
+                    continue;
+                }
+                watch.look();
+                if (endpoint == null && (tried == 0 || looks < LONGEST_WAIT || looks - tried >= TRY_EVERY)) {
                     told = !open(told);
                     tried = looks;
                 }

@@ -50,31 +50,24 @@ final class Watch {
         this.counts = new Counts(clock.instant().getEpochSecond());
     }
 
-    /**
-     * Looks once.
-     *
-     * @return whether there is something new
-     */
-    boolean look() {
+    /** Looks once. */
+    void look() {
         long begun = System.nanoTime();
         if (begun - restsUntil < 0) {
             looked = begun;
-            return true;
+            return;
         }
         try {
             Snapshot now = cluster.snapshot();
-            boolean news = newest.filter(n -> n.snapshot() == now).isEmpty();
-            if (news) {
+            if (newest.filter(n -> n.snapshot() == now).isEmpty()) {
                 take(now, begun);
             }
             failing = false;
             looked = System.nanoTime();
             restsUntil = looked + (looked - begun) * REST;
-            return news;
         } catch (IllegalStateException e) {
             // The node did not start and says so itself.
             log.debug("The cluster state is unavailable: {}", e.getMessage());
-            return false;
         } catch (RuntimeException e) {
             // One bad look must not end all others; what was known goes on being told.
             if (!failing) {
@@ -83,7 +76,6 @@ final class Watch {
                         e);
             }
             failing = true;
-            return false;
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
@@ -31,9 +32,26 @@ final class FakeCluster implements ClusterAccess {
     private long term = 7;
     private volatile Optional<Snapshot> shown = Optional.empty();
     private volatile Measures measures = Measures.NONE;
+    private final AtomicInteger startingChecks = new AtomicInteger();
+    private volatile boolean starting;
 
     FakeCluster() {
         List.of("node1", "node2", "node3").forEach(n -> nodes.put(n, "online"));
+    }
+
+    FakeCluster starting(boolean value) {
+        starting = value;
+        return this;
+    }
+
+    @Override
+    public boolean isStarting() {
+        startingChecks.incrementAndGet();
+        return starting;
+    }
+
+    int startingChecks() {
+        return startingChecks.get();
     }
 
     /** Has so many nodes. */

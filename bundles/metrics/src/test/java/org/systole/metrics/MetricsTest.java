@@ -1,6 +1,7 @@
 package org.systole.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -58,6 +59,23 @@ class MetricsTest {
     private void awaitSeries(String series, double value) {
         await().atMost(SOON).ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> assertThat(scrape())
                 .containsEntry(series, value));
+    }
+
+    @Test
+    void opensThePortWhenTheNodeHasStarted() throws IOException {
+        metrics.end();
+        FakeCluster starting = new FakeCluster().group("web", "node1").starting(true);
+        Path file = Files.writeString(directory.resolve("management.conf"), "metrics.port=" + port);
+        Metrics waiting = new Metrics(starting, MetricsSettings.of(file));
+        try {
+            await().atMost(SOON).until(() -> starting.startingChecks() >= 3);
+            assertThatThrownBy(this::scrape).isInstanceOf(IOException.class);
+
+            starting.starting(false);
+            awaitSeries("ha_cluster_corosync_quorate", 1);
+        } finally {
+            waiting.end();
+        }
     }
 
     @Test

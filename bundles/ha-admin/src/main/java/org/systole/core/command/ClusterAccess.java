@@ -129,6 +129,14 @@ public interface ClusterAccess {
         return Optional.empty();
     }
 
+    /**
+     * Whether the node that answers has not yet had quorum and a pause in the cluster's operations. Work that is not
+     * urgent polls this, with a time limit of its own. Unlike {@link #snapshot}, it does not render the CIB.
+     */
+    default boolean isStarting() {
+        return false;
+    }
+
     /** What the node that answers measures; never blocks. */
     default Measures measures() {
         return Measures.NONE;

@@ -28,6 +28,11 @@ public interface Instruments {
     /** The versions of the configuration that this node remembers, newest first. */
     List<Version> versions(int most);
 
+    /** Whether this node has not yet had quorum and a pause in the cluster's operations. Cheap enough to poll. */
+    default boolean isStarting() {
+        return false;
+    }
+
     /** The plug-ins of all nodes. */
     default PluginView plugins() {
         return PluginView.NONE;

@@ -41,6 +41,8 @@ import org.systole.core.executor.OperationLedger;
 import org.systole.core.node.bootstrap.RunningPacemaker;
 import org.systole.core.node.bootstrap.Seeds;
 import org.systole.core.node.bootstrap.TakenPort;
+import org.systole.core.node.plugin.StartupDelay;
+import org.systole.core.node.sync.ClockRounds;
 import org.systole.core.node.sync.NodeNames;
 import org.systole.core.registry.FencingDrivers;
 import org.systole.core.registry.Notifiers;
@@ -74,6 +76,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     private final NodeProcess process;
     private final NodePlugins bundles;
     private final Optional<RunningNode> node;
+    private final StartupDelay startup = StartupDelay.untilFirstPause();
     private Optional<ProcessReporter> reporter = Optional.empty();
 
     @Activate
@@ -223,6 +226,16 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     @Override
     public Optional<PluginJars> pluginJars() {
         return node.flatMap(RunningNode::pluginJars);
+    }
+
+    @Override
+    public boolean isStarting() {
+        return node.map(RunningNode::now)
+                .filter(now -> startup.isOver(
+                        now.state().nodes(),
+                        !now.quorate() || now.hasPendingOperations(),
+                        ClockRounds.monotonicMillis()))
+                .isEmpty();
     }
 
     @Override

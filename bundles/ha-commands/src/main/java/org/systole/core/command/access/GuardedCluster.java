@@ -229,6 +229,11 @@ public final class GuardedCluster implements ClusterAccess {
     }
 
     @Override
+    public boolean isStarting() {
+        return cluster.isStarting();
+    }
+
+    @Override
     public Measures measures() {
         whole();
         return cluster.measures();

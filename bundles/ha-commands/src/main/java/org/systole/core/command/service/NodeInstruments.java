@@ -47,6 +47,11 @@ public final class NodeInstruments implements Instruments {
     }
 
     @Override
+    public boolean isStarting() {
+        return cluster.isStarting();
+    }
+
+    @Override
     public List<Activity> underWay() {
         return cluster.snapshot()
                 .cib()

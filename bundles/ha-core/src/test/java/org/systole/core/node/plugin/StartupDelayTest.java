@@ -33,6 +33,17 @@ class StartupDelayTest {
     }
 
     @Test
+    void withoutALimitEndsOnlyAfterAPause() {
+        StartupDelay unlimited = StartupDelay.untilFirstPause();
+        long late = 10 * StartupDelay.LIMIT_MILLIS;
+
+        assertThat(unlimited.isOver("a", true, 0)).isFalse();
+        assertThat(unlimited.isOver("a", true, late)).isFalse();
+        assertThat(unlimited.isOver("a", false, late + StartupDelay.QUIET_MILLIS))
+                .isTrue();
+    }
+
+    @Test
     void endsAtTheLimitInABusyCluster() {
         assertThat(delay.isOver("a", false, 0)).isFalse();
         assertThat(delay.isOver("b", false, StartupDelay.LIMIT_MILLIS - 1)).isFalse();
