@@ -31,11 +31,6 @@ record Station(String host, int port, boolean confirmed, String community, Optio
     private static final int LAST_PORT = 65535;
     private static final int SHORTEST_SECRET = 8;
 
-    private static final Map<String, OID> AUTH = Map.of(
-            "md5", AuthMD5.ID, "sha", AuthSHA.ID, "sha256", AuthHMAC192SHA256.ID, "sha512", AuthHMAC384SHA512.ID);
-    private static final Map<String, OID> PRIV =
-            Map.of("des", PrivDES.ID, "aes", PrivAES128.ID, "aes256", PrivAES256.ID);
-
     static final List<Parameter> PARAMETERS = List.of(
             Parameter.optional("snmp_version", "2c", "2c or 3"),
             new Parameter("community", false, true, "", "community for SNMP 2c; public by default"),
@@ -57,6 +52,12 @@ record Station(String host, int port, boolean confirmed, String community, Optio
      * @param priv the empty text for messages that are signed only
      */
     record User(String name, OID authProtocol, String auth, OID privProtocol, String priv) {
+        // Not in Station: every node reads its parameters at start-up, which would load all these protocols.
+        private static final Map<String, OID> AUTH = Map.of(
+                "md5", AuthMD5.ID, "sha", AuthSHA.ID, "sha256", AuthHMAC192SHA256.ID, "sha512", AuthHMAC384SHA512.ID);
+        private static final Map<String, OID> PRIV =
+                Map.of("des", PrivDES.ID, "aes", PrivAES128.ID, "aes256", PrivAES256.ID);
+
         boolean sealed() {
             return !priv.isEmpty();
         }
@@ -100,9 +101,9 @@ record Station(String host, int port, boolean confirmed, String community, Optio
         String priv = secret(request, "priv_password");
         return new User(
                 name,
-                word(request, "auth_protocol", "sha", AUTH),
+                word(request, "auth_protocol", "sha", User.AUTH),
                 longEnough("auth_password", secret(request, "auth_password")),
-                word(request, "priv_protocol", "aes", PRIV),
+                word(request, "priv_protocol", "aes", User.PRIV),
                 priv.isEmpty() ? "" : longEnough("priv_password", priv));
     }
 
