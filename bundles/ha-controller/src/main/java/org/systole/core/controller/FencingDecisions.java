@@ -42,6 +42,7 @@ final class FencingDecisions {
     private final Watchdogs watchdogs;
     private final UnfencingDevices unfencing;
     private final LateUnfencingGuard lateUnfencing;
+    private final AbandonedFencings abandoned;
     private final FencingDeviceCache cache = new FencingDeviceCache();
     private final SortedSet<NodeId> underWay = new TreeSet<>();
     private final SortedMap<NodeId, Long> notBefore = new TreeMap<>();
@@ -55,6 +56,7 @@ final class FencingDecisions {
         this.watchdogs = new Watchdogs(known);
         this.unfencing = new UnfencingDevices(known);
         this.lateUnfencing = new LateUnfencingGuard(known, unfencing);
+        this.abandoned = new AbandonedFencings(known);
     }
 
     void forget() {
@@ -62,6 +64,7 @@ final class FencingDecisions {
         notBefore.clear();
         tried.clear();
         held.clear();
+        abandoned.forget();
     }
 
     List<String> problems() {
@@ -70,6 +73,7 @@ final class FencingDecisions {
 
     /** @param cuts nodes whose power is to be cut now */
     void decide(SortedMap<NodeId, Walk.Fence> cuts) {
+        abandoned.decide();
         SortedMap<NodeId, Walk.Fence> due = new TreeMap<>(cuts);
         known.state.fencing().demands().values().stream()
                 .filter(d -> !d.cuts())

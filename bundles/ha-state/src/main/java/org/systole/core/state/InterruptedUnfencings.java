@@ -35,7 +35,7 @@ public final class InterruptedUnfencings {
     }
 
     /** What the history says of an attempt whose executor was lost. */
-    static String executorGone(NodeId executor) {
+    public static String executorGone(NodeId executor) {
         return "its executor " + executor + " is gone";
     }
 }
