@@ -219,6 +219,10 @@ final class DeviceCalls implements AutoCloseable {
      */
     private static Outcome withRetries(FencingDriver driver, Request request, int tries, BooleanSupplier wanted)
             throws InterruptedException {
+        // The driver's metadata may have taken any time, and a late "on" could undo a later fencing.
+        if (!wanted.getAsBoolean()) {
+            return new Outcome.Failed("not started: no longer needed, or this node has lost quorum", List.of());
+        }
         Deadline deadline = Deadline.in(request.timeout(), Ticker.system());
         Duration least = request.timeout().dividedBy(3).plus(RETRY_PAUSE);
         Outcome outcome = driver.fence(request);
