@@ -75,6 +75,12 @@ public final class ClusterOptions {
         return Text.span(value(name), Duration.ZERO);
     }
 
+    /** How long the coordinator waits for a member that is late. */
+    public Duration clusterDelay() {
+        Duration delay = duration("cluster-delay");
+        return delay.compareTo(SettingsTable.MIN_CLUSTER_DELAY) < 0 ? SettingsTable.MIN_CLUSTER_DELAY : delay;
+    }
+
     /** The timeout of fence devices that have none of their own; 0 means the default. */
     public Duration fencingTimeout() {
         Duration timeout = duration("fencing-timeout");

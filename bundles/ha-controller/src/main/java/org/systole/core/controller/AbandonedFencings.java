@@ -1,57 +1,127 @@
 package org.systole.core.controller;
 
+import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.core.fencing.config.FencingDelay;
+import org.systole.core.fencing.config.FencingDeviceCache;
+import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.IntentId;
 import org.systole.core.state.InterruptedUnfencings;
 
 /**
- * Ends the fencing attempts of an executor that will report no result. Declaring a member lost ends its attempts, but
- * an executor that is already unclean is not declared lost again. Its attempt would keep the target from being fenced,
- * and would occupy the device that has to fence the executor itself.
+ * Ends the fencing attempts whose executor reports no result. Such an attempt would keep the target from being fenced,
+ * and would occupy its devices. The outcome is unknown, which releases no resource: the target is fenced again.
+ *
+ * <p>A late executor is not declared lost. The cause may be a driver that hangs on every node.
  */
 final class AbandonedFencings {
-    private final Knowledge known;
-    private final SortedSet<NodeId> submitted = new TreeSet<>();
+    private static final int MAX_DOUBLINGS = 4;
 
-    AbandonedFencings(Knowledge known) {
+    private final Knowledge known;
+    private final FencingDeviceCache devices;
+    private final SortedSet<NodeId> submitted = new TreeSet<>();
+    private final SortedMap<NodeId, Deadline> deadlines = new TreeMap<>();
+
+    /**
+     * The times of a target's latest attempt, on this coordinator's monotonic clock.
+     *
+     * @param doublings grows with each missed deadline, because only the driver knows how long it needs in all
+     */
+    private record Deadline(IntentId attempt, long lateAtMillis, long overdueAtMillis, int doublings, boolean missed) {
+        Deadline asMissed() {
+            return new Deadline(attempt, lateAtMillis, overdueAtMillis, doublings, true);
+        }
+
+        int nextDoublings() {
+            return missed ? Math.min(doublings + 1, MAX_DOUBLINGS) : doublings;
+        }
+    }
+
+    AbandonedFencings(Knowledge known, FencingDeviceCache devices) {
         this.known = known;
+        this.devices = devices;
     }
 
     void forget() {
         submitted.clear();
+        deadlines.clear();
     }
 
-    /** The outcome is unknown, which releases no resource: the target is fenced again. */
     void decide() {
+        deadlines.keySet().removeIf(this::isFinished);
         for (Fencing attempt : known.state.fencings().values()) {
-            if (isAbandoned(attempt) && submitted.add(attempt.target())) {
-                Entry result = new Entry.FenceResult(
-                        attempt.target(),
-                        attempt.id(),
-                        attempt.executor(),
-                        Fencing.Outcome.UNKNOWN,
-                        InterruptedUnfencings.executorGone(attempt.executor()),
-                        known.at());
-                known.submit(result, submission -> submitted.remove(attempt.target()));
+            Deadline deadline = deadlines.get(attempt.target());
+            if (deadline == null || !deadline.attempt().equals(attempt.id())) {
+                deadline = newDeadline(attempt, deadline == null ? 0 : deadline.nextDoublings());
+                deadlines.put(attempt.target(), deadline);
+            }
+            if (hasLeftWhileUnclean(attempt)) {
+                end(attempt, InterruptedUnfencings.executorGone(attempt.executor()));
+            } else if (known.nowMillis > deadline.overdueAtMillis()) {
+                deadlines.put(attempt.target(), deadline.asMissed());
+                end(attempt, InterruptedUnfencings.executorOverdue(attempt.executor()));
             }
         }
     }
 
-    private boolean isAbandoned(Fencing attempt) {
-        if (known.state.node(attempt.executor()).online()) {
-            return false;
-        }
-        boolean present = attempt.executorLife().equals(known.view.members().get(attempt.executor()));
-        return !present || isOverdue(attempt);
+    List<String> problems() {
+        return known.state.fencings().values().stream()
+                .filter(this::isLate)
+                .map(attempt -> attempt.executor() + " has not reported the result of "
+                        + (attempt.cuts() ? "fencing " : "unfencing ") + attempt.target() + " with "
+                        + attempt.order().device()
+                        + "; the attempt will be cancelled if that lasts. Check the driver on "
+                        + attempt.executor())
+                .toList();
+    }
+
+    private boolean isFinished(NodeId target) {
+        return !known.state.fencings().containsKey(target)
+                && known.state.fencing().demand(target).isEmpty();
+    }
+
+    private boolean isLate(Fencing attempt) {
+        Deadline deadline = deadlines.get(attempt.target());
+        return deadline != null && deadline.attempt().equals(attempt.id()) && known.nowMillis > deadline.lateAtMillis();
+    }
+
+    /** Declaring a member lost ends its attempts, but an executor that is already unclean is not declared lost again. */
+    private boolean hasLeftWhileUnclean(Fencing attempt) {
+        return !known.state.node(attempt.executor()).online()
+                && !attempt.executorLife().equals(known.view.members().get(attempt.executor()));
     }
 
     /** The same allowance as for an operation, which can be queued behind another for as long as its timeout. */
-    private boolean isOverdue(Fencing attempt) {
-        long allowedMillis = 2 * attempt.order().timeoutMillis()
-                + known.state.options().duration("cluster-delay").toMillis();
-        return (known.at() - attempt.at()) * 1000 > allowedMillis;
+    private Deadline newDeadline(Fencing attempt, int doublings) {
+        long start = known.nowMillis + longestDelayMillis(attempt);
+        long expected = 2 * attempt.order().timeoutMillis();
+        double allowed =
+                (double) expected + known.state.options().clusterDelay().toMillis();
+        // The cast saturates instead of overflowing.
+        long overdueAt = (long) (start + Math.scalb(allowed, doublings));
+        return new Deadline(attempt.id(), start + expected, overdueAt, doublings, false);
+    }
+
+    private long longestDelayMillis(Fencing attempt) {
+        List<Device> used = attempt.devices().stream()
+                .flatMap(id -> devices.of(known.state).device(id).stream())
+                .toList();
+        return FencingDelay.of(
+                        attempt, known.state.fencing().demand(attempt.target()), used, (from, bound) -> bound - 1)
+                .toMillis();
+    }
+
+    private void end(Fencing attempt, String reason) {
+        if (submitted.add(attempt.target())) {
+            Entry result = new Entry.FenceResult(
+                    attempt.target(), attempt.id(), attempt.executor(), Fencing.Outcome.UNKNOWN, reason, known.at());
+            known.submit(result, submission -> submitted.remove(attempt.target()));
+        }
     }
 }

@@ -9,6 +9,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
@@ -56,7 +58,7 @@ final class FencingDecisions {
         this.watchdogs = new Watchdogs(known);
         this.unfencing = new UnfencingDevices(known);
         this.lateUnfencing = new LateUnfencingGuard(known, unfencing);
-        this.abandoned = new AbandonedFencings(known);
+        this.abandoned = new AbandonedFencings(known, cache);
     }
 
     void forget() {
@@ -68,7 +70,8 @@ final class FencingDecisions {
     }
 
     List<String> problems() {
-        return List.copyOf(problems.values());
+        return Stream.concat(problems.values().stream(), abandoned.problems().stream())
+                .toList();
     }
 
     /** @param cuts nodes whose power is to be cut now */
@@ -118,9 +121,22 @@ final class FencingDecisions {
         }
         held.remove(target);
         problems.remove(target);
-        if (known.nowMillis >= notBefore.getOrDefault(target, 0L)) {
-            next(target, round).filter(t -> underWay.add(target)).ifPresent(t -> propose(target, fence, t));
+        Optional<Try> next = next(target, round);
+        if (next.isEmpty() && kind == Kind.OFF) {
+            problems.put(target, whyWaiting(target, round));
         }
+        if (known.nowMillis >= notBefore.getOrDefault(target, 0L)) {
+            next.filter(t -> underWay.add(target)).ifPresent(t -> propose(target, fence, t));
+        }
+    }
+
+    private String whyWaiting(NodeId target, FencingRound round) {
+        String busy = round.tries().stream()
+                .flatMap(this::busyDevices)
+                .map(Device::id)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return target + " is waiting to be fenced: other nodes are using " + busy + ", up to pcmk_action_limit";
     }
 
     private String whyNoAttempt(NodeId target, Levels levels, Kind kind) {
@@ -197,13 +213,17 @@ final class FencingDecisions {
         int vain = vain(target);
         for (int i = 0; i < round.tries().size(); i++) {
             Try candidate = round.after(vain + i);
-            if (candidate.level().devices().stream()
-                    .allMatch(d ->
-                            othersAt(d.id(), candidate.executor()) < d.options().limit())) {
+            if (busyDevices(candidate).findAny().isEmpty()) {
                 return Optional.of(candidate);
             }
         }
         return Optional.empty();
+    }
+
+    private Stream<Device> busyDevices(Try candidate) {
+        return candidate.level().devices().stream()
+                .filter(d ->
+                        othersAt(d.id(), candidate.executor()) >= d.options().limit());
     }
 
     /** Attempts under way with a device that other nodes carry out; one node sees to its own turns itself. */

@@ -7,7 +7,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
-import org.systole.cib.settings.SettingsTable;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
@@ -90,7 +89,7 @@ final class MemberDeadlines {
 
     private boolean isLost(NodeRecord record, MemberWait wait) {
         NodeId node = record.node();
-        long remaining = delayMillis() - wait.lateMillis();
+        long remaining = known.state.options().clusterDelay().toMillis() - wait.lateMillis();
         if (remaining > GRACE_MILLIS || !canFence(record)) {
             sinceCommitMillis.remove(node);
             return false;
@@ -116,12 +115,6 @@ final class MemberDeadlines {
                 }
             });
         }
-    }
-
-    private long delayMillis() {
-        return Math.max(
-                SettingsTable.MIN_CLUSTER_DELAY.toMillis(),
-                known.state.options().duration("cluster-delay").toMillis());
     }
 
     /** The members that are late, and what will happen to them. */

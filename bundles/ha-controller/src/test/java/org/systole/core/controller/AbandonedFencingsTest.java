@@ -82,4 +82,13 @@ class AbandonedFencingsTest {
 
         assertBothAreFencedByOthers(cluster.runFor(10));
     }
+
+    @Test
+    void theStatusNamesAFencingThatWaitsForItsDevice() {
+        CoordinatedCluster cluster = fencedByUncleanNode(POWER).runFor(2);
+
+        assertThat(cluster.problems())
+                .contains("node5 is waiting to be fenced: other nodes are using power, up to pcmk_action_limit");
+        assertThat(cluster.confirmFencings().problems()).noneMatch(problem -> problem.contains("pcmk_action_limit"));
+    }
 }

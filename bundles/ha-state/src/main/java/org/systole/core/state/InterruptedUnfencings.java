@@ -31,7 +31,13 @@ public final class InterruptedUnfencings {
 
     private static boolean hasResult(Fencing attempt) {
         return attempt.outcome() != Fencing.Outcome.OVERTAKEN
-                && !attempt.said().equals(executorGone(attempt.executor()));
+                && !attempt.said().equals(executorGone(attempt.executor()))
+                && !attempt.said().equals(executorOverdue(attempt.executor()));
+    }
+
+    /** What the history says of an attempt that the coordinator ended at its deadline. */
+    public static String executorOverdue(NodeId executor) {
+        return "its executor " + executor + " reported no result in time";
     }
 
     /** What the history says of an attempt whose executor was lost. */

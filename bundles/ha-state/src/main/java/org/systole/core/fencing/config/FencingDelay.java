@@ -1,4 +1,4 @@
-package org.systole.core.fencing;
+package org.systole.core.fencing.config;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package org.systole.core.fencing;
+package org.systole.core.fencing.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
-import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Fencing;
