@@ -121,6 +121,27 @@ public final class SampleBundles {
         return of(name, version, source.formatted(name, version), Map.of());
     }
 
+    /** A fencing driver of the type NAME that passes its device checks, but hangs before it switches a node off. */
+    public Path hangingDriver(String name) {
+        String source =
+                """
+                @Component(property = FencingDriver.TYPE + "=%s")
+                public class Sample implements FencingDriver {
+                    public Metadata metadata() { return new Metadata("sample", List.of()); }
+                    public java.time.Duration timeLimit(Request request) {
+                        if (request.kind() == Kind.OFF) { %s }
+                        return request.timeout();
+                    }
+                    public Outcome fence(Request request) {
+                        var states = new TreeMap<String, PowerState>();
+                        request.plugs().forEach(plug -> states.put(plug, PowerState.ON));
+                        return new Outcome.Confirmed(states, List.of());
+                    }
+                }
+                """;
+        return of(name, "1.0.0", source.formatted(name, HANG), Map.of());
+    }
+
     /**
      * The agent {@code ocf:demo:Counter}. Its resource is a server on the loopback device, inside the node's process,
      * that sends each client the number of monitor operations so far.

@@ -91,7 +91,7 @@ final class AbandonedFencings {
         return deadline != null && deadline.attempt().equals(attempt.id()) && known.nowMillis > deadline.lateAtMillis();
     }
 
-    /** Declaring a member lost ends its attempts, but an executor that is already unclean is not declared lost again. */
+    /** Declaring a member lost ends its attempts, but an unclean executor is not declared lost again. */
     private boolean hasLeftWhileUnclean(Fencing attempt) {
         return !known.state.node(attempt.executor()).online()
                 && !attempt.executorLife().equals(known.view.members().get(attempt.executor()));
