@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,11 +25,15 @@ final class Watch {
     /** After a reading so many times its duration passes before the next: a large cluster that is busy costs little. */
     private static final int REST = 20;
 
+    /** Limits that pause, because load balancers act on the last reading. */
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(5);
+
     /** Without a look for so long something hangs. */
     private static final Duration HANGING = Duration.ofSeconds(10);
 
     private final ClusterAccess cluster;
     private final Clock clock;
+    private final LongSupplier nanoTime;
     private final History history = new History();
     private final Failovers failovers = new Failovers();
     private final Ages ages = new Ages();
@@ -36,14 +41,21 @@ final class Watch {
     private final Pauses pauses;
     private volatile Optional<Newest> newest = Optional.empty();
     private volatile Supplier<List<MetricSnapshot>> ofPlugins = List::of;
-    private volatile long looked = System.nanoTime();
-    private long restsUntil = System.nanoTime();
+    private volatile long looked;
+    private long restsUntil;
     private boolean failing;
 
     /** What is known of the newest state. */
     private record Newest(Snapshot snapshot, Reading reading, Sheet sheet) {}
 
     Watch(ClusterAccess cluster, Clock clock, Pauses pauses) {
+        this(cluster, clock, pauses, System::nanoTime);
+    }
+
+    Watch(ClusterAccess cluster, Clock clock, Pauses pauses, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.looked = nanoTime.getAsLong();
+        this.restsUntil = looked;
         this.cluster = cluster;
         this.clock = clock;
         this.pauses = pauses;
@@ -52,9 +64,8 @@ final class Watch {
 
     /** Looks once. */
     void look() {
-        long begun = System.nanoTime();
+        long begun = nanoTime.getAsLong();
         if (begun - restsUntil < 0) {
-            looked = begun;
             return;
         }
         try {
@@ -63,8 +74,9 @@ final class Watch {
                 take(now, begun);
             }
             failing = false;
-            looked = System.nanoTime();
-            restsUntil = looked + (looked - begun) * REST;
+            // The state is as old as the start of the read, also if the process was paused during it.
+            looked = begun;
+            restsUntil = begun + Math.min(MAX_INTERVAL.toNanos(), (nanoTime.getAsLong() - begun) * (REST + 1));
         } catch (IllegalStateException e) {
             // The node did not start and says so itself.
             log.debug("The cluster state is unavailable: {}", e.getMessage());
@@ -109,7 +121,7 @@ final class Watch {
     }
 
     private Duration sinceLook() {
-        return Duration.ofNanos(System.nanoTime() - looked);
+        return Duration.ofNanos(nanoTime.getAsLong() - looked);
     }
 
     /** Whether this node goes on. */
@@ -122,7 +134,7 @@ final class Watch {
 
     /** Everything as text. */
     byte[] scrape(Sheet.Format format, boolean packed) {
-        long begun = System.nanoTime();
+        long begun = nanoTime.getAsLong();
         Optional<Newest> now = newest;
         Sheet sheet = now.map(Newest::sheet).orElseGet(() -> new Sheet(List::of));
         List<MetricSnapshot> moving = new ArrayList<>();
@@ -139,7 +151,7 @@ final class Watch {
         Family took = new Family("ha_cluster_scrape_duration_seconds", "Duration of a collector scrape.", "collector");
         for (String collector : List.of("corosync", "pacemaker")) {
             success.with(now.isPresent(), collector);
-            took.with((System.nanoTime() - begun) / 1e9, collector);
+            took.with((nanoTime.getAsLong() - begun) / 1e9, collector);
         }
         moving.add(success.gauge());
         moving.add(took.gauge());

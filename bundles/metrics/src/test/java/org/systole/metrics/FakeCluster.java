@@ -34,9 +34,14 @@ final class FakeCluster implements ClusterAccess {
     private volatile Measures measures = Measures.NONE;
     private final AtomicInteger startingChecks = new AtomicInteger();
     private volatile boolean starting;
+    private volatile Runnable duringRead = () -> {};
 
     FakeCluster() {
         List.of("node1", "node2", "node3").forEach(n -> nodes.put(n, "online"));
+    }
+
+    void duringRead(Runnable action) {
+        duringRead = action;
     }
 
     FakeCluster starting(boolean value) {
@@ -229,6 +234,7 @@ final class FakeCluster implements ClusterAccess {
 
     @Override
     public Snapshot snapshot() {
+        duringRead.run();
         return shown.orElseThrow(() -> new IllegalStateException("the node did not start; its log says why"));
     }
 
