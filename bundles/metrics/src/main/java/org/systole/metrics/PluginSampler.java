@@ -4,7 +4,6 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -13,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import org.systole.api.monitoring.Metric;
 import org.systole.api.monitoring.MetricSource;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /** Calls one plug-in's {@link MetricSource} on a thread of its own, and keeps the last result. */
 final class PluginSampler implements AutoCloseable {
@@ -25,7 +25,7 @@ final class PluginSampler implements AutoCloseable {
     private final MetricSource source;
     private final Duration interval;
     private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-plugin-metrics"));
+            new PeriodicExecutor(DaemonThreads.factory("systole-plugin-metrics"));
     private volatile Sample last = new Sample(List.of(), System.nanoTime());
     private volatile String reported = "";
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The bundles use {@code ha-support} for daemon threads and for replacing files, instead of their own code. */
 class SupportLibraryTest {
     private static final Pattern DAEMON = Pattern.compile("\\bsetDaemon\\b");
+    private static final Pattern PERIODIC = Pattern.compile("\\bschedule(WithFixedDelay|AtFixedRate)\\b");
     private static final Pattern RENAME = Pattern.compile("\\bFiles\\s*(\\.|::)\\s*move\\b|\\brenameTo\\b");
 
     /** Returns the name of the file once for each match in the product code of the bundles. */
@@ -39,6 +40,22 @@ class SupportLibraryTest {
                         "Bounded.java",
                         "Command.java",
                         "Drain.java");
+    }
+
+    @Test
+    void periodicTasksSurviveAFailure() throws IOException {
+        List<String> unguarded = uses(PERIODIC);
+        unguarded.removeAll(uses(Pattern.compile("(new|class) PeriodicExecutor\\b")));
+
+        assertThat(unguarded)
+                .as("use PeriodicExecutor; the JDK's executors silently end a periodic task that throws")
+                .containsExactlyInAnyOrder(
+                        // JGroups' timer repeats a task that has failed.
+                        "SilenceWatch.java",
+                        "StallMonitor.java",
+                        "Ticks.java",
+                        // A warm-up that fails is not worth repeating.
+                        "Rehearsal.java");
     }
 
     @Test

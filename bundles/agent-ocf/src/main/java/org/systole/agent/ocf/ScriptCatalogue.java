@@ -19,6 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * Keeps one service per script on this machine: directories are looked at when the bundle starts, and every two
@@ -67,7 +68,7 @@ public final class ScriptCatalogue {
     ScriptCatalogue(Services services, Surroundings surroundings) {
         this.services = services;
         this.surroundings = surroundings;
-        this.clock = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("systole-scripts"));
+        this.clock = new PeriodicExecutor(DaemonThreads.factory("systole-scripts"));
         takeSettings();
         scans.start(new ScriptFinder(settings).directories());
         look();

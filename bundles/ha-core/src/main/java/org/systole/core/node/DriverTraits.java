@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -18,6 +17,7 @@ import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.state.NodeRecord;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * What is out of the ordinary about the drivers of configured devices. Asking a driver may run a program, so only those
@@ -35,8 +35,7 @@ final class DriverTraits implements AutoCloseable {
     private final Supplier<SortedSet<String>> disks;
     private final Runnable changed;
     private final Map<String, SortedSet<String>> said = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-driver-traits"));
+    private final ScheduledExecutorService timer = new PeriodicExecutor(DaemonThreads.factory("systole-driver-traits"));
     private Element seen;
     private boolean complete = true;
     private long looks;

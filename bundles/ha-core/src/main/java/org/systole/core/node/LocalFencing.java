@@ -29,6 +29,7 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /** What lets other nodes fence this one without a power switch: its watchdog and its mailboxes on shared disks. */
 final class LocalFencing implements MailboxWatcher.Host, AutoCloseable {
@@ -45,8 +46,7 @@ final class LocalFencing implements MailboxWatcher.Host, AutoCloseable {
     private final Runnable driverListener;
     private final ExecutorService readers =
             Executors.newCachedThreadPool(DaemonThreads.factory("systole-mailbox-read"));
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-mailboxes"));
+    private final ScheduledExecutorService timer = new PeriodicExecutor(EssentialThread.factory("systole-mailboxes"));
 
     LocalFencing(
             NodeSettings settings, PlugIns plugIns, Supplier<NodeSnapshot> now, Dispatch dispatch, Runnable changed) {

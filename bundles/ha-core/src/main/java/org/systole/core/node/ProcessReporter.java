@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -16,6 +15,7 @@ import org.systole.core.node.SystemdStatus.Phase;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.NodeRecord;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /** Reports on the node's process: its state to systemd, and a due restart to the cluster. Owns one thread. */
 final class ProcessReporter implements AutoCloseable {
@@ -23,7 +23,7 @@ final class ProcessReporter implements AutoCloseable {
     private static final Duration NOTIFY_TIMEOUT = Duration.ofSeconds(30);
 
     private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-process-reporter"));
+            new PeriodicExecutor(DaemonThreads.factory("systole-process-reporter"));
     private final Optional<String> socket = Optional.ofNullable(System.getenv("SYSTOLE_NOTIFY_SOCKET"));
     private final long startedAt = System.nanoTime();
     private final RunningNode node;

@@ -8,7 +8,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -84,6 +83,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.thread.EssentialThread;
+import org.systole.support.PeriodicExecutor;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
 public final class RunningNode implements ClusterAccess, AutoCloseable {
@@ -122,8 +122,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final ClockRounds clocks;
     private final StatusExchange status;
     private final Rehearsal rehearsal = new Rehearsal(this::now);
-    private final ScheduledExecutorService looks =
-            Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-watchdog"));
+    private final ScheduledExecutorService looks = new PeriodicExecutor(EssentialThread.factory("systole-watchdog"));
     private final LogTrouble logTrouble;
     private final NodeExit exit = new NodeExit(() -> RunningNode.this.logTrouble.failure());
     private final SnapshotCache snapshots = new SnapshotCache();

@@ -5,7 +5,6 @@ import java.util.Hashtable;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.osgi.framework.BundleContext;
@@ -18,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * Registers a driver for each program that is installed, and looks again every ten seconds: what is installed later is
@@ -39,7 +39,7 @@ public final class Registration {
     private final InstalledPrograms programs;
     private final Map<String, ServiceRegistration<FencingDriver>> registered = new TreeMap<>();
     private final ScheduledExecutorService looks =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("installed-fencing-programs"));
+            new PeriodicExecutor(DaemonThreads.factory("installed-fencing-programs"));
 
     @Activate
     public Registration(BundleContext context, @Reference InstalledPrograms programs) {

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +26,7 @@ import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
 import org.systole.core.request.Caller;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * Serves the operators' commands: on the node's socket, and as a service to the bundles beside the core. Immediate,
@@ -50,8 +50,7 @@ public final class NodeCommands implements Console {
     private final Commands commands;
     private final CommandServer server;
     private final Path archives;
-    private final ScheduledExecutorService inboxThread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-inbox"));
+    private final ScheduledExecutorService inboxThread = new PeriodicExecutor(DaemonThreads.factory("systole-inbox"));
     private volatile Seen seen;
 
     private record Seen(ClusterAccess.Snapshot snapshot, ClusterView view) {

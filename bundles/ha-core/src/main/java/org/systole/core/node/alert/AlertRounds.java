@@ -38,6 +38,7 @@ import org.systole.core.state.LogLevel;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * Has each event of the log told once, whoever coordinates. Every node reads the same events off the entries. The
@@ -54,8 +55,8 @@ public final class AlertRounds implements AutoCloseable {
     private final Supplier<Leadership> leadership;
     private final Dispatch dispatch;
     private final AlertForwarding forwarding;
-    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
-            1, DaemonThreads.factory("systole-alerts"), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledThreadPoolExecutor thread =
+            new PeriodicExecutor(DaemonThreads.factory("systole-alerts"), new ThreadPoolExecutor.DiscardPolicy());
 
     /** The term in which this node has heard the others, and sends. */
     private volatile long sending = -1;

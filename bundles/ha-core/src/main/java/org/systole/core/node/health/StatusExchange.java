@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +32,7 @@ import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * Each member regularly reports its progress and its problems to the leader, which answers with the problems of all.
@@ -55,8 +55,7 @@ public final class StatusExchange implements AutoCloseable {
     private final Supplier<List<String>> ownProblems;
     private final BiFunction<NodeId, byte[], CompletableFuture<byte[]>> ask;
     private final Consumer<Event> controller;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(EssentialThread.factory("systole-status"));
+    private final ScheduledExecutorService timer = new PeriodicExecutor(EssentialThread.factory("systole-status"));
     private final RecentReports reports;
     private final ReplicationLag lag = new ReplicationLag();
     private final LongSupplier nanoTime;
@@ -105,7 +104,6 @@ public final class StatusExchange implements AutoCloseable {
                 this::guardedRound, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** An exception would cancel all later rounds. */
     @SuppressWarnings("FutureReturnValueIgnored") // it ends with the executor
     private void guardedRound() {
         try {

@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +21,7 @@ import org.systole.core.heartbeat.Lookouts;
 import org.systole.core.membership.Membership;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * Brings the changes that were asked for at one node to all. A node asks another by saying up to where it knows those
@@ -43,8 +43,7 @@ public final class AuditRounds implements AuditTrail, AutoCloseable {
 
     private final AuditFiles files;
     private final Dispatch dispatch;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-audit"));
+    private final ScheduledExecutorService thread = new PeriodicExecutor(DaemonThreads.factory("systole-audit"));
 
     // All of the thread alone.
     private final Set<NodeId> waiting = new LinkedHashSet<>();

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,6 +30,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * The configuration as a file, {@code var/cib.xml}, for people, backups and a cluster that must be begun anew. It only
@@ -52,8 +52,7 @@ public final class LocalCib implements AutoCloseable {
     private final Path placed;
     private final Consumer<String> report;
     private final AtomicReference<ClusterState> newest = new AtomicReference<>();
-    private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
-            1,
+    private final ScheduledExecutorService thread = new PeriodicExecutor(
             DaemonThreads.factory("systole-local-cib"),
             // What comes after the end is not written.
             new ThreadPoolExecutor.DiscardPolicy());

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +27,7 @@ import org.systole.core.membership.Membership;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.state.NodeRecord;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * Asks the nodes in view what their wall clocks show, when they come and every few seconds. The answer is taken
@@ -58,8 +58,7 @@ public final class ClockRounds implements AutoCloseable {
     private final LongSupplier wallMillis;
     private final Consumer<Event> tell;
     private final AtomicInteger unanswered = new AtomicInteger();
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-clocks"));
+    private final ScheduledExecutorService thread = new PeriodicExecutor(DaemonThreads.factory("systole-clocks"));
 
     /** The nodes in view, in the order in which they are asked next; of the thread alone. */
     private final Deque<NodeId> turn = new ArrayDeque<>();

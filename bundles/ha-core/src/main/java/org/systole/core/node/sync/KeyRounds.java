@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -26,6 +25,7 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.transport.KeyRotation;
 import org.systole.core.transport.Messenger;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * Reads {@code authkeys} again while the node runs, and talks with the members about their keys as long as something is
@@ -43,8 +43,7 @@ public final class KeyRounds implements AutoCloseable {
     private final Membership membership;
     private final Consumer<KeyRing> use;
     private final KeyRotation rotation;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-keys"));
+    private final ScheduledExecutorService thread = new PeriodicExecutor(DaemonThreads.factory("systole-keys"));
     private Reading taken;
     private Reading last;
     /** Whom the last round asked; empty before the first. */
