@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.systole.core.model.Votes;
 
 /**
@@ -93,10 +94,19 @@ public record ClusterView(
 
     /** The same, looked at later. What it holds is shared, so that one can see cheaply that nothing is new. */
     public ClusterView at(long later) {
+        return copy(later, problems);
+    }
+
+    /** The same, with this problem before all others. */
+    public ClusterView withProblem(String problem) {
+        return copy(taken, Stream.concat(Stream.of(problem), problems.stream()).toList());
+    }
+
+    private ClusterView copy(long newTaken, List<String> newProblems) {
         return new ClusterView(
                 cluster,
                 node,
-                later,
+                newTaken,
                 version,
                 configuration,
                 changedBy,
@@ -109,7 +119,7 @@ public record ClusterView(
                 fencing,
                 failures,
                 plan,
-                problems,
+                newProblems,
                 votes);
     }
 

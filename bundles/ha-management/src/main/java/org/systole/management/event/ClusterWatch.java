@@ -5,14 +5,15 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
 import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * Takes a view of the cluster again and again, keeps the newest, and tells listeners what changed. One thread of its
@@ -29,13 +30,17 @@ public final class ClusterWatch implements AutoCloseable {
 
     private static final long LONGEST_REST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final Duration MAX_AGE = Duration.ofSeconds(10);
+
     private final Console console;
     private final EventLog events = new EventLog(EVENTS);
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread;
+    private final LongSupplier nanoTime;
     private volatile ClusterView view;
+    private volatile long readAt;
     private boolean failing;
-    private long restsUntil = System.nanoTime();
+    private long restsUntil;
 
     /** Told on the watch's thread; must not block. */
     public interface Listener {
@@ -47,9 +52,16 @@ public final class ClusterWatch implements AutoCloseable {
 
     /** Takes the first view at once; that of a node that did not start is empty. */
     public ClusterWatch(Console console) {
+        this(console, System::nanoTime);
+    }
+
+    ClusterWatch(Console console, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.readAt = nanoTime.getAsLong();
+        this.restsUntil = readAt;
         this.console = console;
         this.view = first(console);
-        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("systole-management-watch"));
+        this.thread = new PeriodicExecutor(DaemonThreads.factory("systole-management-watch"));
     }
 
     /** A node that did not start has nothing to show; it says why and ends by itself. */
@@ -72,8 +84,13 @@ public final class ClusterWatch implements AutoCloseable {
         listeners.add(listener);
     }
 
+    /** The newest view. If it is outdated, that is its first problem, so it never counts as healthy. */
     public ClusterView view() {
-        return view;
+        Duration age = Duration.ofNanos(nanoTime.getAsLong() - readAt);
+        return age.compareTo(MAX_AGE) < 0
+                ? view
+                : view.withProblem("this node has not read the cluster state for " + age.toSeconds()
+                        + " s, so this status may be out of date; see its log file");
     }
 
     public EventLog events() {
@@ -81,11 +98,11 @@ public final class ClusterWatch implements AutoCloseable {
     }
 
     private void lookUnlessResting() {
-        if (System.nanoTime() - restsUntil >= 0) {
+        if (nanoTime.getAsLong() - restsUntil >= 0) {
             ThreadMXBean threads = ManagementFactory.getThreadMXBean();
             long before = threads.getCurrentThreadCpuTime();
             look();
-            restsUntil = System.nanoTime()
+            restsUntil = nanoTime.getAsLong()
                     + Math.min(LONGEST_REST_NANOS, REST * (threads.getCurrentThreadCpuTime() - before));
         }
     }
@@ -93,16 +110,17 @@ public final class ClusterWatch implements AutoCloseable {
     /** Takes a view now. */
     void look() {
         try {
+            long begun = nanoTime.getAsLong();
             ClusterView before = view;
             ClusterView now = console.view();
             List<Event> news = ViewChanges.between(before, now).stream()
                     .map(c -> events.add(now.taken(), c))
                     .toList();
             view = now;
+            readAt = begun;
             listeners.forEach(l -> l.seen(now, news));
             failing = false;
         } catch (RuntimeException e) {
-            // One bad look must not end all others: the executor drops a task that throws.
             if (!failing) {
                 log.warn(
                         "SY-1813 Cannot read the cluster state; MBeans keep their last values until a read succeeds.",

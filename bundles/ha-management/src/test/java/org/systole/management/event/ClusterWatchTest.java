@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
@@ -63,6 +64,41 @@ class ClusterWatchTest {
             console.show(lost());
             watch.look();
             assertThat(watch.events().last()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aViewThatIsNotRefreshedReportsItsAgeAsAProblem() {
+        AtomicLong nanos = new AtomicLong();
+        try (ClusterWatch watch = new ClusterWatch(console, nanos::get)) {
+            nanos.set(Duration.ofSeconds(9).toNanos());
+            assertThat(watch.view().problems()).isEmpty();
+
+            nanos.set(Duration.ofSeconds(11).toNanos());
+            assertThat(watch.view().problems()).singleElement().asString().contains("for 11 s");
+            assertThat(watch.view().nodes()).isEqualTo(console.view().nodes());
+
+            watch.look();
+            assertThat(watch.view().problems()).isEmpty();
+            assertThat(watch.events().since(0)).isEmpty();
+        }
+    }
+
+    @Test
+    void updatesContinueAfterAListenerCouldNotStartAThread() {
+        AtomicBoolean failed = new AtomicBoolean();
+        try (ClusterWatch watch = new ClusterWatch(console)) {
+            watch.listen((view, news) -> {
+                if (!failed.getAndSet(true)) {
+                    throw new OutOfMemoryError("unable to create native thread");
+                }
+            });
+            watch.start(Duration.ofMillis(10));
+            await().untilTrue(failed);
+
+            console.show(lost());
+
+            await().until(() -> watch.view().nodes().equals(lost().nodes()));
         }
     }
 
