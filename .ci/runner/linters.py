@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import tempfile
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from runner.repository import ROOT
@@ -65,29 +66,32 @@ def _error_prone(root: Path, paths: list[str]) -> str:
     for path in paths:
         module = next((parent for parent in (root / path).parents if (parent / "pom.xml").is_file()), root)
         by_module.setdefault(module, []).append(path)
-    findings = ""
-    for module, sources in by_module.items():
-        target = module / "target"
-        dependencies = target / "test-classpath"
-        class_path = [str(target / "classes"), str(target / "test-classes")]
-        if dependencies.is_file() and dependencies.stat().st_size:
-            class_path.append(dependencies.read_text(encoding="utf-8"))
-        with tempfile.TemporaryDirectory() as output:
-            findings += _findings(
-                root,
-                "javac",
-                "-J-XX:TieredStopAtLevel=1",
-                *(f"-J--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in _JAVAC_PACKAGES),
-                "-XDcompilePolicy=simple",
-                "--should-stop=ifError=FLOW",
-                *("-processorpath", os.pathsep.join(map(str, sorted(ROOT.glob("target/error-prone/*.jar"))))),
-                "-Xplugin:ErrorProne",
-                # No -Werror: with it, Error Prone reports only the first file that has a finding.
-                *("-proc:none", "-implicit:none", "-parameters", "-encoding", "UTF-8"),
-                *("-classpath", os.pathsep.join(class_path), "-d", output),
-                *sources,
-            )
-    return findings
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        return "".join(pool.map(lambda module: _error_prone_in(root, module, by_module[module]), by_module))
+
+
+def _error_prone_in(root: Path, module: Path, sources: list[str]) -> str:
+    target = module / "target"
+    dependencies = target / "test-classpath"
+    class_path = [str(target / "classes"), str(target / "test-classes")]
+    if dependencies.is_file() and dependencies.stat().st_size:
+        class_path.append(dependencies.read_text(encoding="utf-8"))
+    with tempfile.TemporaryDirectory() as output:
+        return _findings(
+            root,
+            "javac",
+            "-J-XX:TieredStopAtLevel=1",
+            "-J-XX:+UseSerialGC",
+            *(f"-J--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in _JAVAC_PACKAGES),
+            "-XDcompilePolicy=simple",
+            "--should-stop=ifError=FLOW",
+            *("-processorpath", os.pathsep.join(map(str, sorted(ROOT.glob("target/error-prone/*.jar"))))),
+            "-Xplugin:ErrorProne",
+            # No -Werror: with it, Error Prone reports only the first file that has a finding.
+            *("-proc:none", "-implicit:none", "-parameters", "-encoding", "UTF-8"),
+            *("-classpath", os.pathsep.join(class_path), "-d", output),
+            *sources,
+        )
 
 
 def _shellcheck(root: Path, paths: list[str]) -> str:
