@@ -7,6 +7,7 @@ import static org.systole.itests.chaos.ChaosCluster.eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +19,7 @@ import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.ChaosSettings.Network;
 import org.systole.itests.platform.SampleBundles;
 import org.systole.testbed.Bed;
+import org.systole.testbed.Programs;
 
 /** A fencing attempt gets no result. Its target stays off, so that only another attempt can recover the servers. */
 @Tag("cluster")
@@ -95,9 +97,9 @@ class AbandonedFencingIT {
                 cluster.bed().inside(coordinator, "/var/lib/systole/deploy/hanging.jar"));
         eventually(() -> assertThat(cluster.succeed(coordinator, "stonith_admin --list-installed"))
                 .contains("hanging"));
-        Files.writeString(
-                cluster.bed().inside(coordinator, "/var/tmp/levels.xml"), HANGING_FIRST_LEVEL.formatted(target));
-        cluster.succeed(coordinator, "cibadmin -M -c -x /var/tmp/levels.xml");
+        List<String> addLevels = List.of("cibadmin", "-M", "-c", "-X", HANGING_FIRST_LEVEL.formatted(target));
+        Programs.Ended added = cluster.bed().command(Duration.ofMinutes(1), coordinator, addLevels);
+        assertThat(added.exit()).as(added.text()).isZero();
         cluster.succeed(coordinator, "crm_attribute -n stonith-action -v off");
 
         cluster.bed().pause(target);
