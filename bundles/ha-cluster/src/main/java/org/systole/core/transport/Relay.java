@@ -30,7 +30,6 @@ import org.jgroups.util.ByteArray;
 import org.jgroups.util.ByteArrayDataInputStream;
 import org.jgroups.util.ByteArrayDataOutputStream;
 import org.jgroups.util.MessageBatch;
-import org.jgroups.util.TimeScheduler;
 import org.jgroups.util.Tuple;
 import org.jgroups.util.Util;
 import org.slf4j.Logger;
@@ -67,7 +66,7 @@ final class Relay extends Protocol {
     private volatile List<BrokenLink> broken = List.of();
     private volatile Predicate<Message> foreign = message -> false;
     private volatile boolean used;
-    private volatile Future<?> ticks;
+    private Future<?> ticks;
 
     Relay(NodeId self, Collection<NodeId> nodes, Timings timings) {
         this.self = self;
@@ -92,9 +91,13 @@ final class Relay extends Protocol {
         }
     }
 
-    void use(Timings timings) {
+    synchronized void use(Timings timings) {
         synchronized (table) {
             table.use(Limits.of(timings), now());
+        }
+        if (ticks != null) {
+            stop();
+            start();
         }
     }
 
@@ -123,27 +126,21 @@ final class Relay extends Protocol {
     }
 
     @Override
-    public void start() {
-        TimeScheduler.Task task = new TimeScheduler.Task() {
-            @Override
-            public void run() {
-                tick();
-            }
-
-            @Override
-            public long nextInterval() {
-                synchronized (table) {
-                    return table.limits().tick();
-                }
-            }
-        };
-        ticks = getTransport().getTimer().scheduleWithDynamicInterval(task, false);
+    public synchronized void start() {
+        long millis;
+        synchronized (table) {
+            millis = table.limits().tick();
+        }
+        ticks = getTransport()
+                .getTimer()
+                .scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS, false);
     }
 
     @Override
-    public void stop() {
+    public synchronized void stop() {
         if (ticks != null) {
             ticks.cancel(false);
+            ticks = null;
         }
     }
 

@@ -197,6 +197,7 @@ final class StackDesign {
         }
         detours.deliverTo(transport);
         transport.setBindAddress(bind);
+        transport.setTimer(new ProtocolTimer(transport));
         transport.getThreadPool().setMinThreads(2).setMaxThreads(64).setKeepAliveTime(30_000);
         try {
             transport.setDiagnosticsHandler(new DiagnosticsHandler().setEnabled(false));

@@ -75,6 +75,7 @@ class StackDesignTest {
         assertThat(network.getBindAddress()).isEqualTo(loopback);
         assertThat(find(stack, FD_SOCK2.class).getBindAddress()).isEqualTo(loopback);
         assertThat(network.getDiagnosticsHandler().isEnabled()).isFalse();
+        assertThat(network.getTimer()).isInstanceOf(ProtocolTimer.class);
     }
 
     @Test
