@@ -31,4 +31,14 @@ class TimeLimitTest {
 
         assertThat(next).succeedsWithin(SOON);
     }
+
+    @Test
+    void expiresAlsoIfNoThreadCanBeStarted() {
+        CompletableFuture<String> late = new CompletableFuture<>();
+        TimeLimit.of(new CompletableFuture<>(), Duration.ofMillis(10), () -> late.complete("late"), task -> {
+            throw new OutOfMemoryError("unable to create native thread");
+        });
+
+        assertThat(late).succeedsWithin(SOON);
+    }
 }
