@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ final class KernelEvents implements AutoCloseable {
     }
 
     private final List<String> perl;
+    private final ThreadFactory threads;
     private final Timers writer = Timers.system("systole-kernel-asks");
     private final Set<Long> living = ConcurrentHashMap.newKeySet();
     private Process program;
@@ -36,6 +38,11 @@ final class KernelEvents implements AutoCloseable {
 
     /** @param perl the words that run it */
     KernelEvents(String... perl) {
+        this(DaemonThreads.factory("systole-kernel-events"), perl);
+    }
+
+    KernelEvents(ThreadFactory threads, String... perl) {
+        this.threads = threads;
         this.perl = List.of(perl);
     }
 
@@ -55,8 +62,8 @@ final class KernelEvents implements AutoCloseable {
             builder.environment().clear();
             Process begun = builder.start();
             program = begun;
-            DaemonThreads.start(() -> read(begun, heard), "systole-kernel-events");
-        } catch (IOException e) {
+            threads.newThread(() -> read(begun, heard)).start();
+        } catch (IOException | OutOfMemoryError e) { // the latter if no thread can be started
             giveUp(e.toString());
         }
     }

@@ -135,7 +135,7 @@ public final class RecurringMonitors<K, R> implements AutoCloseable {
     private CompletableFuture<R> begun(K key) {
         try {
             return run.apply(key);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) { // the latter if no thread can be started
             return CompletableFuture.failedFuture(e);
         }
     }

@@ -19,7 +19,7 @@ public interface Timers extends AutoCloseable {
     @Override
     void close();
 
-    /** Timers of one daemon thread. */
+    /** Timers of one daemon thread. The failure of a task goes to that thread's uncaught exception handler. */
     static Timers system(String threadName) {
         ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1, EssentialThread.factory(threadName));
         clock.setRemoveOnCancelPolicy(true);
@@ -27,8 +27,19 @@ public interface Timers extends AutoCloseable {
         return new Timers() {
             @Override
             public Runnable after(Duration delay, Runnable task) {
-                ScheduledFuture<?> later = clock.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+                ScheduledFuture<?> later = clock.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
                 return () -> later.cancel(false);
+            }
+
+            private void run(Runnable task) {
+                try {
+                    task.run();
+                } catch (RuntimeException | Error failure) {
+                    if (!clock.isShutdown()) {
+                        Thread thread = Thread.currentThread();
+                        thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+                    }
+                }
             }
 
             @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,5 +83,18 @@ class KernelEventsTest {
             program = listen(kernel);
         }
         await().atMost(SOON).until(() -> !program.isAlive());
+    }
+
+    @Test
+    void leavesProcessesToPollingIfItsThreadCannotBeStarted() {
+        ThreadFactory exhausted = task -> {
+            throw new OutOfMemoryError("unable to create native thread");
+        };
+        try (KernelEvents kernel = new KernelEvents(exhausted, "/usr/bin/perl")) {
+            kernel.listen(heard::add);
+            kernel.watch(SELF);
+
+            assertThat(kernel.vouchesFor(SELF)).isFalse();
+        }
     }
 }

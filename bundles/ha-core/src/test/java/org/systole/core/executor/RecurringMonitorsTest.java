@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class RecurringMonitorsTest {
@@ -215,5 +216,25 @@ class RecurringMonitorsTest {
         assertThat(runs).hasSize(2);
         time.advance(Duration.ofSeconds(1));
         assertThat(runs).hasSize(3);
+    }
+
+    @Test
+    void retriesAMonitorForWhichNoThreadCouldBeStarted() {
+        AtomicInteger attempts = new AtomicInteger();
+        RecurringMonitors<String, String> limited = new RecurringMonitors<>(
+                key -> {
+                    if (attempts.incrementAndGet() == 1) {
+                        throw new OutOfMemoryError("unable to create native thread");
+                    }
+                    return newRun();
+                },
+                (key, result) -> results.add(result),
+                time);
+        limited.begin("m", INTERVAL);
+        time.advance(RecurringMonitors.FIRST);
+        time.advance(INTERVAL);
+
+        last().complete("7");
+        assertThat(results).containsExactly("7");
     }
 }
