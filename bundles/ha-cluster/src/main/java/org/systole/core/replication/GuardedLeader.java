@@ -100,6 +100,19 @@ final class GuardedLeader extends Leader {
         return true;
     }
 
+    /** Whether a follower lacks something, or a disk waits for its admission. */
+    boolean hasWork(View view) {
+        CommitTable table = engine.table();
+        if (!proven() || view == null || table == null) {
+            return true;
+        }
+        return table.keys().stream()
+                        .map(table::get)
+                        .anyMatch(known -> known != null
+                                && !Shipping.isUpToDate(known, engine.lastAppended(), engine.commitIndex()))
+                || !engine.admissions().wanting(view, term).isEmpty();
+    }
+
     /** Lets disks that are new to the cluster vote and count, once it is certain that this node leads. */
     void admitNewDisks(View view) {
         if (!proven() || view == null) {

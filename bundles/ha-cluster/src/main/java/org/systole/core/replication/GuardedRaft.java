@@ -39,6 +39,10 @@ import org.systole.core.transport.MemberAddress;
 final class GuardedRaft extends OneAtATimeRaft {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedRaft.class);
     private static final long TICK_MILLIS = 100;
+
+    /** How often jgroups-raft itself checks the followers. While one of them is behind, the ticks do that. */
+    private static final long IDLE_CHECK_MILLIS = 1000;
+
     private static final long SNAPSHOT_AGAIN_NANOS = 1_000_000_000L;
 
     private final NodeId self;
@@ -54,6 +58,7 @@ final class GuardedRaft extends OneAtATimeRaft {
 
     private Leadership announced = Leadership.NONE;
     private volatile boolean full;
+    private volatile boolean leaderHasWork;
     private boolean snapshotMissing;
     private long snapshotRefused = System.nanoTime() - SNAPSHOT_AGAIN_NANOS;
 
@@ -81,7 +86,7 @@ final class GuardedRaft extends OneAtATimeRaft {
         raftId(self.value());
         members(voters.heard().names());
         maxLogCacheSize(0);
-        resendInterval(TICK_MILLIS);
+        resendInterval(IDLE_CHECK_MILLIS);
         log(new EngineLog(store));
         impl = new GuardedFollower(this);
     }
@@ -123,6 +128,7 @@ final class GuardedRaft extends OneAtATimeRaft {
     @Override
     void changed() {
         announce();
+        leaderHasWork = !halted() && impl instanceof GuardedLeader leading && leading.hasWork(view);
         ticks.wake();
     }
 
@@ -226,7 +232,7 @@ final class GuardedRaft extends OneAtATimeRaft {
     }
 
     private boolean hasChores() {
-        return full || !(impl instanceof GuardedFollower following) || following.owesAnswer();
+        return full || leaderHasWork || (impl instanceof GuardedFollower following && following.owesAnswer());
     }
 
     private void tick() {

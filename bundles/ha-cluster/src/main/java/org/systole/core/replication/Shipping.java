@@ -65,6 +65,11 @@ final class Shipping {
         transfers.keySet().retainAll(members);
     }
 
+    /** Whether there is nothing to send to a member, given the leader's last index and its commit index. */
+    static boolean isUpToDate(CommitTable.Entry known, long last, long committed) {
+        return known.nextIndex() > last && known.matchIndex() >= last && known.commitIndex() >= committed;
+    }
+
     /** As {@link #send}, but no entries to a member that gets on: new ones went to all, and are on their way to it. */
     void remind(Address member, CommitTable.Entry known, long committed, long now) {
         Sent before = sent.get(member);

@@ -119,4 +119,16 @@ class ShippingTest {
             assertThat(sent).as("entries 1 to 3 were acknowledged").hasSize(3);
         }
     }
+
+    @Test
+    void aFollowerIsUpToDateOnlyIfItHasAcknowledgedEveryEntryAndKnowsTheCommitIndex() {
+        assertThat(Shipping.isUpToDate(follower(5, 6, 5), 5, 5)).isTrue();
+        assertThat(Shipping.isUpToDate(follower(4, 6, 5), 5, 5)).isFalse();
+        assertThat(Shipping.isUpToDate(follower(5, 5, 5), 5, 5)).isFalse();
+        assertThat(Shipping.isUpToDate(follower(5, 6, 4), 5, 5)).isFalse();
+    }
+
+    private static CommitTable.Entry follower(long match, long next, long committed) {
+        return new CommitTable.Entry(next).matchIndex(match).commitIndex(committed);
+    }
 }
