@@ -69,7 +69,7 @@ final class Watch {
             return;
         }
         try {
-            Snapshot now = cluster.snapshot();
+            Snapshot now = cluster.polledSnapshot();
             if (newest.filter(n -> n.snapshot() == now).isEmpty()) {
                 take(now, begun);
             }

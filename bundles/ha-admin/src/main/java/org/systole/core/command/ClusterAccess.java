@@ -29,6 +29,14 @@ public interface ClusterAccess {
     Snapshot snapshot();
 
     /**
+     * A cheaper {@link #snapshot} for readers that poll. It shows every change of the cluster state, the view and the
+     * quorum at once, but its list of problems can be two seconds old.
+     */
+    default Snapshot polledSnapshot() {
+        return snapshot();
+    }
+
+    /**
      * Asks the coordinator for a change and waits, off the caller's thread, until it is committed or refused. While
      * nobody leads the cluster it waits for a leader.
      *

@@ -81,7 +81,7 @@ public final class MailboxWatcher {
         stale.set(true);
     }
 
-    /** Called by one thread every {@link #POLL_MILLIS}. */
+    /** Called by one thread; on a node with a watchdog, every {@link #POLL_MILLIS}. */
     public void tick() {
         long now = host.monotonicMillis();
         // The set of mailboxes changes only while the node is online, when no sender waits for it.

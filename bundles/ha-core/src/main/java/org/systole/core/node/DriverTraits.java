@@ -6,7 +6,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.systole.api.fencing.FencingDriver.Trait;
@@ -25,18 +27,22 @@ import org.systole.support.PeriodicExecutor;
  * be updated, and an agent that was too slow to describe itself counts as a fabric device.
  */
 final class DriverTraits implements AutoCloseable {
-    private static final long LOOK_EVERY_MILLIS = 200;
-    private static final int LOOKS_FOR_MISSING = 10;
-    private static final int LOOKS_FOR_SBD = 25;
-    private static final int LOOKS_FOR_REFRESH = 150;
+    private static final long LOOK_EVERY_MILLIS = 2000;
+    private static final int LOOKS_FOR_SBD = 2;
+    private static final int LOOKS_FOR_REFRESH = 15;
+
+    /** Configuration changes within this time are handled together. */
+    private static final long CHANGE_DELAY_MILLIS = 100;
 
     private final FencingWorker fencing;
     private final Supplier<Element> configuration;
     private final Supplier<SortedSet<String>> disks;
     private final Runnable changed;
     private final Map<String, SortedSet<String>> said = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = new PeriodicExecutor(DaemonThreads.factory("systole-driver-traits"));
-    private Element seen;
+    private final ScheduledExecutorService timer = new PeriodicExecutor(
+            DaemonThreads.factory("systole-driver-traits"), new ThreadPoolExecutor.DiscardPolicy());
+    private final AtomicBoolean updateScheduled = new AtomicBoolean();
+    private volatile Element seen;
     private boolean complete = true;
     private long looks;
     private volatile SortedSet<String> watched = new TreeSet<>();
@@ -58,6 +64,19 @@ final class DriverTraits implements AutoCloseable {
 
     void start() {
         timer.scheduleWithFixedDelay(this::look, 0, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Called after each step of the controller; does not block. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the periodic check repeats an update that failed
+    void onStep() {
+        if (configuration.get() != seen && updateScheduled.compareAndSet(false, true)) {
+            timer.schedule(this::followChange, CHANGE_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void followChange() {
+        updateScheduled.set(false);
+        update(configuration.get(), false);
     }
 
     /** As they stand among the agents of a node. */
@@ -93,10 +112,14 @@ final class DriverTraits implements AutoCloseable {
         }
         looks++;
         boolean refresh = looks % LOOKS_FOR_REFRESH == 0;
-        if (!refresh && now == seen && (complete || looks % LOOKS_FOR_MISSING != 0)) {
-            return;
+        if (refresh || now != seen || !complete) {
+            update(now, refresh);
         }
+    }
+
+    private void update(Element now, boolean refresh) {
         seen = now;
+        complete = false;
         SortedSet<String> before = words();
         SortedSet<String> missing = new TreeSet<>();
         types(now).stream().filter(type -> refresh || !said.containsKey(type)).forEach(type -> fencing.metadata(type)

@@ -35,6 +35,9 @@ import org.systole.support.PeriodicExecutor;
 final class LocalFencing implements MailboxWatcher.Host, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalFencing.class);
 
+    /** A node without a watchdog reads no mailbox. It only reports SBD devices that cannot fence it. */
+    private static final long WITHOUT_WATCHDOG_MILLIS = 2000;
+
     private final Supplier<NodeSnapshot> now;
 
     private final Dispatch dispatch;
@@ -64,7 +67,8 @@ final class LocalFencing implements MailboxWatcher.Host, AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the timer
     void start() {
         drivers.listen(driverListener);
-        timer.scheduleWithFixedDelay(this::tick, 0, MailboxWatcher.POLL_MILLIS, TimeUnit.MILLISECONDS);
+        long interval = watchdog.isPresent() ? MailboxWatcher.POLL_MILLIS : WITHOUT_WATCHDOG_MILLIS;
+        timer.scheduleWithFixedDelay(this::tick, 0, interval, TimeUnit.MILLISECONDS);
     }
 
     private void tick() {

@@ -12,7 +12,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
@@ -93,7 +92,6 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final NodeSettings settings;
     private final ClusterLink link;
     private final PlugIns plugIns;
-    private final Supplier<List<String>> localProblems;
     private final LocalCib localCib;
     private final VersionFiles versions;
     private final PlanFiles planFiles;
@@ -125,7 +123,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final ScheduledExecutorService looks = new PeriodicExecutor(EssentialThread.factory("systole-watchdog"));
     private final LogTrouble logTrouble;
     private final NodeExit exit = new NodeExit(() -> RunningNode.this.logTrouble.failure());
-    private final SnapshotCache snapshots = new SnapshotCache();
+    private final SnapshotCache snapshots;
     private volatile NodeSnapshot now;
     private List<String> updated = List.of();
     private volatile Optional<PluginService> bundles = Optional.empty();
@@ -155,7 +153,6 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.settings = settings;
         this.link = link;
         this.plugIns = plugIns;
-        this.localProblems = localProblems;
         this.logTrouble = new LogTrouble(settings, this::tell, looks, exit::fail);
         this.localCib = new LocalCib(settings.base());
         this.versions = new VersionFiles(settings.base());
@@ -192,7 +189,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 new ReportRounds(settings.self(), dispatch, LiveFacts.folder(settings, this::now, this::snapshot));
         this.traits = driverTraits();
         this.clocks = new ClockRounds(settings.self(), dispatch, System::currentTimeMillis, this::tell);
-        this.status = statusExchange();
+        this.status = statusExchange(localProblems);
+        this.snapshots = new SnapshotCache(status::problems, System::nanoTime);
         Stalls stalls = new Stalls(link, looks, this::tell, exit::fail);
         Consumer<String> stalled = what -> stalls.begins(what, RunningNode.this.loop.stackTrace());
         this.watchdog = new StallWatchdog(stepLimit, System::nanoTime, stalled, stalls::ends);
@@ -233,13 +231,14 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         now = NodeSnapshot.of(settings.self(), controller);
         own.shows(controller.position().index(), controller.state().version());
         bundles.ifPresent(PluginService::onStep);
+        traits.onStep();
     }
 
-    private StatusExchange statusExchange() {
+    private StatusExchange statusExchange(Supplier<List<String>> localProblems) {
         return new StatusExchange(
                 this::now,
                 () -> own.shown().index(),
-                this::ownProblems,
+                new NodeProblems(logTrouble, localFencing, localCib, settingsKeeper, link, localProblems)::list,
                 (leader, report) -> dispatch.ask(leader, Dispatch.STATUS, report, ASK_TIMEOUT),
                 this::tell);
     }
@@ -356,21 +355,12 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public Snapshot snapshot() {
-        NodeSnapshot taken = now;
-        return snapshots.get(taken, status.problems(taken));
+        return snapshots.current(now);
     }
 
-    /** What is wrong on this node, apart from what the controller knows. */
-    private List<String> ownProblems() {
-        return Stream.of(
-                        logTrouble.problem().stream(),
-                        localFencing.problems(),
-                        localCib.problems().stream(),
-                        settingsKeeper.problem().stream(),
-                        link.problems().stream(),
-                        localProblems.get().stream())
-                .flatMap(all -> all)
-                .toList();
+    @Override
+    public Snapshot polledSnapshot() {
+        return snapshots.polled(now);
     }
 
     @Override

@@ -148,6 +148,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     }
 
     @Override
+    public Snapshot polledSnapshot() {
+        return running().polledSnapshot();
+    }
+
+    @Override
     public SortedMap<NodeId, SortedMap<String, String>> attributes() {
         return running().attributes();
     }

@@ -66,7 +66,7 @@ class DriverTraitsTest {
     }
 
     private void runForHalfAMinute() {
-        for (int pass = 0; pass < 150; pass++) {
+        for (int pass = 0; pass < 15; pass++) {
             traits.look();
         }
     }
@@ -131,5 +131,15 @@ class DriverTraitsTest {
                         NodeRecord.ON_TARGET + "fence_scsi",
                         NodeRecord.UNFENCES + "fence_scsi");
         assertThat(asked).hasValue(1);
+    }
+
+    @Test
+    void followsAConfigurationChangeWithoutThePeriodicCheck() throws Xml.Malformed {
+        configureAndDeploy();
+
+        traits.onStep();
+
+        await().atMost(LIMIT).until(() -> news.get() == 1);
+        assertThat(traits.words()).contains(NodeRecord.UNFENCES + "fence_scsi");
     }
 }

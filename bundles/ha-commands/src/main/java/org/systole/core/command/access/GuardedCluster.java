@@ -89,6 +89,11 @@ public final class GuardedCluster implements ClusterAccess {
         return seen().shown();
     }
 
+    @Override
+    public Snapshot polledSnapshot() {
+        return snapshot();
+    }
+
     /** Why the cluster would not do this for the caller. */
     public Optional<Answer.Refused> refusal(Verb verb) {
         return seen().rights().refusal(verb);

@@ -42,6 +42,9 @@ public final class NodeCommands implements Console {
     /** A view of the same snapshot is good for so long: only rules on the time of day can make it old. */
     private static final long FRESH_MILLIS = 60_000;
 
+    private static final long INBOX_IDLE_MILLIS = 2000;
+    private static final long INBOX_BUSY_MILLIS = 500;
+
     /** Of management: who knows its password, and who is attached to this process, as only its own user can be. */
     private static final Set<String> ADMINISTRATORS = Set.of("admin", "local");
 
@@ -86,12 +89,17 @@ public final class NodeCommands implements Console {
                 commands::run,
                 Set.copyOf(List.of("root", "hacluster", System.getProperty("user.name"))),
                 System::nanoTime);
-        Future<?> unused = inboxThread.scheduleWithFixedDelay(() -> poll(inbox), 500, 500, TimeUnit.MILLISECONDS);
+        Future<?> unused =
+                inboxThread.scheduleWithFixedDelay(() -> poll(inbox), 500, INBOX_IDLE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private static void poll(PluginInbox inbox) {
         try {
-            inbox.poll();
+            while (inbox.poll()) {
+                TimeUnit.MILLISECONDS.sleep(INBOX_BUSY_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
             log.warn("SY-2006 Cannot process the files in deploy/cluster; retrying: {}", e.toString());
         }
@@ -99,7 +107,7 @@ public final class NodeCommands implements Console {
 
     @Override
     public ClusterView view() {
-        ClusterAccess.Snapshot snapshot = cluster.snapshot();
+        ClusterAccess.Snapshot snapshot = cluster.polledSnapshot();
         long now = clock.millis();
         Seen last = seen;
         if (last == null || !last.shows(snapshot, now)) {

@@ -67,8 +67,12 @@ final class PluginInbox {
         this.nanos = nanos;
     }
 
-    /** Installs the first jar by name, if it is complete and the cluster is ready. Blocks during its rollout. */
-    void poll() throws IOException {
+    /**
+     * Installs the first jar by name, if it is complete and the cluster is ready. Blocks during its rollout.
+     *
+     * @return whether the inbox held a jar
+     */
+    boolean poll() throws IOException {
         for (Path interrupted : files(".jar" + INSTALLING)) {
             String name = interrupted.getFileName().toString();
             reject(
@@ -89,6 +93,7 @@ final class PluginInbox {
             reported = rejected;
             cluster.pluginJars().ifPresent(store -> store.reportRejected(rejected));
         }
+        return !jars.isEmpty();
     }
 
     private List<Path> files(String suffix) throws IOException {

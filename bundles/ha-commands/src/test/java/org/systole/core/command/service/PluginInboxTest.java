@@ -109,4 +109,14 @@ class PluginInboxTest {
         assertThat(cluster.requests).isEmpty();
         assertThat(cluster.rejected).containsOnlyKeys(directory.resolve("a.jar.failed"));
     }
+
+    @Test
+    void saysWhetherAJarIsWaiting() throws IOException {
+        assertThat(inbox.poll()).isFalse();
+        drop("a.jar");
+        assertThat(inbox.poll()).isTrue();
+
+        poll();
+        assertThat(inbox.poll()).isFalse();
+    }
 }

@@ -1,30 +1,55 @@
 package org.systole.core.node.snapshot;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.node.plugin.view.PluginViews;
 import org.systole.core.state.RenderedCib;
 
 /** Keeps the newest snapshot for commands, because many readers ask for it while nothing changes. Thread-safe. */
 public final class SnapshotCache {
+    static final Duration PROBLEMS_MAX_AGE = Duration.ofSeconds(2);
+
     private final RenderedCib rendered = new RenderedCib();
     private final PluginViews plugins = new PluginViews();
+    private final Function<NodeSnapshot, List<String>> localProblems;
+    private final LongSupplier nanoTime;
     private volatile Cached cached;
 
-    private record Cached(NodeSnapshot source, List<String> problems, Snapshot snapshot) {}
+    private record Cached(NodeSnapshot source, List<String> problems, Snapshot snapshot, long collectedAt) {}
 
-    /** Returns the snapshot, with the given problems added to those that the controller knows of. */
-    public Snapshot get(NodeSnapshot source, List<String> problems) {
+    /** @param localProblems collects the problems that the controller does not know of */
+    public SnapshotCache(Function<NodeSnapshot, List<String>> localProblems, LongSupplier nanoTime) {
+        this.localProblems = localProblems;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Returns the snapshot with the problems of this moment. */
+    public Snapshot current(NodeSnapshot source) {
+        long begun = nanoTime.getAsLong();
+        List<String> problems = localProblems.apply(source);
         Cached last = cached;
-        if (last == null || !last.source().shows(source) || !last.problems().equals(problems)) {
-            synchronized (rendered) {
-                Snapshot snapshot = source.forCommands(problems, rendered)
-                        .withPlugins(plugins.of(
-                                source.state(), source.view().members().keySet()));
-                last = new Cached(source, problems, snapshot);
-            }
-            cached = last;
+        boolean same =
+                last != null && last.source().shows(source) && last.problems().equals(problems);
+        Snapshot snapshot = same ? last.snapshot() : render(source, problems);
+        cached = new Cached(source, problems, snapshot, begun);
+        return snapshot;
+    }
+
+    /** The same, but while the source is unchanged, the problems can be as old as {@link #PROBLEMS_MAX_AGE}. */
+    public Snapshot polled(NodeSnapshot source) {
+        Cached last = cached;
+        boolean recent = last != null && nanoTime.getAsLong() - last.collectedAt() < PROBLEMS_MAX_AGE.toNanos();
+        return recent && last.source().shows(source) ? last.snapshot() : current(source);
+    }
+
+    private Snapshot render(NodeSnapshot source, List<String> problems) {
+        synchronized (rendered) {
+            return source.forCommands(problems, rendered)
+                    .withPlugins(
+                            plugins.of(source.state(), source.view().members().keySet()));
         }
-        return last.snapshot();
     }
 }

@@ -111,9 +111,9 @@ class ObservedStatusTest {
     @Test
     void withQuorumAMemberIsUncleanOnceItCountsAsMissing() throws Xml.Malformed {
         form(true);
-        SnapshotCache cache = new SnapshotCache();
-        ClusterView before = Views.of(cache.get(seenWithQuorum(false), List.of()), 0);
-        ClusterView after = Views.of(cache.get(seenWithQuorum(true), List.of()), 0);
+        SnapshotCache cache = new SnapshotCache(source -> List.of(), System::nanoTime);
+        ClusterView before = Views.of(cache.current(seenWithQuorum(false)), 0);
+        ClusterView after = Views.of(cache.current(seenWithQuorum(true)), 0);
 
         assertThat(before.nodes()).extracting(NodeView::state).containsExactly("online", "online");
         assertThat(after.nodes()).extracting(NodeView::state).containsExactly("UNCLEAN (offline)", "online");

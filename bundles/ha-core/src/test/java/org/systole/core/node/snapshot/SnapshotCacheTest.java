@@ -1,0 +1,85 @@
+package org.systole.core.node.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.View;
+import org.systole.core.model.Votes;
+import org.systole.core.state.ClusterState;
+
+class SnapshotCacheTest {
+    private static final ClusterState STATE = ClusterState.empty();
+
+    private List<String> problems = List.of();
+    private int collections;
+    private long nanos;
+    private final SnapshotCache cache = new SnapshotCache(
+            source -> {
+                collections++;
+                return problems;
+            },
+            () -> nanos);
+
+    private static NodeSnapshot source(boolean quorate) {
+        return new NodeSnapshot(
+                new NodeId("n1"),
+                STATE,
+                new View(1, new TreeMap<>()),
+                Leadership.NONE,
+                quorate,
+                Optional.empty(),
+                List.of(),
+                100,
+                new Votes(1, 1));
+    }
+
+    @Test
+    void commandsSeeANewProblemAtOnce() {
+        Snapshot first = cache.current(source(true));
+        assertThat(cache.current(source(true))).isSameAs(first);
+
+        problems = List.of("the disk hangs");
+
+        assertThat(cache.current(source(true)).problems()).containsExactly("the disk hangs");
+    }
+
+    @Test
+    void pollersSeeANewProblemWithinTheLimit() {
+        Snapshot first = cache.polled(source(true));
+        problems = List.of("the disk hangs");
+        nanos += SnapshotCache.PROBLEMS_MAX_AGE.toNanos() - 1;
+        assertThat(cache.polled(source(true))).isSameAs(first);
+        assertThat(collections).isEqualTo(1);
+
+        nanos++;
+
+        assertThat(cache.polled(source(true)).problems()).containsExactly("the disk hangs");
+    }
+
+    @Test
+    void pollersSeeAChangeOfTheClusterAtOnce() {
+        assertThat(cache.polled(source(true)).quorate()).isTrue();
+        problems = List.of("no quorum");
+
+        Snapshot next = cache.polled(source(false));
+
+        assertThat(next.quorate()).isFalse();
+        assertThat(next.problems()).containsExactly("no quorum");
+    }
+
+    @Test
+    void unchangedProblemsAreCollectedOncePerInterval() {
+        Snapshot first = cache.polled(source(true));
+        nanos += SnapshotCache.PROBLEMS_MAX_AGE.toNanos();
+
+        assertThat(cache.polled(source(true))).isSameAs(first);
+        assertThat(cache.polled(source(true))).isSameAs(first);
+        assertThat(collections).isEqualTo(2);
+    }
+}
