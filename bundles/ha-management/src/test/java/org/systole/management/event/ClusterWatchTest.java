@@ -94,11 +94,13 @@ class ClusterWatchTest {
                 }
             });
             watch.start(Duration.ofMillis(10));
-            await().untilTrue(failed);
+            // Awaitility would rethrow the error, which the executor reports as uncaught.
+            await().dontCatchUncaughtExceptions().untilTrue(failed);
 
             console.show(lost());
 
-            await().until(() -> watch.view().nodes().equals(lost().nodes()));
+            await().dontCatchUncaughtExceptions()
+                    .until(() -> watch.view().nodes().equals(lost().nodes()));
         }
     }
 
