@@ -1,5 +1,7 @@
 package org.systole.simulator;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
@@ -11,6 +13,7 @@ import org.systole.core.state.ClusterState;
  */
 final class Causes {
     private final SortedMap<NodeId, SortedMap<Long, String>> known = new TreeMap<>();
+    private final List<NodeId> takeoverTargets = new ArrayList<>();
     private final Agenda agenda;
 
     Causes(Agenda agenda) {
@@ -19,6 +22,15 @@ final class Causes {
 
     void add(NodeId node, String why) {
         known.computeIfAbsent(node, n -> new TreeMap<>()).put(agenda.now(), why);
+    }
+
+    /** A takeover's order is not in the log. Like one that is, it keeps the target's causes until it has ended. */
+    void takeoverOrdered(NodeId target) {
+        takeoverTargets.add(target);
+    }
+
+    void takeoverEnded(NodeId target) {
+        takeoverTargets.remove(target);
     }
 
     boolean none(NodeId node) {
@@ -32,7 +44,8 @@ final class Causes {
         boolean settled = !old.isEmpty()
                 && committed.node(process.node).isLiving(process.incarnation())
                 && committed.fencing().demand(process.node).isEmpty()
-                && !committed.fencings().containsKey(process.node);
+                && !committed.fencings().containsKey(process.node)
+                && !takeoverTargets.contains(process.node);
         if (settled) {
             old.clear();
         }

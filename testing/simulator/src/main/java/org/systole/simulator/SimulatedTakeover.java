@@ -1,7 +1,9 @@
 package org.systole.simulator;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.systole.api.model.NodeId;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.controller.TakeoverStep;
@@ -23,8 +25,13 @@ final class SimulatedTakeover {
     void execute(TakeoverStep step, Consumer<Submission> then) {
         cancellations += step instanceof TakeoverStep.Cancel ? 1 : 0;
         int atStart = cancellations;
+        Optional<NodeId> target = step instanceof TakeoverStep.PowerOff off
+                ? Optional.of(off.order().target())
+                : Optional.empty();
+        target.ifPresent(simulation.causes::takeoverOrdered);
         later(() -> {
             boolean done = process.alive && succeeds(step, cancellations == atStart);
+            target.ifPresent(simulation.causes::takeoverEnded);
             later(() -> then.accept(new Submission(done ? How.ACCEPTED : How.REFUSED, "simulated")));
         });
     }
