@@ -41,10 +41,11 @@ class ViewSuccessionTest {
         TestChannels channels = new TestChannels(base, false, 5);
         for (int node = 1; node <= 5; node++) {
             int receiver = node;
-            LossFilter filter = new LossFilter(
-                    message -> losses.getOrDefault(receiver, any -> false).test(message));
-            ends.add(channels.connect(
-                    node, TestChannels.keys(1, "secret"), channel -> channel.screen(filter, any -> false)));
+            // Also for relayed messages, whose copy can arrive before the direct one.
+            Predicate<Message> lost =
+                    message -> losses.getOrDefault(receiver, any -> false).test(message);
+            LossFilter filter = new LossFilter(lost);
+            ends.add(channels.connect(node, TestChannels.keys(1, "secret"), channel -> channel.screen(filter, lost)));
             awaitSizes(ends.stream().map(end -> ends.size()).toArray(Integer[]::new));
         }
     }
