@@ -173,8 +173,18 @@ final class MergeSearch extends MERGE3 {
     protected Object handle(MergeHeader header, Message message) {
         if (message.hasArray() && message.getLength() == Long.BYTES && !local_addr.equals(message.getSrc())) {
             alone.accept(message.getSrc(), ByteBuffer.wrap(message.getArray()).getLong(message.getOffset()));
+        } else if (message.getLength() > Long.BYTES && view_rsps.size() == 0) {
+            extendResponseTimeout();
         }
         return super.handle(header, message);
+    }
+
+    /**
+     * Called when a requested view arrives after its round has ended. JGroups waits for a tenth of its check interval,
+     * at first 35 ms, so nodes that respond more slowly would never merge. The next view resets the timeout.
+     */
+    private void extendResponseTimeout() {
+        setCheckInterval(Math.min(2 * getCheckInterval(), 10 * betweenChecks));
     }
 
     @Override

@@ -10,12 +10,15 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
+import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.DISCARD;
+import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.PingHeader;
 import org.jgroups.protocols.SHARED_LOOPBACK;
 import org.jgroups.protocols.SHARED_LOOPBACK_PING;
@@ -26,6 +29,7 @@ import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.protocols.pbcast.STABLE;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.stack.Protocol;
+import org.jgroups.stack.ProtocolStack.Position;
 import org.junit.jupiter.api.Test;
 
 class MergeSearchTest {
@@ -76,6 +80,38 @@ class MergeSearchTest {
             await().atMost(SOON).until(() -> first.getView().size() == 2);
             await().atMost(SOON).until(() -> second.getView().size() == 2);
         }
+    }
+
+    /** Delays the messages of the search by 50 ms. */
+    private static final class SlowNetwork extends DISCARD {
+        @Override
+        public Object down(Message message) {
+            if (message.getHeader(ClassConfigurator.getProtocolId(MERGE3.class)) == null) {
+                return super.down(message);
+            }
+            return getTransport().getTimer().schedule(() -> super.down(message), 50, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    @Test
+    void viewsMergeOverANetworkWithALongRoundTrip() throws Exception {
+        DISCARD network = new SlowNetwork().discardAll(true);
+        try (JChannel first = channel(new SlowNetwork());
+                JChannel second = channel(network)) {
+            // A retransmitted request to join would make the merge unnecessary.
+            first.getProtocolStack()
+                    .insertProtocol(new LossFilter(MergeSearchTest::isJoinRequest), Position.BELOW, GMS.class);
+            assertThat(second.getView().size()).isEqualTo(1);
+
+            network.discardAll(false);
+
+            await().atMost(SOON).until(() -> second.getView().size() == 2);
+        }
+    }
+
+    private static boolean isJoinRequest(Message message) {
+        GMS.GmsHeader header = message.getHeader(ClassConfigurator.getProtocolId(GMS.class));
+        return header != null && header.getType() == GMS.GmsHeader.JOIN_REQ;
     }
 
     @Test
