@@ -10,10 +10,13 @@ import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Event;
+import org.jgroups.MergeView;
 import org.jgroups.Message;
 import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.util.Digest;
+import org.jgroups.util.MergeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +28,10 @@ import org.slf4j.LoggerFactory;
 final class GuardedGms extends GMS {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedGms.class);
 
+    private record MergeRequest(GmsHeader header, Message message) {}
+
     private final MergeRetries retries = new MergeRetries();
+    private volatile MergeRequest lastMergeRequest;
     private volatile List<View> reportedViews = List.of();
     private volatile int nodes;
     private volatile long silenceMillis;
@@ -54,20 +60,48 @@ final class GuardedGms extends GMS {
         return super.up(event);
     }
 
-    /**
-     * JGroups announces the end of a failed merge only to coordinators. Their members would ignore the next merge for
-     * seconds, and be left out of it.
-     */
     @Override
     protected Object handle(GmsHeader header, Message message) {
         View current = view();
-        if (header.getType() == GmsHeader.GET_DIGEST_REQ
+        if (header.getType() == GmsHeader.MERGE_REQ) {
+            lastMergeRequest = new MergeRequest(header, message);
+        } else if (header.getType() == GmsHeader.GET_DIGEST_REQ
                 && current != null
-                && current.getCoord().equals(message.getSrc())
-                && !merger.matchMergeId(header.getMergeId())) {
-            cancelMerge();
+                && current.getCoord().equals(message.getSrc())) {
+            return joinMergeOfCoordinator(header, message);
         }
         return super.handle(header, message);
+    }
+
+    /**
+     * JGroups announces the end of a failed merge only to coordinators. Their members would ignore the next merge for
+     * seconds, and be left out of it.
+     *
+     * <p>A node with an outdated view must also respond to the leader of the merge. That request usually arrives first,
+     * and JGroups discards it while the previous merge is pending. Unless it is handled here, the node misses this
+     * merge, which is then pending when the next one begins, and so on indefinitely.
+     */
+    private Object joinMergeOfCoordinator(GmsHeader header, Message digestRequest) {
+        MergeId pending = merger.getMergeId();
+        if (pending == null || pending.equals(header.getMergeId())) {
+            return super.handle(header, digestRequest);
+        }
+        merger.handleMergeCancelled(pending);
+        super.handle(header, digestRequest);
+        MergeRequest request = lastMergeRequest;
+        return request != null && request.header().getMergeId().equals(header.getMergeId())
+                ? super.handle(request.header(), request.message())
+                : null;
+    }
+
+    /** JGroups ends a merge only on the members of the merged view. The others would ignore the next one. */
+    @Override
+    public void installView(View next, Digest digest) {
+        super.installView(next, digest);
+        if (next instanceof MergeView && !next.containsMember(local_addr) && !merger.isMergeTaskRunning()) {
+            LOG.info("{} was left out of a merge of views, and waits for the next", MemberAddress.nameOf(local_addr));
+            cancelMerge();
+        }
     }
 
     /** Called on the node that leads a merge, with the members that responded. An empty result cancels the merge. */
