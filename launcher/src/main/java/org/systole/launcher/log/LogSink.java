@@ -28,6 +28,7 @@ public final class LogSink {
     private final AtomicLong dropped = new AtomicLong();
     private final PrintStream console;
     private final LongSupplier ticker;
+    private final StateMessages states = new StateMessages();
     private final Repeats repeats = new Repeats();
 
     /** Of what is for the file alone. */
@@ -115,6 +116,10 @@ public final class LogSink {
     }
 
     private void write(Entry entry) {
+        states.record(entry.text()).ifPresent(superseded -> {
+            tell(repeats.forget(superseded), false);
+            tell(details.forget(superseded), true);
+        });
         Repeats before = entry.detail() ? details : repeats;
         if (entry.time().isEmpty() || before.isNews(entry.time(), entry.text(), ticker.getAsLong())) {
             put(entry.time() + entry.text(), entry.detail());

@@ -76,6 +76,13 @@ final class Repeats {
         return due;
     }
 
+    /** Makes the text count as new again, and returns the summary of its suppressed repetitions, if it had any. */
+    List<String> forget(String text) {
+        Optional<String> summary = Optional.ofNullable(said.remove(text)).flatMap(one -> sentence(text, one));
+        keptBack -= summary.isPresent() ? 1 : 0;
+        return summary.stream().toList();
+    }
+
     /** Whether something was kept back that is still to be told. */
     boolean hasMore() {
         return keptBack > 0;
