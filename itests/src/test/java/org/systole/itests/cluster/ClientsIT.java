@@ -35,23 +35,6 @@ class ClientsIT {
             mount -t overlay overlay -o lowerdir=/usr/sbin,upperdir=/run/usr/new,workdir=/run/usr/work /usr/sbin
             """;
 
-    /** The nodes have no systemd. A unit is active if it has a file in /etc and was started. */
-    private static final String SYSTEMCTL =
-            """
-            install -m 755 /dev/stdin /usr/bin/systemctl <<'END'
-            #!/bin/sh
-            [ "$1" != --quiet ] || shift
-            unit=${2%.service}.service
-            case $1 in
-            start) test -f /etc/systemd/system/$unit && touch /run/$unit ;;
-            stop) rm /run/$unit ;;
-            is-active) test -e /run/$unit ;;
-            *) test "$1" = daemon-reload ;;
-            esac
-            END
-            touch /run/systole.service
-            """;
-
     /** What a package may miss afterwards. */
     private static final String INVENTORY =
             "find /usr/sbin /etc/corosync /etc/systemd/system ! -type d -printf '%p %s %l\\n' | sort; dpkg-divert --list";
@@ -102,19 +85,7 @@ class ClientsIT {
         }
     }
 
-    @Test
-    @Timeout(value = 40, unit = TimeUnit.MINUTES)
-    void debian13ClientsWork() throws IOException, InterruptedException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        Debian13 debian = Debian13.build();
-        try (Errands errands = Errands.start("clients-13")) {
-            debian.install(errands.bed(), "node1");
-            type(errands, SYSTEMCTL);
-            runSession(errands, debian.root(), 13);
-        }
-    }
-
-    private static void runSession(Errands errands, Path root, int release) throws IOException, InterruptedException {
+    static void runSession(Errands errands, Path root, int release) throws IOException, InterruptedException {
         Path packages = errands.bed().inside("node1", "/var/lib/dpkg");
         Programs.run(List.of("cp", "-a", root.resolve("var/lib/dpkg").toString(), packages.toString()));
         type(errands, INSTALLED);
@@ -140,7 +111,7 @@ class ClientsIT {
     }
 
     /** As an administrator's shell does, with the clients where Debian puts them. */
-    private static String type(Errands errands, String typed) {
+    static String type(Errands errands, String typed) {
         return errands.bed()
                 .exec(LONGEST, "node1", "bash", "-c", "cd /var/tmp/session 2> /dev/null; " + PATH + typed)
                 .text();
