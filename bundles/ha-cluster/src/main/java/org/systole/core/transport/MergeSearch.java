@@ -55,6 +55,7 @@ final class MergeSearch extends MERGE3 {
     private volatile Future<?> resumption = CompletableFuture.completedFuture(null);
     private volatile int nodes;
     private volatile long betweenChecks;
+    private volatile long slowestResponseMillis;
 
     /** This node takes part in one of so many rounds. */
     private volatile int seldom = 1;
@@ -84,6 +85,11 @@ final class MergeSearch extends MERGE3 {
     /** Reports each node that announces the view that this node has. */
     void onSameView(Consumer<Address> listener) {
         sameView = listener;
+    }
+
+    /** A node that responds quickly enough to stay in a view must also be able to merge with one. */
+    void use(Timings timings) {
+        slowestResponseMillis = timings.verify();
     }
 
     /** From now on the cluster has so many nodes; counts from the next view on. */
@@ -184,7 +190,7 @@ final class MergeSearch extends MERGE3 {
      * at first 35 ms, so nodes that respond more slowly would never merge. The next view resets the timeout.
      */
     private void extendResponseTimeout() {
-        setCheckInterval(Math.min(2 * getCheckInterval(), 10 * betweenChecks));
+        setCheckInterval(Math.min(2 * getCheckInterval(), 10 * Math.max(betweenChecks, slowestResponseMillis)));
     }
 
     @Override

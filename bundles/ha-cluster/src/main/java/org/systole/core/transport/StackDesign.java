@@ -76,6 +76,7 @@ final class StackDesign {
 
     private void waitForMerges(Timings by) {
         double crowd = Timings.crowd(settings.nodes().size());
+        merging.use(by);
         merging.leftBehind().patience(Math.round(by.silence() * crowd));
     }
 

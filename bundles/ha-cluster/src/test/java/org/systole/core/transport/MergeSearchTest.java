@@ -31,6 +31,8 @@ import org.jgroups.stack.IpAddress;
 import org.jgroups.stack.Protocol;
 import org.jgroups.stack.ProtocolStack.Position;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MergeSearchTest {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -82,22 +84,34 @@ class MergeSearchTest {
         }
     }
 
-    /** Delays the messages of the search by 50 ms. */
+    /** Delays the messages of the search. */
     private static final class SlowNetwork extends DISCARD {
+        private final int delayMillis;
+
+        SlowNetwork(int delayMillis) {
+            this.delayMillis = delayMillis;
+        }
+
         @Override
         public Object down(Message message) {
             if (message.getHeader(ClassConfigurator.getProtocolId(MERGE3.class)) == null) {
                 return super.down(message);
             }
-            return getTransport().getTimer().schedule(() -> super.down(message), 50, TimeUnit.MILLISECONDS);
+            return getTransport().getTimer().schedule(() -> super.down(message), delayMillis, TimeUnit.MILLISECONDS);
         }
     }
 
-    @Test
-    void viewsMergeOverANetworkWithALongRoundTrip() throws Exception {
-        DISCARD network = new SlowNetwork().discardAll(true);
-        try (JChannel first = channel(new SlowNetwork());
+    /** After 360 ms, a response always arrives between two rounds. A later one may be accepted by the next round. */
+    @ParameterizedTest
+    @CsvSource({"100, 3", "360, 15"})
+    void viewsMergeOverANetworkWithALongRoundTrip(int roundTripMillis, int deadtimeSeconds) throws Exception {
+        DISCARD network = new SlowNetwork(roundTripMillis / 2).discardAll(true);
+        try (JChannel first = channel(new SlowNetwork(roundTripMillis / 2));
                 JChannel second = channel(network)) {
+            for (JChannel channel : List.of(first, second)) {
+                MergeSearch search = channel.getProtocolStack().findProtocol(MergeSearch.class);
+                search.use(Timings.of(Duration.ofMillis(500), Duration.ofSeconds(deadtimeSeconds)));
+            }
             // A retransmitted request to join would make the merge unnecessary.
             first.getProtocolStack()
                     .insertProtocol(new LossFilter(MergeSearchTest::isJoinRequest), Position.BELOW, GMS.class);
