@@ -11,7 +11,7 @@ IMAGE = Path(os.environ["IMAGE"])
 NETWORKS = (5, 6)
 KERNEL_ARGUMENTS = (
     "console=ttyS0 quiet net.ifnames=0 mitigations=off norandmaps nokaslr init_on_alloc=0 lsm=capability"
-    " tsc=reliable no_timer_check audit=0 cryptomgr.notests"
+    " tsc=reliable no_timer_check audit=0 cryptomgr.notests highres=off"
 )
 SSH_OPTIONS = (
     "IdentitiesOnly=yes BatchMode=yes StrictHostKeyChecking=no UserKnownHostsFile=/dev/null ConnectTimeout=30"
@@ -26,11 +26,13 @@ def host(*command: str | Path) -> None:
 
 
 def wait_until(description: str, condition: Callable[[], object], seconds: int = 600) -> None:
-    """Polls slowly, because each poll takes processor time from a guest."""
-    deadline = time.monotonic() + seconds
+    """Pauses longer after a slow poll, because that took processor time from a busy guest."""
+    poll_start = time.monotonic()
+    deadline = poll_start + seconds
     while not condition():
         assert time.monotonic() < deadline, f"not within {seconds} s: {description}"
-        time.sleep(3)
+        time.sleep(min(8, 1 + 5 * (time.monotonic() - poll_start)))
+        poll_start = time.monotonic()
 
 
 class Machine:
