@@ -76,6 +76,11 @@ public final class Addresses {
         return text.indexOf(':') >= 0;
     }
 
+    /** Whether an address is one that a device assigns to itself, possibly long before it gets its configured one. */
+    static boolean isLinkLocal(String text) {
+        return isIpv6(text) ? parse6(text).orElseThrow().isLinkLocalAddress() : text.startsWith("169.254.");
+    }
+
     /** The spelling of an address or group without a problem; one that counts on a single network names its device. */
     static String plain(String text, String device) {
         if (!isIpv6(text)) {

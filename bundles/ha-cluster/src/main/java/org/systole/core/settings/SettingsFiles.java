@@ -62,7 +62,8 @@ public final class SettingsFiles {
                     + " it with hostnamectl set-hostname NAME, or start with --node NAME. To keep the new name, run"
                     + " systole replace OLD " + name + " on another node");
         }
-        Transport transport = transport(path, haCf, name);
+        List<String> notes = new ArrayList<>(haCf.notes());
+        Transport transport = transport(path, haCf, name, notes);
         NodeSettings settings = new NodeSettings(
                 name, haCf.nodes(), base, haCf.keepalive(), haCf.deadtime(), haCf.initdead(), transport, keys);
         settings = settings.with(new NodeSettings.Networks(
@@ -71,7 +72,7 @@ public final class SettingsFiles {
             HaCf.Watchdog dog = haCf.watchdog().get();
             settings = settings.with(WatchdogSettings.of(path + ": ", Path.of(dog.device()), dog.timeout()));
         }
-        return new Loaded(settings, haCf.notes());
+        return new Loaded(settings, notes);
     }
 
     static List<String> lines(Path path) throws BadSettings {
@@ -87,7 +88,7 @@ public final class SettingsFiles {
         }
     }
 
-    private Transport transport(Path path, HaCf haCf, NodeId self) throws BadSettings {
+    private Transport transport(Path path, HaCf haCf, NodeId self, List<String> notes) throws BadSettings {
         if (haCf.medium() instanceof Medium.Multicast medium) {
             String address = addressOf(path, medium.device(), medium.group(), self);
             return new Transport.Multicast(medium.device(), address, medium.group(), medium.port(), medium.ttl());
@@ -98,6 +99,14 @@ public final class SettingsFiles {
                 .filter(peer -> network.deviceOf(peer).isPresent())
                 .findFirst();
         String own = listed.isPresent() ? listed.get() : addressOf(path, medium.device(), peers.get(0), self);
+        if (listed.isEmpty()) {
+            requireRoutableAddress(path, medium, own);
+            // The extra line may be that of a removed node, so this is no reason to wait.
+            if (peers.size() >= haCf.nodes().size()) {
+                notes.add("this machine has none of the ucast addresses in " + path + ", so the node uses " + own
+                        + "; if one of them is assigned to it later, restart the node");
+            }
+        }
         peers.remove(own);
         // One more may be that of a node which was removed: its address is not known by name, and does no harm.
         if (peers.size() < haCf.nodes().size() - 1) {
@@ -107,6 +116,15 @@ public final class SettingsFiles {
         }
         peers.add(haCf.nodes().indexOf(self), own);
         return new Transport.Unicast(own, peers, medium.port());
+    }
+
+    private void requireRoutableAddress(Path path, Medium.Unicast medium, String own) throws BadSettings {
+        List<String> assigned = network.addressesLike(own).getOrDefault(medium.device(), List.of());
+        if (assigned.stream().allMatch(Addresses::isLinkLocal)
+                && medium.addresses().stream().noneMatch(Addresses::isLinkLocal)) {
+            throw BadSettings.temporary("network device " + medium.device() + ", specified in " + path
+                    + ", has only the link-local address " + own + "; assign the address that the other nodes use");
+        }
     }
 
     /** A network that is not there yet may come later, so nothing is looked up now. */
@@ -127,7 +145,7 @@ public final class SettingsFiles {
         List<String> addresses = network.addressesLike(like).get(device);
         if (addresses == null) {
             throw BadSettings.temporary(path + " specifies network device " + device
-                    + ", which does not exist or is down; available devices: "
+                    + ", which does not exist or is down, or has no address; available devices: "
                     + String.join(", ", network.addresses().keySet()) + "; see: ip -br addr");
         }
         if (addresses.isEmpty()) {

@@ -23,6 +23,13 @@ record FakeNetwork(SortedMap<String, List<String>> addresses, Map<String, String
     }
 
     @Override
+    public SortedMap<String, List<String>> addresses6() {
+        SortedMap<String, List<String>> devices = new TreeMap<>(addresses);
+        devices.values().removeIf(assigned -> assigned.stream().noneMatch(Addresses::isIpv6));
+        return devices;
+    }
+
+    @Override
     public Optional<String> resolve(String name) {
         return Optional.ofNullable(names.get(name));
     }

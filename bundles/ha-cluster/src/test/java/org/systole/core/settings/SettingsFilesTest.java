@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.settings.NodeSettings.Transport;
 
@@ -77,6 +78,32 @@ class SettingsFilesTest {
                 .isEqualTo(new Transport.Unicast("10.0.0.2", List.of("10.0.0.1", "10.0.0.2"), 694));
     }
 
+    @ParameterizedTest
+    @CsvSource({"169.254.3.3, 10.0.0.1, 169.254.3.4", "fe80::2%eth0, fd77::1, fe80::1"})
+    void aLinkLocalAddressIsEnoughOnlyForLinkLocalPeers(String own, String routablePeer, String linkLocalPeer)
+            throws Exception {
+        FakeNetwork machine = FakeNetwork.of("eth0", own);
+
+        assertThatThrownBy(() -> load("node a b\nucast eth0 " + routablePeer, machine, "b"))
+                .hasMessageContaining("has only the link-local address " + own)
+                .isInstanceOfSatisfying(
+                        BadSettings.class, e -> assertThat(e.isTemporary()).isTrue());
+        assertThat(load("node a b\nucast eth0 " + linkLocalPeer, machine, "b")
+                        .transport()
+                        .bindAddress())
+                .isEqualTo(own);
+    }
+
+    @Test
+    void warnsIfEveryNodeHasALineButNoneIsThisMachines() throws Exception {
+        SettingsFiles files = new SettingsFiles(base, MACHINE);
+        Files.writeString(base.resolve("ha.cf"), "node a b\nucast eth0 10.9.0.1\nucast eth0 10.9.0.2\n");
+        assertThat(files.load(Optional.of("b")).notes()).anyMatch(note -> note.contains("uses 10.0.0.2"));
+
+        Files.writeString(base.resolve("ha.cf"), "node a b\nucast eth0 10.9.0.1\n");
+        assertThat(files.load(Optional.of("b")).notes()).noneMatch(note -> note.contains("uses 10.0.0.2"));
+    }
+
     @Test
     void refusesAListThatLacksANode() {
         assertThatThrownBy(() -> load("node a b c\nucast eth0 10.0.0.1\n", MACHINE, "b"))
@@ -105,7 +132,8 @@ class SettingsFilesTest {
         assertThatThrownBy(() -> load("node a\nmcast eth7 239.192.0.1 3335 1 0\n", MACHINE, "a"))
                 .isInstanceOf(BadSettings.class)
                 .hasMessageContaining(
-                        "specifies network device eth7, which does not exist or is down; available devices: eth0, lo");
+                        "specifies network device eth7, which does not exist or is down, or has no address;"
+                                + " available devices: eth0, lo");
     }
 
     @Test
