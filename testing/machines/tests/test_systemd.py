@@ -5,6 +5,9 @@ import unittest
 from cluster import cluster
 
 STATUS_LINE = "systemctl show --property=StatusText --value systole"
+ACTIVE_STATE = "systemctl show --property=ActiveState --value systole"
+STATE_DIRECTORY = "/var/lib/systole/var"
+LATE_DISK_RULE = 'KERNEL=="vdb", SYMLINK+="late"\n'
 DAEMON = "/proc/$(cat /run/daemon.pid)"
 
 
@@ -22,11 +25,23 @@ class SystemdTest(unittest.TestCase):
         self.node.wait_for(f"cat {DAEMON}/comm", "sleep")
         return self.node.run(f"ls -d {DAEMON}")
 
+    def test_0_the_node_waits_for_a_late_disk(self):
+        self.node.run(f"echo '/dev/late {STATE_DIRECTORY} ext4 nofail' >/etc/fstab; systemctl daemon-reload")
+        self.node.run("systemctl start --no-block systole")
+        self.assertIn("dev-late.device", self.node.run("systemctl list-jobs"))
+        self.assertEqual(self.node.run(ACTIVE_STATE), "inactive")
+
+        self.node.run("mkdir -p /run/udev/rules.d; cat >/run/udev/rules.d/late.rules", LATE_DISK_RULE)
+        self.node.run("udevadm control --reload; udevadm trigger /dev/vdb")
+        self.node.wait_for(ACTIVE_STATE, "activating")
+        self.node.run(f"mountpoint {STATE_DIRECTORY}; systemctl stop systole {STATE_DIRECTORY}")
+        self.node.run(": >/etc/fstab; systemctl daemon-reload")
+
     def test_1_the_node_starts_once_a_late_network_is_up(self):
         self.node.run("ifdown eth0; systemctl start --no-block systole")
         self.node.wait_for("journalctl -u systole", "Main process exited")
         self.node.run("ifup eth0")
-        self.assertNotEqual(self.node.run("systemctl show --property=ActiveState --value systole"), "failed")
+        self.assertNotEqual(self.node.run(ACTIVE_STATE), "failed")
         self.assertIn("eth0", self.node.run("journalctl -p warning -u systole"))
         self.wait_for_daemon()
         self.node.wait_for(STATUS_LINE, "Online")
