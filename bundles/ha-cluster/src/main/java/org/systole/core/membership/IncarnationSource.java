@@ -33,7 +33,7 @@ public final class IncarnationSource {
 
     /** @param var the node's {@code var} directory; made when missing */
     public IncarnationSource(Path var) {
-        this(var, Path.of("/proc"), Path.of("/sys"));
+        this(var, SimulatedMachine.proc(), Path.of("/sys"));
     }
 
     IncarnationSource(Path var, Path proc, Path sys) {

@@ -95,6 +95,10 @@ public final class SettingsFiles {
         }
         Medium.Unicast medium = (Medium.Unicast) haCf.medium();
         List<String> peers = new ArrayList<>(medium.addresses());
+        // Every loopback address is local, so nodes on one machine take theirs in the order of the node list.
+        if (peers.size() == haCf.nodes().size() && peers.stream().allMatch(peer -> peer.startsWith("127."))) {
+            return new Transport.Unicast(peers.get(haCf.nodes().indexOf(self)), peers, medium.port());
+        }
         Optional<String> listed = peers.stream()
                 .filter(peer -> network.deviceOf(peer).isPresent())
                 .findFirst();

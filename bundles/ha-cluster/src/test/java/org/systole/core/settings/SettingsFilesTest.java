@@ -147,4 +147,14 @@ class SettingsFilesTest {
     void theMachinesOwnNetworkHasALoopbackAddress() {
         assertThat(LocalNetwork.system().deviceOf("127.0.0.1")).contains("lo");
     }
+
+    @Test
+    void nodesOnOneMachineTakeTheirLoopbackAddressesInOrder() throws Exception {
+        String haCf = "node a b\nucast lo 127.0.0.1\nucast lo 127.0.0.2\n";
+
+        assertThat(load(haCf, FakeNetwork.of("lo", "127.0.0.1"), "b")
+                        .transport()
+                        .bindAddress())
+                .isEqualTo("127.0.0.2");
+    }
 }

@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.fencing.MailboxDriver.Message;
+import org.systole.core.membership.SimulatedMachine;
 
 /**
  * Resets this machine through the kernel ({@code b} in {@code /proc/sysrq-trigger}, Linux' admin-guide/sysrq): at once,
@@ -15,7 +16,7 @@ import org.systole.api.fencing.MailboxDriver.Message;
  */
 public final class MachineReset {
     private static final Logger log = LoggerFactory.getLogger(MachineReset.class);
-    private static final Path TRIGGER = Path.of("/proc/sysrq-trigger");
+    private static final Path TRIGGER = SimulatedMachine.proc().resolve("sysrq-trigger");
 
     private final Path trigger;
 

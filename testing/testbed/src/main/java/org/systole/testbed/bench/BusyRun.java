@@ -33,6 +33,7 @@ public final class BusyRun {
         int processes = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 50;
         int exit;
         try (StoryCluster cluster = StoryCluster.create("busy", "cib-pvfs2.xml", StoryCluster.TWO_NETWORKS)) {
+            cluster.client().measurePrecisely();
             exit = run(cluster, time, processes);
         }
         System.exit(exit);

@@ -181,6 +181,7 @@ public final class FailoverBenchmark {
     private StoryCluster start(String name, List<String> settings) throws InterruptedException {
         StoryCluster cluster = StoryCluster.create("bench/" + name, "cib-pvfs2.xml", settings);
         try {
+            cluster.client().measurePrecisely();
             deadtime = setting(cluster, "deadtime");
             load.add("load", loadAverage());
             long start = System.nanoTime();

@@ -64,6 +64,7 @@ public final class InterruptionBenchmark {
     private int measure(int runs) throws InterruptedException {
         for (int run = 0; run < runs; run++) {
             try (StoryCluster cluster = StoryCluster.create("bench/interruptions-" + run)) {
+                cluster.client().measurePrecisely();
                 cluster.startAll();
                 if (!cluster.awaitAllServed(LIMIT)) {
                     throw new BedException("not all servers answer within " + LIMIT.toSeconds() + " s");

@@ -1,18 +1,13 @@
 package org.systole.testbed.story;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
-import org.systole.testbed.Programs;
 
 /**
  * What {@code ./run} starts once everything is built: the cluster to look at, or with {@code --story} the story. Exit
@@ -21,32 +16,47 @@ import org.systole.testbed.Programs;
 public final class Run {
     private Run() {}
 
-    /** Runs it; no argument, {@code --story} or {@code --nodes N}. */
-    public static void main(String[] arguments) throws InterruptedException, IOException {
+    /** Takes {@code --loopback}, and then {@code --story} or {@code --nodes N}; all are optional. */
+    public static void main(String[] arguments) throws InterruptedException {
+        List<String> options = List.of(arguments);
+        boolean story = options.contains("--story");
+        Optional<Integer> nodes = options.contains("--nodes")
+                ? Optional.of(Integer.parseInt(options.get(options.indexOf("--nodes") + 1)))
+                : Optional.empty();
+        try {
+            System.exit(
+                    options.contains("--loopback")
+                            ? LoopbackDemo.run(nodes.orElse(3), story)
+                            : runInNamespaces(nodes.orElse(5), story));
+        } catch (BedException | IOException e) {
+            System.err.println("run: " + e.getMessage());
+            System.exit(1);
+        }
+    }
+
+    private static int runInNamespaces(int nodes, boolean story) throws InterruptedException, IOException {
         Optional<String> obstacle = Bed.obstacle();
         if (obstacle.isPresent()) {
-            System.err.println("run: " + obstacle.get());
-            System.exit(2);
+            System.err.println("run: " + obstacle.get() + "; or use ./run --loopback");
+            return 2;
         }
-        boolean story = List.of(arguments).contains("--story");
-        int nodes = arguments.length == 2 ? Integer.parseInt(arguments[1]) : 5;
         Optional<Path> server = story ? Optional.empty() : InstalledServer.find();
         server.ifPresent(path -> System.out.println("Every node runs the locally installed " + path + "."));
-        int exit;
         try (StoryCluster cluster = server.isPresent()
                 ? StoryCluster.createReal("run", nodes)
                 : StoryCluster.create(story ? "story" : "run", nodes, StoryCluster.TWO_NETWORKS)) {
-            exit = story ? tell(cluster) : show(cluster);
-        } catch (BedException e) {
-            System.err.println("run: " + e.getMessage());
-            exit = 1;
+            return story ? tell(cluster) : show(cluster);
         }
-        System.exit(exit);
     }
 
     private static int tell(StoryCluster cluster) throws InterruptedException {
         long start = System.nanoTime();
-        int missing = new Story(cluster, System.out).play();
+        cluster.client().measurePrecisely();
+        return conclude(new Story(cluster, System.out).play(), start);
+    }
+
+    /** Prints the result of a failover demo, and returns the exit code. */
+    static int conclude(int missing, long start) {
         System.out.printf(
                 Locale.ROOT,
                 "%n%s in %.1f s%n",
@@ -90,31 +100,15 @@ public final class Run {
     }
 
     private static int commands(StoryCluster cluster) throws IOException, InterruptedException {
-        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         long start = System.nanoTime();
-        System.out.print("> ");
-        String line = input.readLine();
-        for (; line != null && !line.strip().equals("quit"); line = input.readLine()) {
-            command(cluster, line.strip(), start);
-            System.out.print("> ");
-        }
-        if (line == null) {
-            // No terminal: stay until a signal comes, whose hook removes the bed.
-            new CountDownLatch(1).await();
-        }
+        String bed = cluster.bed().directory().resolve("bed").toString();
+        DemoPrompt.read(line -> line.equals("seen") ? observations(cluster, start) : DemoPrompt.execute(bed, line));
         return 0;
     }
 
-    private static void command(StoryCluster cluster, String line, long start) {
-        if (line.equals("seen")) {
-            System.out.println("serving the client: " + cluster.served() + "\n"
-                    + String.join("\n", cluster.watcher().log(start)) + "\nactive on two nodes at once: "
-                    + cluster.doublings());
-        } else if (!line.isEmpty()) {
-            String bed = cluster.bed().directory().resolve("bed").toString();
-            System.out.println(
-                    Programs.run(Duration.ofSeconds(120), List.of("bash", "-c", "exec \"$0\" " + line, bed), "")
-                            .text());
-        }
+    private static String observations(StoryCluster cluster, long start) {
+        return "serving the client: " + cluster.served() + "\n"
+                + String.join("\n", cluster.watcher().log(start)) + "\nactive on two nodes at once: "
+                + cluster.doublings();
     }
 }

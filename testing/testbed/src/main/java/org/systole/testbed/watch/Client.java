@@ -47,7 +47,9 @@ public final class Client implements AutoCloseable {
 
     /** Starts polling servers of the stand-in's kind, which say where they run. */
     public static Client start(Bed bed, List<String> addresses, int port) {
-        return start(bed, addresses, port, false);
+        Client client = start(bed, addresses, port, false);
+        client.measurePrecisely();
+        return client;
     }
 
     /**
@@ -80,6 +82,16 @@ public final class Client implements AutoCloseable {
             reader.start();
             client.awaitReady();
             return client;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Polls every 10 ms from now on. Use it only to measure outages, because it takes much processor time. */
+    public void measurePrecisely() {
+        try {
+            poller.getOutputStream().write('\n');
+            poller.getOutputStream().flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

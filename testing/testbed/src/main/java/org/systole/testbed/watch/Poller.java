@@ -14,7 +14,7 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The program that runs on the client's host: every 10 ms it connects to each address, asks {@code who}, and prints
+ * The program that runs on the client's host: every 50 ms it connects to each address, asks {@code who}, and prints
  * each answer as {@code ADDRESS ASKED ANSWERED TEXT}, times in nanoseconds of the machine's monotonic clock; before
  * the first question a line {@link #READY}. A real server knows no such question: it is asked less often, and that it
  * takes the connection is the answer. One attempt never waits for another, so the first answer after an outage
@@ -26,7 +26,7 @@ public final class Poller {
 
     /** What it asks, as its second argument. */
     enum Question {
-        WHO(Duration.ofMillis(10)),
+        WHO(Duration.ofMillis(50)),
         CONNECT(Duration.ofMillis(200));
 
         private final Duration period;
@@ -36,17 +36,20 @@ public final class Poller {
         }
     }
 
+    private static final Duration PRECISE_PERIOD = Duration.ofMillis(10);
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
     private final List<InetSocketAddress> targets;
     private final Question question;
     private final Selector selector;
     private final Deque<Attempt> attempts = new ArrayDeque<>();
+    private volatile Duration period;
 
     private Poller(List<InetSocketAddress> targets, Question question, Selector selector) {
         this.targets = targets;
         this.question = question;
         this.selector = selector;
+        this.period = question.period;
     }
 
     /** Arguments: the port, the question, then the addresses. Ends when its standard input does. */
@@ -56,18 +59,22 @@ public final class Poller {
         for (int i = 2; i < arguments.length; i++) {
             targets.add(new InetSocketAddress(arguments[i], port));
         }
-        Thread end = new Thread(Poller::exitWithInput, "end");
-        end.setDaemon(true);
-        end.start();
         try (Selector selector = Selector.open()) {
+            Poller poller = new Poller(targets, Question.valueOf(arguments[1]), selector);
+            Thread end = new Thread(poller::exitWithInput, "end");
+            end.setDaemon(true);
+            end.start();
             System.out.println(READY);
-            new Poller(targets, Question.valueOf(arguments[1]), selector).poll();
+            poller.poll();
         }
     }
 
-    private static void exitWithInput() {
+    /** Any input selects the precise period. */
+    private void exitWithInput() {
         try {
-            System.in.transferTo(java.io.OutputStream.nullOutputStream());
+            while (System.in.read() >= 0) {
+                period = PRECISE_PERIOD;
+            }
         } catch (IOException e) {
             System.err.println("standard input failed: " + e.getMessage());
         }
@@ -80,7 +87,7 @@ public final class Poller {
             long now = System.nanoTime();
             if (now >= next) {
                 targets.forEach(this::ask);
-                next = Math.max(next + question.period.toNanos(), now);
+                next = Math.max(next + period.toNanos(), now);
                 giveUp(now);
             }
             selector.select(key -> ((Attempt) key.attachment()).proceed(key), Math.max(1, (next - now) / 1_000_000));
