@@ -5,7 +5,7 @@
 
   <groupId>org.systole</groupId>
   <artifactId>systole</artifactId>
-  <version>0.1.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Systole</name>
   <description>A high-availability cluster platform on OSGi.</description>
@@ -56,6 +56,8 @@
   </modules>
 
   <properties>
+    <!-- The version of Systole. -->
+    <revision>0.2.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
@@ -72,12 +74,14 @@
     <jolokia.version>2.6.5</jolokia.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- Tests with these tags are left out; each form of ./test sets its own value. -->
-    <excluded.groups>soak,cluster</excluded.groups>
-    <concurrent.clusters>1</concurrent.clusters>
+    <excluded.groups>soak,slow,cluster</excluded.groups>
+    <concurrent.clusters>2</concurrent.clusters>
     <!-- The coverage profile puts JaCoCo's agent here. -->
     <argLine></argLine>
     <!-- Most test JVMs end before the optimizing compiler has saved the processor time that it takes. -->
     <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.options>
+    <!-- For modules whose tests gain from the optimizing compiler; less inlining shortens its work. -->
+    <long.test.jvm.options>-XX:+UseSerialGC -Xmn256m -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</long.test.jvm.options>
     <!-- The default is the order of the file system, which differs between clones. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- The last Error Prone that runs on Java 17, and the dataflow library that it is built with. -->
@@ -243,6 +247,16 @@ Bundle-License: Apache-2.0
                   <directory>${project.build.outputDirectory}</directory>
                   <excludes><exclude>org/systole/**/*.class</exclude></excludes>
                 </fileset>
+                <!-- Scripts find the build's files by pattern, so those of another version must not stay. -->
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>${project.artifactId}-*.jar</include>
+                    <include>lib/ha-*.jar</include>
+                    <include>systole?*.*.*/**</include>
+                  </includes>
+                  <excludes><exclude>**/*${project.version}*/**</exclude></excludes>
+                </fileset>
               </filesets>
             </configuration>
           </execution>
@@ -295,6 +309,16 @@ Bundle-License: Apache-2.0
             <configuration><skip>false</skip></configuration>
           </execution>
         </executions>
+      </plugin>
+      <!-- Writes the version into the poms that "mvn install" stores. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.6.0</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions><execution><phase>verify</phase><goals><goal>flatten</goal></goals></execution></executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>

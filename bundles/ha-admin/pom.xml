@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.systole</groupId>
     <artifactId>systole</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ha-admin</artifactId>
@@ -14,4 +14,8 @@
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-state</artifactId></dependency>
   </dependencies>
+
+  <build>
+    <resources><resource><directory>src/main/resources</directory><filtering>true</filtering></resource></resources>
+  </build>
 </project>

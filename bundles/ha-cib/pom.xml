@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.systole</groupId>
     <artifactId>systole</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ha-cib</artifactId>

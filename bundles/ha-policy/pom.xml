@@ -5,15 +5,15 @@
   <parent>
     <groupId>org.systole</groupId>
     <artifactId>systole</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ha-policy</artifactId>
   <name>Systole: scheduler</name>
 
   <properties>
-    <!-- Most other modules wait for this one's tests. -->
-    <forkCount>2</forkCount>
+    <!-- One JVM, so that the scheduler is compiled only once. -->
+    <test.jvm.options>${long.test.jvm.options}</test.jvm.options>
   </properties>
 
   <dependencies>

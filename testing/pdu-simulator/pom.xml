@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.systole</groupId>
     <artifactId>systole</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>pdu-simulator</artifactId>
@@ -20,7 +20,7 @@
 
   <build>
     <plugins>
-      <!-- java -cp 'testing/pdu-simulator/target/pdu-simulator-0.1.0.jar:testing/pdu-simulator/target/lib/*' org.systole.powerstrip.PowerStrip -->
+      <!-- java -cp 'testing/pdu-simulator/target/pdu-simulator-VERSION.jar:testing/pdu-simulator/target/lib/*' org.systole.powerstrip.PowerStrip -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -5,15 +5,14 @@
   <parent>
     <groupId>org.systole</groupId>
     <artifactId>systole</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>simulator</artifactId>
   <name>Systole: the cluster simulator</name>
 
   <properties>
-    <!-- These tests run long enough to gain from the optimizing compiler; less inlining shortens its work. -->
-    <test.jvm.options>-XX:+UseSerialGC -Xmn256m -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</test.jvm.options>
+    <test.jvm.options>${long.test.jvm.options}</test.jvm.options>
   </properties>
 
   <dependencies>
@@ -39,4 +38,27 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- By default, only the start of each range of seeds is simulated. -->
+    <profile>
+      <id>short-seed-ranges</id>
+      <activation><property><name>!simulation.long</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <simulation.seeds>60</simulation.seeds>
+                <simulation.watchdogs>12</simulation.watchdogs>
+                <simulation.fabrics>4</simulation.fabrics>
+                <simulation.pairs>8</simulation.pairs>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

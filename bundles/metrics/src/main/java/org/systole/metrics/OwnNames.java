@@ -2,11 +2,11 @@ package org.systole.metrics;
 
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.core.command.Measures;
+import org.systole.core.console.ProductVersion;
 import org.systole.metrics.Reading.Copy;
 
 /** What no other exporter tells, under {@code systole_}. */
@@ -21,7 +21,7 @@ final class OwnNames {
                                 1,
                                 reading.report().summary().options().getOrDefault("cluster-name", ""),
                                 reading.self(),
-                                version())
+                                ProductVersion.VALUE)
                         .gauge(),
                 new Family(
                                 "systole_quorum_margin",
@@ -36,12 +36,6 @@ final class OwnNames {
                         .gauge(),
                 running(reading),
                 wanted(reading));
-    }
-
-    /** From the jar's manifest; a class directory has none. */
-    private static String version() {
-        return Optional.ofNullable(OwnNames.class.getPackage().getImplementationVersion())
-                .orElse("0.1.0");
     }
 
     private static MetricSnapshot running(Reading reading) {

@@ -13,9 +13,10 @@ import org.systole.testbed.Programs;
 import org.systole.testbed.story.Workspace;
 
 /** The released versions, oldest first. {@code .ci/build-releases} builds them from the repository's history. */
-enum Released {
+public enum Released {
     LOG_FORMAT_1("9beef32"),
-    LOG_FORMAT_3("c0933ce");
+    LOG_FORMAT_3("c0933ce"),
+    LOG_FORMAT_4("b6d9d5e");
 
     private static final String DISTRIBUTION = "/var/lib/released-";
 
@@ -48,7 +49,7 @@ enum Released {
     }
 
     /** Unpacks the released distribution. */
-    Path distribution(Path to) {
+    public Path distribution(Path to) {
         try {
             Files.createDirectories(to);
         } catch (IOException e) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.systole.itests.platform.RolloutBundles;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.PowerUnit;
@@ -116,6 +117,9 @@ class ReleasedDirectoryIT {
         if (release.compareTo(Released.LOG_FORMAT_3) >= 0) {
             assertAdditionsOfLogFormat3();
         }
+        if (release.compareTo(Released.LOG_FORMAT_4) >= 0) {
+            assertAdditionsOfLogFormat4();
+        }
 
         ask("crm_resource", "-r", "a", "-p", "title", "-v", "another");
         awaitLogged("<parameter name=\"title\" value=\"another\"/>");
@@ -136,6 +140,15 @@ class ReleasedDirectoryIT {
         assertThat(ask("systole", "timings")).containsPattern("deadtime\\W+4\\D");
         assertThat(ask("systole", "config", "history", "--all")).contains(StoredDirectories.REASON);
         assertThat(ask("systole", "history", "audit", "--all")).contains("user add " + StoredDirectories.USER);
+    }
+
+    /** The cluster-wide plug-in runs its resource, and the version before it is still stored. */
+    private void assertAdditionsOfLogFormat4() throws IOException {
+        await().atMost(SOON).until(() -> Files.exists(bed.inside(NODE, "/var/tmp/rollout-running")));
+        assertThat(bed.inside(NODE, "/var/tmp/activating-2.0.0")).exists();
+        Files.deleteIfExists(bed.inside(NODE, "/var/tmp/activating-1.0.0"));
+        ask("systole", "plugin", "rollback", RolloutBundles.NAME);
+        assertThat(bed.inside(NODE, "/var/tmp/activating-1.0.0")).exists();
     }
 
     private String loginStatus(String password) {

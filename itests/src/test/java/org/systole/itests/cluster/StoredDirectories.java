@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.systole.itests.platform.RolloutBundles;
 import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
 import org.systole.testbed.BedOptions;
@@ -80,6 +81,17 @@ final class StoredDirectories {
             shell(bed, "systole timings deadtime=4s");
             shell(bed, "crm_attribute -N node1 -n rack -v 8 --reason '" + REASON + "'");
             stored.stopAndCopy(bed, Released.LOG_FORMAT_3);
+
+            Released.LOG_FORMAT_4.install(bed, NODE);
+            start(bed);
+            for (String version : List.of("1.0.0", "2.0.0")) {
+                copy(
+                        RolloutBundles.build(Files.createDirectory(store.resolve(version)), version, 0),
+                        bed.inside(NODE, "/var/tmp/plugin.jar"));
+                shell(bed, "systole plugin install /var/tmp/plugin.jar");
+            }
+            shell(bed, "systole resource create plugged ocf:demo:Rollout");
+            stored.stopAndCopy(bed, Released.LOG_FORMAT_4);
         }
         return stored;
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.systole.testbed.Bed;
 import org.systole.testbed.story.Workspace;
 
-/** A two-node cluster of the last release is upgraded node by node, and then switched to two-node mode. */
+/** A two-node cluster of a released version is upgraded node by node. */
 @Tag("cluster")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class TwoNodeUpgradeIT {
@@ -52,6 +52,42 @@ class TwoNodeUpgradeIT {
                             .exit())
                     .isZero();
             lamps.awaitLit("node1:web.green");
+        }
+    }
+
+    /** The new version opens the directory of a node that gave up its vote, and that of the only voter. */
+    @Test
+    void aReleasedPairInTwoNodeModeIsUpgradedNodeByNode() throws IOException {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        try (Lamps lamps = Lamps.create(Workspace.find(), "two-node-mode-upgrade", 2)) {
+            Bed bed = lamps.bed();
+            bed.nodes().forEach(node -> Released.LOG_FORMAT_4.install(bed, node));
+            lamps.prepare();
+            bed.nodes().forEach(lamps::start);
+            lamps.awaitOnline();
+            lamps.create("web", "red");
+            lamps.move("web", "node1");
+            lamps.awaitLit("node1:web.red");
+
+            lamps.stop("node1");
+            lamps.change("web", "blue");
+            lamps.awaitLit("node2:web.blue");
+            Released.replace(bed, "node1");
+            lamps.start("node1");
+            lamps.awaitOnline();
+            lamps.awaitLit("node1:web.blue");
+
+            lamps.stop("node1");
+            lamps.change("web", "green");
+            lamps.awaitLit("node2:web.green");
+            lamps.stop("node2");
+            Released.replace(bed, "node2");
+            bed.nodes().forEach(lamps::start);
+            lamps.awaitOnline();
+            lamps.awaitLit("node1:web.green");
+
+            lamps.stop("node1");
+            lamps.awaitLit("node2:web.green");
         }
     }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.itests.page.Shell;
+import org.systole.testkit.NeedsRoot;
 
 /** What the built distribution makes of bad input: a clear message, a documented code, a remedy; nothing half done. */
 @Tag("slow")
@@ -165,8 +166,8 @@ class BadInputIT {
     }
 
     @Test
+    @NeedsRoot(programs = "setpriv")
     void withoutPermissionNothingIsTouched() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/setpriv")), "skipped: there is no setpriv");
         Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.setPosixFilePermissions(work.resolve("key"), PosixFilePermissions.fromString("rw-r--r--"));
         String nobody = "setpriv --reuid 65534 --regid 65534 --clear-groups ";

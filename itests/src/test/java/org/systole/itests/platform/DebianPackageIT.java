@@ -23,8 +23,7 @@ class DebianPackageIT {
     @BeforeEach
     void find() {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/dpkg")), "skipped: there is no dpkg here");
-        String version = Shipped.home().getFileName().toString().replace("systole-", "");
-        deb = Shipped.home().resolveSibling("systole_" + version + "_all.deb");
+        deb = Shipped.home().resolveSibling("systole_" + Shipped.version() + "_all.deb");
     }
 
     private static String run(String... words) {
@@ -85,7 +84,7 @@ class DebianPackageIT {
         dpkg("-i", deb.toString());
         for (String place : List.of("usr/share/systole", "opt/systole")) {
             assertThat(run(root.resolve(place).resolve("bin/crm_verify").toString(), "--version"))
-                    .contains("0.1.0");
+                    .contains("Systole " + Shipped.version());
         }
         assertThat(dpkg("-s", "systole")).contains("Status: install ok installed");
         Path settings = root.resolve("etc/default/systole");

@@ -65,7 +65,8 @@ class PluginApiPageIT {
     }
 
     private static String entry(String artifact, String classifier, String name) throws IOException {
-        String jar = "maven/org/systole/%1$s/0.1.0/%1$s-0.1.0-%2$s.jar".formatted(artifact, classifier);
+        String jar =
+                "maven/org/systole/%1$s/%3$s/%1$s-%3$s-%2$s.jar".formatted(artifact, classifier, Shipped.version());
         try (FileSystem content = FileSystems.newFileSystem(Shipped.home().resolve(jar))) {
             return Files.readString(content.getPath(name));
         }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
+import org.systole.itests.cluster.Released;
 import org.systole.itests.page.Page;
 import org.systole.itests.page.Shell;
 import org.systole.testkit.FencingCalls;
@@ -155,6 +156,22 @@ class PluginsPageIT {
                 .contains("Started n1")
                 .doesNotContain("Failed ", "UNCLEAN");
         theDriverBelievesOnlyWhatItReads();
+    }
+
+    @Test
+    @Timeout(value = 6, unit = TimeUnit.MINUTES)
+    void aProjectFromTheReleasedTemplateStillBuildsAndRuns() throws Exception {
+        Path template =
+                Released.LOG_FORMAT_4.distribution(work.resolve("released")).resolve("share/plugin-template");
+        assertThat(template.resolve("pom.xml")).content().contains("ha-api</artifactId><version>0.1.0<");
+        shell.type("rm -r src && cp -r '" + template + "/src' .");
+        shell.write("pom.xml", Files.readString(template.resolve("pom.xml")));
+
+        shell.type(PAGE.commands().get(0));
+        node.awaitPrinted("Deployed example-plugins 1.0.0");
+        shell.type(PAGE.commands().get(1));
+
+        await().atMost(NodeUnderTest.SOON).until(() -> Files.exists(work.resolve("marker")));
     }
 
     /** The class that was built, called as the core calls it, because a cluster of one has nobody to fence. */

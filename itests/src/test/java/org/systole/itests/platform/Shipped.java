@@ -12,4 +12,8 @@ final class Shipped {
                 .distribution()
                 .orElseThrow(() -> new IllegalStateException("the distribution is not built; type: mvn package"));
     }
+
+    static String version() {
+        return home().getFileName().toString().replace("systole-", "");
+    }
 }

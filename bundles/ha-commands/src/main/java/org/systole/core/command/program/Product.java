@@ -1,12 +1,12 @@
 package org.systole.core.command.program;
 
-import java.util.Optional;
 import org.systole.cib.Element;
+import org.systole.core.console.ProductVersion;
 
 /** Name and version, as commands print them. */
 final class Product {
     static final String NAME = "systole";
-    static final String VERSION = version();
+    static final String VERSION = ProductVersion.VALUE;
     static final String NAME_AND_VERSION = "Systole " + VERSION;
 
     private Product() {}
@@ -17,11 +17,5 @@ final class Product {
                 .with("author", "")
                 .with("build", VERSION)
                 .with("features", "");
-    }
-
-    /** From the jar's manifest; a class directory has none. */
-    private static String version() {
-        return Optional.ofNullable(Product.class.getPackage().getImplementationVersion())
-                .orElse("0.1.0");
     }
 }

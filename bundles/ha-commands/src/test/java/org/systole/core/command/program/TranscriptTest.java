@@ -51,7 +51,8 @@ class TranscriptTest {
     void printsWhatTheTranscriptSays(String name) throws IOException {
         Path file = FOLDER.resolve(name);
         String expected = Files.readString(file);
-        String actual = play(expected.lines().toList());
+        String actual = play(expected.lines().toList())
+                .replaceAll("(version\\W+)" + Pattern.quote(Product.VERSION), "$1@VERSION@");
         if (Boolean.getBoolean("scenarios.rewrite")) {
             Files.writeString(file, actual);
             return;
