@@ -1,16 +1,18 @@
 """Runs the linters on the files that are not exempt."""
 
+import json
 import os
 import re
 import shutil
 import subprocess
 import tempfile
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from runner.repository import ROOT
 from runner.results import Result, Status
+
+PROGRAMS = {"Error Prone": "javac", "ShellCheck": "shellcheck", "flake8": "flake8", "mypy": "mypy", "ESLint": "npm"}
 
 _SUFFIXES = {".java": "java", ".sh": "shell", ".py": "python", ".js": "js", ".mjs": "js", ".cjs": "js"}
 _INTERPRETERS = {r"(ba|da)?sh": "shell", r"python[0-9.]*": "python", r"node(js)?": "js"}
@@ -46,7 +48,9 @@ def lint(root: Path, files: list[str]) -> list[Result]:
     ]
     results = []
     for name, check, paths in linters:
-        if paths:
+        if paths and not shutil.which(PROGRAMS[name]):
+            results.append(Result(name, "", Status.SKIPPED, f"needs the program {PROGRAMS[name]}"))
+        elif paths:
             findings = check(root, paths)
             results.append(Result(name, "", Status.FAILED if findings else Status.PASSED, findings))
     return results
@@ -66,32 +70,33 @@ def _error_prone(root: Path, paths: list[str]) -> str:
     for path in paths:
         module = next((parent for parent in (root / path).parents if (parent / "pom.xml").is_file()), root)
         by_module.setdefault(module, []).append(path)
-    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        return "".join(pool.map(lambda module: _error_prone_in(root, module, by_module[module]), by_module))
+    with tempfile.TemporaryDirectory() as work:
+        files = []
+        for number, (module, sources) in enumerate(by_module.items()):
+            arguments = [*_javac_options(module), "-d", f"{work}/{number}", *sources]
+            files.append(Path(work, f"{number}.arguments"))
+            files[-1].write_text("\n".join(json.dumps(text, ensure_ascii=False) for text in arguments), "utf-8")
+        return _findings(
+            root,
+            *("java", "-XX:TieredStopAtLevel=1", "-XX:+UseParallelGC", "-Dfile.encoding=UTF-8"),
+            *(f"--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in _JAVAC_PACKAGES),
+            *("-classpath", f"{ROOT}/target/error-prone/*", str(Path(__file__).with_name("JavacBatch.java"))),
+            *map(str, files),
+        )
 
 
-def _error_prone_in(root: Path, module: Path, sources: list[str]) -> str:
+def _javac_options(module: Path) -> list[str]:
     target = module / "target"
     dependencies = target / "test-classpath"
     class_path = [str(target / "classes"), str(target / "test-classes")]
     if dependencies.is_file() and dependencies.stat().st_size:
         class_path.append(dependencies.read_text(encoding="utf-8"))
-    with tempfile.TemporaryDirectory() as output:
-        return _findings(
-            root,
-            "javac",
-            "-J-XX:TieredStopAtLevel=1",
-            "-J-XX:+UseSerialGC",
-            *(f"-J--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in _JAVAC_PACKAGES),
-            "-XDcompilePolicy=simple",
-            "--should-stop=ifError=FLOW",
-            *("-processorpath", os.pathsep.join(map(str, sorted(ROOT.glob("target/error-prone/*.jar"))))),
-            "-Xplugin:ErrorProne",
-            # No -Werror: with it, Error Prone reports only the first file that has a finding.
-            *("-proc:none", "-implicit:none", "-parameters", "-encoding", "UTF-8"),
-            *("-classpath", os.pathsep.join(class_path), "-d", output),
-            *sources,
-        )
+    return [
+        *("-XDcompilePolicy=simple", "--should-stop=ifError=FLOW", "-Xplugin:ErrorProne"),
+        # No -Werror: with it, Error Prone reports only the first file that has a finding.
+        *("-proc:none", "-implicit:none", "-parameters", "-encoding", "UTF-8"),
+        *("-classpath", os.pathsep.join(class_path)),
+    ]
 
 
 def _shellcheck(root: Path, paths: list[str]) -> str:

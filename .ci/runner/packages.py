@@ -16,7 +16,7 @@ def needed(selection: Selection, table: dict[str, str]) -> list[str]:
     """Returns PROGRAM=PACKAGE for each package, as .ci/setup takes them."""
     names = {test.name for test in selection.classes}
     result = [package for package, users in table.items() if names.intersection(users.split())]
-    if selection.form is not Form.SINGLE:
+    if selection.lint:
         result.extend(LINTERS)
     elif any(uses_releases(test) for test in selection.classes):
         result.append(GIT)

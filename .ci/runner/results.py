@@ -56,7 +56,8 @@ def read(file: Path) -> Report:
         if result.status is not Status.PASSED or lineage[-1].findtext("{*}metadata/{*}type") != "CONTAINER":
             report.results.append(result)
         if len(lineage) == 2:
-            report.seconds_by_suite[result.suite] = (_time(finished) - _time(lineage[-1])).total_seconds()
+            seconds = (_time(finished) - _time(lineage[-1])).total_seconds()
+            report.seconds_by_suite[result.suite] = report.seconds_by_suite.get(result.suite, 0) + seconds
     return report
 
 

@@ -2,7 +2,7 @@
 
 import difflib
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum
 from pathlib import Path
 
@@ -33,9 +33,14 @@ class TestClass:
     def name(self) -> str:
         return self.qualified_name.rpartition(".")[2]
 
+    @property
+    def tags(self) -> set[str]:
+        """The tags of the class, without those of its methods."""
+        return set(re.findall(r'^@Tag\("(\w+)"\)', self.source, re.MULTILINE))
+
     def runs_in(self, form: Form) -> bool:
         """Whether the form may run one of its tests. JUnit decides for each method, by maven.EXCLUDED_TAGS."""
-        class_tags = set(re.findall(r'^@Tag\("(\w+)"\)', self.source, re.MULTILINE))
+        class_tags = self.tags
         if form is Form.FULL:
             return True
         if form is Form.LINT or class_tags & {"soak", "slow"}:
@@ -50,6 +55,12 @@ class Selection:
     method: str | None = None
     seed: int | None = None
     properties: tuple[str, ...] = ()
+    coverage: bool = False
+    lint: bool = True
+    # Whether the classes are only some of those that the form runs.
+    partial: bool = False
+    # The files that --changed found. Only these are linted.
+    changed_files: tuple[str, ...] | None = None
 
 
 def find_test_classes(root: Path) -> list[TestClass]:
@@ -66,22 +77,24 @@ def find_test_classes(root: Path) -> list[TestClass]:
 
 
 def select(arguments: list[str], classes: list[TestClass]) -> Selection:
+    """Reads all arguments except --part, --changed and --failed, which scope.py handles."""
     properties = tuple(argument for argument in arguments if argument.startswith("-D"))
     seeds = [argument for argument in arguments if argument.startswith("--seed")]
-    rest = [argument for argument in arguments if argument not in (*properties, *seeds)]
+    rest = [argument for argument in arguments if argument not in (*properties, *seeds, "--coverage")]
+    common = Selection(Form.SINGLE, (), properties=properties, coverage="--coverage" in arguments)
     if seeds and (rest != ["--full"] or not re.fullmatch(r"--seed=[0-9]{1,9}", " ".join(seeds))):
         raise UsageError("--seed requires --full and takes a number of up to 9 digits: ./test --full --seed=42")
     if len(rest) > 1:
         raise UsageError(f"specify one form or one test class, not {' and '.join(rest)}")
     if rest and not rest[0].startswith("-"):
         name, _, method = rest[0].partition("#")
-        return Selection(Form.SINGLE, _named(name, classes), method=method or None, properties=properties)
+        return replace(common, classes=_named(name, classes), method=method or None, lint=False, partial=True)
     try:
         form = Form(rest[0]) if rest else Form.GATE
     except ValueError:
         raise UsageError(f"unknown option '{rest[0]}'") from None
     seed = int(seeds[0].partition("=")[2]) if seeds else None
-    return Selection(form, tuple(test for test in classes if test.runs_in(form)), seed=seed, properties=properties)
+    return replace(common, form=form, classes=tuple(test for test in classes if test.runs_in(form)), seed=seed)
 
 
 def _named(name: str, classes: list[TestClass]) -> tuple[TestClass, ...]:

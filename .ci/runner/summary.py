@@ -9,8 +9,8 @@ _FOREIGN_FRAME = re.compile(r"\s+at (?!.*org\.systole\.)|\s+\.\.\. \d+ more$")
 _DETAIL_LINES = 400
 
 
-def enforce_skip_list(results: list[Result], allowed: dict[str, str]) -> list[Result]:
-    """Turns each skip that is not allowed into a failure, and gives the others their listed reason."""
+def enforce_skip_list(results: list[Result], allowed: dict[str, str], strict: bool = True) -> list[Result]:
+    """Gives each skip its reason. If strict, a skip that is not allowed becomes a failure."""
 
     def judged(result: Result) -> Result:
         if result.status is not Status.SKIPPED:
@@ -19,6 +19,8 @@ def enforce_skip_list(results: list[Result], allowed: dict[str, str]) -> list[Re
         if reason:
             return replace(result, detail=reason)
         cause = result.detail.partition("\n")[0].removeprefix("org.opentest4j.TestAbortedException: ")
+        if not strict:
+            return replace(result, detail=cause.removeprefix("Assumption failed: ").removeprefix("skipped: "))
         remedy = "Provide what it needs (.ci/test-packages), or list it with a reason in .ci/allowed-skips."
         return replace(result, status=Status.FAILED, detail=f"The test was skipped: {cause}\n{remedy}")
 
@@ -32,12 +34,20 @@ def missing_suites(expected: set[str], results: list[Result]) -> list[Result]:
     return [Result(suite, "", Status.FAILED, detail) for suite in missing]
 
 
+def unknown_suites(known: set[str], reported: set[str]) -> list[Result]:
+    """Returns a failure for each class that JUnit ran but the runner did not find, so that no part would contain it."""
+    detail = "--part and --changed would omit this class; name it *Test or *IT, or extend find_test_classes."
+    return [Result(suite, "", Status.FAILED, detail) for suite in sorted(reported - known)]
+
+
 def render(results: list[Result], seconds_by_suite: dict[str, float]) -> str:
     slowest = sorted(seconds_by_suite.items(), key=lambda entry: -entry[1])[:10]
     lines = ["Slowest: " + ", ".join(f"{suite} {seconds:.0f} s" for suite, seconds in slowest)] if slowest else []
     skipped = [result for result in results if result.status is Status.SKIPPED]
     failed = [result for result in results if result.status is Status.FAILED]
-    lines += [f"SKIPPED {result.name}: {result.detail}" for result in skipped]
+    for reason in dict.fromkeys(result.detail for result in skipped):
+        names = dict.fromkeys(result.name for result in skipped if result.detail == reason)
+        lines.append(f"SKIPPED {', '.join(names)}: {reason}")
     for result in failed:
         lines += ["", f"FAILED {result.name} {result.label}".rstrip(), *_shortened(result.detail)]
     if failed:

@@ -14,7 +14,11 @@ class LintersTest(unittest.TestCase):
         scratch = Scratch(self)
         for path, text in files.items():
             scratch.write(path, text)
-        return {result.suite: result for result in linters.lint(scratch.root, sorted(files))}
+        results = linters.lint(scratch.root, sorted(files))
+        for result in results:
+            if result.status is Status.SKIPPED:
+                self.skipTest(result.detail)
+        return {result.suite: result for result in results}
 
     def test_each_linter_finds_its_planted_bug_and_nothing_in_the_clean_files(self):
         found = self.lint({

@@ -70,6 +70,14 @@ class SummaryTest(unittest.TestCase):
         self.assertIn("FAILED BTest#other\n  The test was skipped: needs zsh", text)
         self.assertTrue(text.endswith("Failed: BTest#other, BTest\n0 passed, 2 failed, 2 skipped"), text)
 
+    def test_an_ordinary_user_is_told_what_was_left_out(self):
+        skips = [Result(suite, "", Status.SKIPPED, "Assumption failed: needs root\n\tat x") for suite in ("A", "B")]
+        text = summary.render(summary.enforce_skip_list(skips, {}, strict=False), {})
+        self.assertEqual(text, "SKIPPED A, B: needs root\n0 passed, 0 failed, 2 skipped")
+
+    def test_a_class_that_only_junit_finds_fails(self):
+        self.assertEqual([result.name for result in summary.unknown_suites({"A", "B"}, {"A", "C"})], ["C"])
+
     def test_a_class_without_results_fails(self):
         missing = summary.missing_suites({"ATest", "BTest"}, [Result("ATest", "a", Status.PASSED)])
         self.assertEqual([(result.name, result.status) for result in missing], [("BTest", Status.FAILED)])

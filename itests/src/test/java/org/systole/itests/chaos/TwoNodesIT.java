@@ -164,6 +164,7 @@ class TwoNodesIT {
     }
 
     @Test
+    @Tag("gate")
     void eachNodeLosesPower() {
         for (String node : bed.nodes()) {
             write(node, "through-" + node);

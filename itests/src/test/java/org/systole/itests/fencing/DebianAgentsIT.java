@@ -1,6 +1,7 @@
 package org.systole.itests.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ class DebianAgentsIT {
 
     @Test
     void fenceDummySwitchesAFile() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/sbin/fence_dummy")), "needs fence-agents");
         Path status = directory.resolve("status");
         FencingCalls dummy = calls("fence_dummy", Map.of("type", "file", "status_file", status.toString()));
         assertThat(dummy.driver().metadata().parameters())
@@ -51,6 +53,10 @@ class DebianAgentsIT {
 
     @Test
     void fenceApcSnmpSwitchesAStripAndIsFoundOutWhenItDoesNot() throws Exception {
+        assumeTrue(
+                Files.isExecutable(Path.of("/usr/sbin/fence_apc_snmp"))
+                        && Files.isExecutable(Path.of("/usr/bin/snmpget")),
+                "needs fence-agents and snmp");
         try (PowerStrip strip = PowerStrip.start(Settings.rackPdu(4))) {
             FencingCalls agent = calls(
                     "fence_apc_snmp",
@@ -77,6 +83,7 @@ class DebianAgentsIT {
 
     @Test
     void aPlugInOfClusterGlueTellsItsHosts() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/lib/stonith/plugins/external/ssh")), "needs cluster-glue");
         FencingCalls ssh = calls("external/ssh", Map.of("hostlist", "node1 node2"));
         assertThat(ssh.list()).isInstanceOfSatisfying(Outcome.Confirmed.class, list -> assertThat(list.observed())
                 .containsOnlyKeys("node1", "node2"));

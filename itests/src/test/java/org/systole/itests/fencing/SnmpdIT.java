@@ -1,6 +1,7 @@
 package org.systole.itests.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ class SnmpdIT {
 
     @BeforeEach
     void start() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/sbin/snmpd")), "needs snmpd");
         // As in a node: the simulated power strip of an earlier test may have changed this global setting.
         SNMP4JSettings.setReportSecurityLevelStrategy(SNMP4JSettings.ReportSecurityLevelStrategy.standard);
         pdu = Files.createDirectory(directory.resolve("pdu"));
@@ -70,7 +72,9 @@ class SnmpdIT {
 
     @AfterEach
     void stop() throws Exception {
-        snmpd.stop();
+        if (snmpd != null) {
+            snmpd.stop();
+        }
     }
 
     @Test

@@ -12,9 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.testbed.Programs;
+import org.systole.testkit.NeedsRoot;
 
 /** A sample of {@code benchmarks/policy-differences}: Systole plans the same actions as Pacemaker 3.0. */
 @Tag("slow")
+@NeedsRoot
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class PolicyDifferencesIT {
     @TempDir

@@ -1,6 +1,7 @@
 package org.systole.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +39,9 @@ class TwoNodeModelTest {
     }
 
     private String verify(String definition, String optimization) throws IOException, InterruptedException {
+        assumeTrue(
+                Files.isExecutable(Path.of("/usr/bin/spin")) && Files.isExecutable(Path.of("/usr/bin/gcc")),
+                "needs spin and gcc");
         try (InputStream model = getClass().getResourceAsStream("/two-nodes.pml")) {
             Files.copy(model, directory.resolve("model.pml"));
         }

@@ -1,6 +1,7 @@
 package org.systole.core.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,6 +87,7 @@ class SuspectVerificationTest {
     @Test
     void theStackConfirmsASuspicionAfterTheSystemClockIsSetBack(@TempDir Path directory)
             throws IOException, InterruptedException {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/faketime")), "needs faketime");
         Path offset = Files.writeString(directory.resolve("offset"), "+0\n");
         Path output = directory.resolve("output");
         ProcessBuilder child = new ProcessBuilder(

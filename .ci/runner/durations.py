@@ -1,0 +1,53 @@
+"""Stores how long each test class takes, and splits the classes into parts of about equal duration."""
+
+import re
+from collections import Counter
+from pathlib import Path
+
+from runner.repository import SetupError
+from runner.selection import Form, Selection, TestClass
+
+# Parts depend only on this file. With the times of local runs, a class could change its part between two of them.
+COMMITTED = ".ci/test-times"
+MEASURED = "target/test-times"
+
+_HEADER = "# Seconds that each test class takes. See docs/testing.md.\n"
+
+
+def read(file: Path) -> dict[str, float]:
+    seconds = {}
+    for number, line in enumerate(file.read_text(encoding="utf-8-sig").splitlines() if file.exists() else [], 1):
+        if match := re.fullmatch(r"\s*(\S+)\s+([0-9]+(\.[0-9]+)?)\s*", line):
+            seconds[match[1]] = float(match[2])
+        elif line.strip() and not line.startswith("#"):
+            raise SetupError(f"{file}:{number}: expected a class name and its seconds; correct or remove the line")
+    return seconds
+
+
+def store(root: Path, selection: Selection, seconds: dict[str, float]) -> None:
+    """Updates the form's own file, because the forms run different methods and seeds of one class."""
+    file = root / MEASURED / selection.form.name.lower()
+    known = read(root / COMMITTED) if selection.form is Form.FULL else {}
+    lines = [f"{name} {time:.1f}\n" for name, time in sorted((known | read(file) | seconds).items())]
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text(_HEADER + "".join(lines), encoding="utf-8")
+
+
+def split(classes: tuple[TestClass, ...], seconds: dict[str, float], count: int) -> list[tuple[TestClass, ...]]:
+    """Gives the longest remaining class to the shortest part."""
+    namesakes = Counter(test.name for test in classes)
+    weights = {
+        test: seconds[test.name] / namesakes[test.name] if test.name in seconds else _estimate(test) for test in classes
+    }
+    parts: list[list[TestClass]] = [[] for _ in range(count)]
+    totals = [0.0] * count
+    for test in sorted(classes, key=lambda test: (-weights[test], test.qualified_name)):
+        shortest = totals.index(min(totals))
+        parts[shortest].append(test)
+        totals[shortest] += weights[test]
+    return [tuple(part) for part in parts]
+
+
+def _estimate(test: TestClass) -> float:
+    methods = max(1, len(re.findall(r"@(?:Test|ParameterizedTest|TestFactory)\b", test.source)))
+    return methods * (60.0 if test.tags & {"cluster", "soak"} else 10.0 if "slow" in test.tags else 0.1)
