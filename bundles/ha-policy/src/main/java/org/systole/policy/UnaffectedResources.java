@@ -8,6 +8,7 @@ import org.systole.policy.state.ConstrainedTogether;
 import org.systole.policy.state.FailCounts;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeReport;
+import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RuntimeResource;
 
@@ -33,6 +34,8 @@ final class UnaffectedResources {
             ConstrainedTogether islands) {
         boolean comparable = !before.resting().isEmpty()
                 && plain(snapshot.configuration())
+                // Whether a node is fenced depends on all resources: one of them must be managed.
+                && health.nodes().stream().noneMatch(NodeStatus::unclean)
                 && snapshot.alike(before.snapshot())
                 && health.alike(before.health());
         if (!comparable) {

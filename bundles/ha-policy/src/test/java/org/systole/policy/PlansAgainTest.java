@@ -216,4 +216,15 @@ class PlansAgainTest {
         Plan with = scheduler.again(cluster.input(), without).plan();
         assertThat(with.placement()).isEqualTo(first.plan().placement()).hasSize(2);
     }
+
+    @Test
+    void theFencingOfANodeThatRunsNothingStaysInThePlan() {
+        Cluster cluster = Scenario.read("online n1\nunclean n2\nprimitive a\nrunning a n1\n")
+                .cluster();
+        Element cib = cluster.cib();
+        Scheduler.Outcome first = scheduler.again(cluster.input(cib), null);
+
+        assertThat(scheduler.again(cluster.input(cib), first).plan().steps())
+                .anyMatch(step -> step.action() instanceof Action.Fence);
+    }
 }
