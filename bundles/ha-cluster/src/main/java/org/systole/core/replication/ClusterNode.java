@@ -329,7 +329,7 @@ public final class ClusterNode implements AutoCloseable {
     private boolean spaceCame() {
         try {
             while (!closed && !failed) {
-                if (store.reserve(store.last() + 1, 1, 1)) {
+                if (store.hasSpace()) {
                     return true;
                 }
                 TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);

@@ -236,7 +236,7 @@ final class GuardedRaft extends OneAtATimeRaft {
     }
 
     private void tick() {
-        if (full && store.reserve(store.last() + 1, 1, 1)) {
+        if (full && store.hasSpace()) {
             setFull(false);
         }
         if (impl instanceof GuardedLeader leading) {

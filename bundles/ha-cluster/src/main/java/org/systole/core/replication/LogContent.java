@@ -70,6 +70,17 @@ final class LogContent {
         }
     }
 
+    /** Of the entries up to this one, keeps only the newest that fit into so many bytes. */
+    void limitUpTo(long index, long bytes) {
+        long left = bytes;
+        for (long at = index; at > base.index(); at--) {
+            left -= get(at).body().length;
+            if (left < 0) {
+                dropUpTo(at);
+            }
+        }
+    }
+
     /** Everything up to here is in a snapshot; there are no entries. */
     void startAt(Position position) {
         entries.clear();

@@ -16,6 +16,9 @@ import org.systole.core.replication.SnapshotFile.Snapshot;
  * <p>Entries since the last snapshot, and some before, are also kept in memory. Safe for use by several threads.
  */
 final class LogStore implements AutoCloseable {
+    /** Limits the entries that stay in memory although a snapshot covers them. */
+    static final long KEPT_BYTES = 16 << 20;
+
     private final Limits limits;
     private final DiskThread thread;
     private final Ballot ballot;
@@ -27,6 +30,7 @@ final class LogStore implements AutoCloseable {
     private Optional<Snapshot> snapshot;
     private long bytesSinceSnapshot;
     private boolean ready;
+    private long refusedBytes;
     private LogFailed failure;
 
     /**
@@ -207,12 +211,19 @@ final class LogStore implements AutoCloseable {
                 writer.reserve(size, before);
                 return null;
             });
+            refusedBytes = 0;
             return true;
         } catch (LogWriter.NoSpace e) {
+            refusedBytes = Math.max(refusedBytes, bytes);
             return false;
         } catch (IOException e) {
             throw fail(e);
         }
+    }
+
+    /** Whether what was refused fits now. With room for only a smaller entry, the node would rejoin and fail again. */
+    synchronized boolean hasSpace() {
+        return reserve(last() + 1, 1, Math.max(1, refusedBytes));
     }
 
     /**
@@ -259,6 +270,7 @@ final class LogStore implements AutoCloseable {
             return false;
         }
         content.dropUpTo(next.position().index() - limits.entriesKept);
+        content.limitUpTo(next.position().index(), KEPT_BYTES);
         bytesSinceSnapshot = 0;
         long droppable = next.position().index();
         write(() -> writer.dropUpTo(droppable));

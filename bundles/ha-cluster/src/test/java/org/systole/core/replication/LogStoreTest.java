@@ -363,6 +363,35 @@ class LogStoreTest {
     }
 
     @Test
+    void roomForASmallEntryDoesNotEndALackOfSpace() throws IOException {
+        FaultyFiles files = new FaultyFiles(new Random(1));
+        try (LogStore store = open(files)) {
+            files.full(true);
+            assertThat(store.reserve(1, 1, 100_000)).isFalse();
+
+            assertThat(store.reserve(1, 1, 1)).isTrue();
+            assertThat(store.hasSpace()).isFalse();
+            files.full(false);
+            assertThat(store.hasSpace()).isTrue();
+        }
+    }
+
+    @Test
+    void entriesBeforeASnapshotAreLimitedInBytes() throws IOException {
+        try (LogStore store = open(FileOperations.REAL)) {
+            for (int index = 1; index <= 4; index++) {
+                store.append(index, List.of(new Entry(1, new byte[(int) LogStore.KEPT_BYTES / 2])));
+            }
+            store.commit(3);
+
+            store.keepSnapshot(new Snapshot(new Position(1, 3), new byte[1]));
+
+            assertThat(store.first()).isEqualTo(2);
+            assertThat(store.last()).isEqualTo(4);
+        }
+    }
+
+    @Test
     void anotherDisksFilesAreNoticed() throws IOException {
         try (LogStore store = open(FileOperations.REAL)) {
             store.promise(1, new byte[] {1});
