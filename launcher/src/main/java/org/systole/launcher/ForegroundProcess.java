@@ -143,7 +143,8 @@ final class ForegroundProcess implements NodeProcess {
     }
 
     @Override
-    public void exit(int code, String why) {
+    public void exit(int requested, String why) {
+        int code = ExitCodes.of(requested, why);
         if (ending.compareAndSet(null, new Ending(code, why))) {
             if (code == 0) {
                 log.info("The node is exiting: {}", why);

@@ -38,7 +38,7 @@ public final class Main {
             ForegroundProcess.start(options, base).await();
         } catch (Refusal e) {
             LineLogging.sink().write("systole node: " + e.getMessage());
-            end(e.code());
+            end(ExitCodes.of(e.code(), e.getMessage()));
         }
     }
 

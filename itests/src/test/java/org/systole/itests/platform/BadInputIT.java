@@ -197,7 +197,7 @@ class BadInputIT {
         refuses(
                 small.formatted("cp -a " + node.base() + " base && { cat /dev/zero > fill 2> /dev/null;"
                         + " systole node --base $PWD/base --node n1; }"),
-                73,
+                71,
                 "No space left on device",
                 "free disk space");
     }
