@@ -92,7 +92,7 @@ public final class OperationRunner implements AutoCloseable {
         DONE,
         /** No answer within the limit; what it was doing may or may not be done. */
         TIMED_OUT,
-        /** The {@link OperationGuard} did not permit it; nothing was done. */
+        /** The {@link OperationGuard} did not permit it, or a monitor could not be launched; nothing was done. */
         DEFERRED,
         /** No deployed bundle offers the agent; nothing was done. */
         AGENT_MISSING
@@ -281,7 +281,7 @@ public final class OperationRunner implements AutoCloseable {
         Said said = Said.failed("the call was cancelled before it started");
         try (lease) {
             if (enter(call)) {
-                said = ask(call, lease.service());
+                said = deferredIfExhausted(call, ask(call, lease.service()));
             }
         }
         boolean late = leave(call);
@@ -297,6 +297,17 @@ public final class OperationRunner implements AutoCloseable {
                     new Outcome(said.end(), said.result(), since(call), said.restartOnly(), said.signOfLife()));
         }
         beginWhatCan();
+    }
+
+    private static Said deferredIfExhausted(Call call, Said said) {
+        if (call.request.operation() != Operation.MONITOR
+                || call.request.probe()
+                || SignsOfLife.isRunning(said.result().status())
+                || !ProcessExhaustion.explains(said.result().reason())) {
+            return said;
+        }
+        log.error("SY-1410 The {} could not run, because this node lacks descriptors, threads or memory.", call);
+        return new Said(End.DEFERRED, said.result());
     }
 
     private boolean enter(Call call) {
@@ -351,9 +362,8 @@ public final class OperationRunner implements AutoCloseable {
             return new Said(End.AGENT_MISSING, new Result(Status.NOT_INSTALLED, e.getMessage()));
         } catch (Exception | Error e) {
             log.error("SY-1404 Agent {} failed in {}.", call.agent, call, e);
-            String cause = e instanceof OutOfMemoryError
-                    ? "because the node is out of threads or memory"
-                    : "which is a bug in the agent";
+            String cause =
+                    e instanceof OutOfMemoryError ? ProcessExhaustion.OUT_OF_THREADS : "which is a bug in the agent";
             return Said.failed("agent " + call.agent + " failed with "
                     + e.getClass().getName() + ", " + cause + "; see this node's log file");
         }

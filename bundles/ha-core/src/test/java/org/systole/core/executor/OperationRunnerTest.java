@@ -470,4 +470,16 @@ class OperationRunnerTest {
             await().atMost(LIMIT).until(() -> ledger.underWay().isEmpty());
         }
     }
+
+    @Test
+    void aMonitorThatCouldNotBeLaunchedIsNoFailureOfItsResource() throws Exception {
+        offer("ocf:x:Limited", request -> Result.failed("Cannot run program \"a\": error=24, Too many open files"));
+        offer("ocf:x:Broken", request -> Result.failed("the daemon says: Too many open files"));
+
+        assertThat(outcome(submit("ocf:x:Limited", Operation.MONITOR, "a")).end())
+                .isEqualTo(End.DEFERRED);
+        assertThat(outcome(submit("ocf:x:Limited", Operation.STOP, "a")).end()).isEqualTo(End.DONE);
+        assertThat(outcome(submit("ocf:x:Broken", Operation.MONITOR, "a")).end())
+                .isEqualTo(End.DONE);
+    }
 }
