@@ -54,6 +54,7 @@
                 <simulation.watchdogs>12</simulation.watchdogs>
                 <simulation.fabrics>4</simulation.fabrics>
                 <simulation.pairs>8</simulation.pairs>
+                <simulation.sites>25</simulation.sites>
               </systemPropertyVariables>
             </configuration>
           </plugin>

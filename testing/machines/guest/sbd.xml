@@ -8,7 +8,11 @@
     <nodes/>
     <resources>
       <primitive id="sbd" class="stonith" type="fence_sbd">
-        <instance_attributes id="sbd-p"><nvpair id="sbd-devices" name="devices" value="/dev/vdc"/></instance_attributes>
+        <instance_attributes id="sbd-p">
+          <nvpair id="sbd-devices" name="devices" value="/dev/vdc"/>
+          <!-- The tests cut the link of the active node2, which keeps its carrier. -->
+          <nvpair id="sbd-delay" name="pcmk_delay_base" value="node1:10s"/>
+        </instance_attributes>
       </primitive>
       <group id="service">
         <primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">

@@ -4,7 +4,9 @@
  *
  * Any enabled step can be delayed indefinitely, which covers broken links, lost messages and late fencing results.
  * The controllers are arbitrary: a leader may propose any voter change at any time, and a node that may take over may
- * do so although its peer is healthy. An operator's confirmation and restored disks are not modelled.
+ * do so although its peer is healthy. A delay also covers a paused node that keeps its right to take over.
+ * An operator's confirmation on such a node is the takeover step if it is true, and the planted error FABRIC_FENCING if
+ * it is false. A confirmation on a restarted node, and restored disks, are not modelled.
  */
 #define LENGTH 5
 #define ELECTIONS 2

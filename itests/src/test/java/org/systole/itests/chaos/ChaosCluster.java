@@ -166,13 +166,11 @@ final class ChaosCluster implements AutoCloseable {
         eventually(() -> assertThat(status(node)).contains(text));
     }
 
-    /** Also releases the circuit breaker, so that the next fault starts afresh. */
     void awaitHealthy() {
         eventually(() -> {
             assertThat(bed.nodes().stream().map(this::status)).allMatch(StatusMonitor::isHealthy);
             assertThat(story.served()).hasSize(story.groups());
         });
-        succeed("node1", "stonith_admin --release-brake --reason test");
     }
 
     void awaitServedBy(String... nodes) {

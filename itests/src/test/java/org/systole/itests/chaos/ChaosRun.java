@@ -75,7 +75,7 @@ final class ChaosRun implements AutoCloseable {
         cluster.tasks().check();
     }
 
-    /** Only what an operator does after an incident: start nodes, clear old failures, and release the brake. */
+    /** Only what an operator does after an incident: start nodes, and clear the failures that a round caused. */
     private void awaitHealthy() throws InterruptedException, ExecutionException {
         StoryCluster story = cluster.story();
         String allOnline = "online " + nodes.size() + "/";
@@ -87,7 +87,7 @@ final class ChaosRun implements AutoCloseable {
         await(
                 "the failures are cleared",
                 () -> cluster.command("node1", "crm_resource --cleanup").exit() == 0);
-        cluster.command("node1", "stonith_admin --release-brake --reason repaired");
+
         await(
                 "all nodes report HEALTHY",
                 () -> story.served().size() == story.groups()

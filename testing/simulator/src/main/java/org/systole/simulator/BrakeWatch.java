@@ -10,11 +10,12 @@ import org.systole.api.model.NodeId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.LogLevel;
 
 /**
  * S13: of N nodes, at most N - majority (one in any case) are down by fencing at a time, and at most twice as many
  * fencings are confirmed within ten minutes, unless an operator lets fencing go on or all nodes are to end. Counted by
- * the entries alone.
+ * the entries alone. Once all nodes support it, only running members that the cluster declares lost count.
  */
 final class BrakeWatch {
     private static final long SECONDS = 600;
@@ -44,18 +45,29 @@ final class BrakeWatch {
         } else if (entry instanceof Entry.Joined e) {
             down.remove(e.node());
             last.remove(e.node());
+        } else if (before.level() >= LogLevel.BREAKER_FOR_RUNNING_NODES) {
+            if (entry instanceof Entry.Lost e
+                    && e.running()
+                    && before.nodes().values().stream().anyMatch(n -> n.online() && !n.draining())) {
+                down.keySet().retainAll(before.nodes().keySet());
+                count(e.node(), e.at(), before);
+            }
         } else if (entry instanceof Entry.FenceResult e
                 && e.outcome() == Fencing.Outcome.CONFIRMED
                 && before.beingFenced().contains(e.target())) {
-            down.put(e.target(), e.at());
-            confirmed.add(e.at());
-            down.values().removeIf(at -> at <= e.at() - SECONDS);
-            confirmed.removeIf(at -> at <= e.at() - SECONDS);
-            int limit = before.options().autoTieBreaker() ? nodes / 2 : Math.max(1, nodes - (nodes / 2 + 1));
-            if (!last.contains(e.target()) && (down.size() > limit || confirmed.size() > 2 * limit)) {
-                world.violation("S13 " + e.target() + " is fenced although " + down + " are down by fencing and "
-                        + confirmed.size() + " fencings were confirmed of late");
-            }
+            count(e.target(), e.at(), before);
+        }
+    }
+
+    private void count(NodeId target, long now, ClusterState before) {
+        down.put(target, now);
+        confirmed.add(now);
+        down.values().removeIf(at -> at <= now - SECONDS);
+        confirmed.removeIf(at -> at <= now - SECONDS);
+        int limit = before.options().autoTieBreaker() ? nodes / 2 : Math.max(1, nodes - (nodes / 2 + 1));
+        if (!last.contains(target) && (down.size() > limit || confirmed.size() > 2 * limit)) {
+            world.violation("S13 " + target + " is fenced although " + down + " are down by fencing and "
+                    + confirmed.size() + " fencings were confirmed of late");
         }
     }
 }

@@ -149,7 +149,7 @@ final class Configurations {
         return "<nvpair id='o-watchdog' name='stonith-watchdog-timeout' value='%d'/>".formatted(countedOn ? -1 : 0);
     }
 
-    private static List<String> devices(Options options) {
+    static List<String> devices(Options options) {
         return switch (options.supply()) {
             case ONE -> List.of("power");
             case LEVELS, TWO_FEEDS -> List.of("power-a", "power-b");
@@ -158,7 +158,7 @@ final class Configurations {
         };
     }
 
-    private static String topology(Options options) {
+    static String topology(Options options) {
         String level = "<fencing-level id='f%d' target-pattern='node.*' index='%d' devices='%s'/>";
         return switch (options.supply()) {
             case ONE, WATCHDOG, FABRIC -> "";

@@ -24,6 +24,7 @@ import org.systole.core.model.View;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Intent;
+import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.ResourceRecord;
 import org.systole.policy.Plan;
@@ -119,6 +120,9 @@ final class SimulatedNode implements Effect.Visitor<Void> {
     }
 
     void viewChanged(TreeMap<NodeId, Incarnation> members) {
+        if (simulation.site.isPresent()) {
+            tell(new Event.ServiceNetwork(world.machine(node).carrier));
+        }
         tell(new Event.ViewChanged(new View(++views, members)));
     }
 
@@ -177,7 +181,8 @@ final class SimulatedNode implements Effect.Visitor<Void> {
             return null;
         }
         double trouble = intent.sends() || intent.receives() ? 0.2 : 0.03;
-        boolean fails = simulation.troubled() && agenda.chance(trouble);
+        boolean fails = simulation.troubled() && agenda.chance(trouble)
+                || world.machine(node).stopsFail && intent.operation().equals("stop");
         perform(effect, () -> agents.carryOut(effect, given.get(), fails));
         return null;
     }
@@ -271,9 +276,21 @@ final class SimulatedNode implements Effect.Visitor<Void> {
 
     @Override
     public Void fence(Effect.Fence effect) {
-        simulation.watchdogs.ifPresentOrElse(
-                dogs -> dogs.await(this, effect.attempt()), () -> simulation.switchPower(this, effect.attempt()));
+        if (effect.attempt().devices().equals(List.of(NodeRecord.WATCHDOG_DEVICE))) {
+            simulation.watchdogs.orElseThrow().await(this, effect.attempt());
+        } else {
+            simulation.powerSwitch.ifPresentOrElse(device -> device.fence(this, effect), () -> switchPower(effect));
+        }
         return null;
+    }
+
+    /** These devices switch a machine on again by themselves. */
+    private void switchPower(Effect.Fence effect) {
+        if (effect.alreadyOff()) {
+            agenda.after(1, () -> fenced(effect.attempt(), Fencing.Outcome.CONFIRMED, "by the takeover"));
+        } else {
+            simulation.switchPower(this, effect.attempt());
+        }
     }
 
     @Override
@@ -300,6 +317,9 @@ final class SimulatedNode implements Effect.Visitor<Void> {
 
     void fenced(Fencing attempt, Fencing.Outcome outcome, String said) {
         tell(new Event.FencingEnded(attempt, outcome, said));
+        if (simulation.powerSwitch.isEmpty() || outcome != Fencing.Outcome.CONFIRMED) {
+            tell(new Event.FencingFinished(attempt.id()));
+        }
     }
 
     @Override
@@ -307,7 +327,8 @@ final class SimulatedNode implements Effect.Visitor<Void> {
         agenda.after(
                 5,
                 () -> tell(new Event.SeedFound(
-                        Configurations.cib(simulation.options), "00000000-0000-0000-0000-000000000000")));
+                        simulation.site.map(Site::cib).orElseGet(() -> Configurations.cib(simulation.options)),
+                        "00000000-0000-0000-0000-000000000000")));
         return null;
     }
 

@@ -51,16 +51,25 @@ public final class Simulation {
     private final List<NodeId> founders;
     private final ControllerSettings template;
     final Operators operators;
+    final Optional<Site> site;
+    final Optional<PowerSwitch> powerSwitch;
     final Optional<Watchdogs> watchdogs;
     private final Optional<Hearing> hearing;
     private final FabricSwitch fabric;
     private Chaos chaos;
     private int handled;
-    private boolean troubled = true;
+    private boolean troubled;
     private boolean staysAway;
 
     /** @param brain makes one brain for each process */
     public Simulation(Options options, Supplier<Brain> brain) {
+        this(options, brain, Optional.empty());
+    }
+
+    /** With a site, agents and devices fail only when the caller makes them fail. */
+    Simulation(Options options, Supplier<Brain> brain, Optional<Site> site) {
+        this.site = site;
+        this.troubled = site.isEmpty();
         this.options = options;
         this.brain = brain;
         this.agenda = new Agenda(options.seed());
@@ -76,10 +85,12 @@ public final class Simulation {
         this.invariants = new Invariants(this);
         this.predictions = new Predictions(this);
         this.operators = new Operators(this);
-        this.watchdogs =
-                options.supply() == Options.Supply.WATCHDOG ? Optional.of(new Watchdogs(this)) : Optional.empty();
+        this.powerSwitch = site.map(configured -> new PowerSwitch(this, configured));
+        boolean watched =
+                site.map(s -> s.has(Site.Feature.WATCHDOG)).orElse(options.supply() == Options.Supply.WATCHDOG);
+        this.watchdogs = watched ? Optional.of(new Watchdogs(this)) : Optional.empty();
         this.fabric = new FabricSwitch(this);
-        this.hearing = options.hears() ? Optional.of(new Hearing(this)) : Optional.empty();
+        this.hearing = options.hears() && site.isEmpty() ? Optional.of(new Hearing(this)) : Optional.empty();
         this.template = ControllerSettings.of(founders.get(0), founders, java.time.Duration.ofSeconds(20));
     }
 
@@ -105,6 +116,10 @@ public final class Simulation {
         if (world.violations().isEmpty() && options.quietMillis() > 0) {
             new Healing(this).run();
         }
+        return outcome();
+    }
+
+    Outcome outcome() {
         return new Outcome(options, handled, List.copyOf(world.violations()), coverage, List.copyOf(story));
     }
 
@@ -132,7 +147,8 @@ public final class Simulation {
     }
 
     void startProcess(NodeId node) {
-        boolean may = !staysAway && names().contains(node) && world.machine(node).power;
+        boolean may =
+                !staysAway && names().contains(node) && world.machine(node).power && !world.machine(node).keptDown;
         if (!may || processes.containsKey(node)) {
             return;
         }
@@ -237,7 +253,10 @@ public final class Simulation {
 
     SortedSet<String> agentsOf(NodeId node) {
         SortedSet<String> agents = new TreeSet<>(List.of("stonith:simulated"));
-        if (!withoutAgent.contains(node)) {
+        if (site.filter(s -> s.isWitness(node)).isPresent()) {
+            agents.clear();
+            agents.add(NodeRecord.WITNESS);
+        } else if (!withoutAgent.contains(node)) {
             agents.addAll(Configurations.AGENTS);
         }
         agents.addAll(FabricSwitch.traits(options));

@@ -34,6 +34,13 @@ final class World {
         /** Whether it reaches the shared storage. A fabric device changes this; a reboot does not. */
         boolean storage = true;
 
+        /** Whether it cannot boot until an operator repairs or starts it. */
+        boolean keptDown;
+
+        /** Whether every stop fails until the next boot. */
+        boolean stopsFail;
+
+        boolean carrier = true;
         int boot = 1;
         int group;
         /** By how many seconds its clock is ahead. */
@@ -193,6 +200,7 @@ final class World {
     void powerOff(NodeId node) {
         Machine machine = machine(node);
         machine.power = false;
+        machine.stopsFail = false;
         machine.running.clear();
         machine.promoted.clear();
         machine.found.clear();
@@ -201,7 +209,7 @@ final class World {
 
     void powerOn(NodeId node) {
         Machine machine = machine(node);
-        if (!machine.power) {
+        if (!machine.power && !machine.keptDown) {
             machine.power = true;
             machine.withheld.clear();
             machine.boot++;

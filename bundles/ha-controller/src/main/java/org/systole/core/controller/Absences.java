@@ -32,6 +32,11 @@ final class Absences {
         });
     }
 
+    /** Only the coordinator observes absences, so those of an earlier term may have ended unnoticed. */
+    void reset() {
+        since.clear();
+    }
+
     private boolean isPresent(NodeId node) {
         return known.view.members().containsKey(node);
     }

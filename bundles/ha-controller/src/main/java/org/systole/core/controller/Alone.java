@@ -24,12 +24,12 @@ import org.systole.policy.Plan;
 /**
  * Looks after this node's own services while it has no majority, as {@code no-quorum-policy} says. It plans on a fork
  * of the last state it knew and carries out steps on this node only: any stop, and the recovery of what this very life
- * ran while there was quorum. What it did is no part of the log: once there is a majority again, it begins a new life
- * and is probed.
+ * ran while there was quorum. What it did is no part of the log: once there is a majority again, it is probed.
  */
 final class Alone {
     private final Knowledge known;
     private final Participant participant;
+    private final ReprobeRequester reprobe;
     private final SortedMap<IntentId, Intent> running = new TreeMap<>();
     private SortedSet<ResourceId> ours = new TreeSet<>();
     private ClusterState fork;
@@ -51,11 +51,12 @@ final class Alone {
     Alone(Knowledge known, Participant participant) {
         this.known = known;
         this.participant = participant;
+        this.reprobe = new ReprobeRequester(known);
     }
 
     /** The committed state, with what this node has done since it lost its majority. */
     ClusterState displayedState() {
-        if (fork == null || !acted || !known.state.nodes().containsKey(known.self())) {
+        if (fork == null || !(acted || keepsResources) || !known.state.nodes().containsKey(known.self())) {
             return known.state;
         }
         if (displayed == null || displayed.committed() != known.state || displayed.fork() != fork) {
@@ -73,16 +74,16 @@ final class Alone {
     }
 
     /** Whether this node is to leave, because its process was told so or, in this life, the cluster. */
-    private boolean leaves() {
+    boolean leaves() {
         return drain || known.me().isLiving(known.incarnation) && known.me().draining();
     }
 
-    /** Whether this node shuts down, or leaves the view for a new incarnation. */
-    boolean isLeavingView() {
-        return leaves() || away || newLifeAsked;
+    /** Whether this node leaves the view for a new incarnation. */
+    boolean isRejoining() {
+        return away || newLifeAsked;
     }
 
-    /** Overrides {@code no-quorum-policy} with {@code freeze}, while this node may take over from its only peer. */
+    /** Overrides {@code no-quorum-policy} while the only peer can start nothing without fencing this node. */
     void keepResources(boolean now) {
         if (now != keepsResources) {
             keepsResources = now;
@@ -145,18 +146,29 @@ final class Alone {
         }
     }
 
-    /** A majority again: what was done alone is settled by a new life, once nothing of it is under way. */
+    /** A majority again: what was done alone is settled by probes, once nothing of it is under way. */
     private void together() {
         resetAsked = false;
-        if (acted && known.quorate() && isDone()) {
+        boolean due = acted && known.quorate() && isDone();
+        if (due && reprobe.isPossible()) {
+            if (reprobe.advance()) {
+                participant.forgetOperations();
+                resume();
+                participant.decide();
+            }
+        } else if (due) {
             newLifeAsked = true;
-            known.info("SY-1015 quorum regained; this node changed resources without quorum, so it will rejoin and"
-                    + " its resources will be probed");
+            logQuorumRegained(known);
             sayThatItIsBackSoon(known.incarnation);
         }
         if (!acted) {
             fork = null;
+            participant.monitors().useFork(Optional.empty());
         }
+    }
+
+    static void logQuorumRegained(Knowledge known) {
+        known.info("SY-1015 quorum regained; this node changed resources without quorum, so they will be probed");
     }
 
     /** Whether nothing is under way whose end a new life would not know of, and none was asked for. */
@@ -200,10 +212,16 @@ final class Alone {
 
     /** The new life has begun. */
     void lifeBegan() {
-        acted = false;
         away = false;
         newLifeAsked = false;
+        resume();
+    }
+
+    private void resume() {
+        acted = false;
         fork = null;
+        reprobe.reset();
+        participant.monitors().useFork(Optional.empty());
         participant.suspend(false);
     }
 
@@ -214,6 +232,13 @@ final class Alone {
         if (leaves() && !fork.node(known.self()).draining()) {
             apply(new Entry.SetAttribute(
                     known.self(), NodeRecord.SHUTDOWN, Optional.of(String.valueOf(known.at())), known.at()));
+        }
+        // Without its network, a restart would not help a service. Failures that last are reported with quorum.
+        if (keepsResources
+                && known.serviceNetworkUp
+                && fork.tickets().children().isEmpty()) {
+            participant.monitors().useFork(Optional.of(fork));
+            participant.monitors().news().forEach(this::settle);
         }
         if (planned != fork && underWay.isEmpty() && !known.me().resources().isEmpty()) {
             ask();
@@ -321,6 +346,7 @@ final class Alone {
             if (p.id().index() == forked(index) && intents.contains(p.intent())) {
                 acted = true;
                 participant.suspend(true);
+                participant.monitors().end(p.intent().resource());
                 running.put(p.id(), p.intent());
                 known.effect(new Effect.Operate(p.id(), p.intent(), p.definition()));
             }
@@ -335,6 +361,7 @@ final class Alone {
     private void apply(Entry entry) {
         Position position = new Position(fork.coordinatorTerm(), forked(forkIndex));
         fork = Applier.apply(fork, position, entry).state();
+        participant.monitors().useFork(Optional.of(fork));
     }
 
     /** Without a majority nobody can record that this node is drained; it may leave once nothing runs here. */

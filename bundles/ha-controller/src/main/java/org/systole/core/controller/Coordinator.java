@@ -2,6 +2,7 @@ package org.systole.core.controller;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -22,6 +23,7 @@ import org.systole.core.state.OptionCompatibility;
 import org.systole.core.state.Return;
 import org.systole.core.transition.Leftovers;
 import org.systole.core.transition.Walk;
+import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
 /**
@@ -48,6 +50,7 @@ final class Coordinator {
     private final SortedMap<NodeId, Long> missing = new TreeMap<>();
 
     private final Absences absences;
+    private final HeldFencings heldFencings;
     private final MemberDeadlines deadlines;
     private final Forgetting forgetting;
     private final MissingAgentProbes missingAgents;
@@ -76,6 +79,7 @@ final class Coordinator {
         this.reboots = new RebootEvidence(known);
         this.planning = new Planning(known);
         this.absences = new Absences(known);
+        this.heldFencings = new HeldFencings(known);
         this.deadlines = new MemberDeadlines(known);
         this.forgetting = new Forgetting(known);
         this.missingAgents = new MissingAgentProbes(known);
@@ -100,6 +104,7 @@ final class Coordinator {
                         + " started elsewhere; it will be declared lost when maintenance ends: crm_attribute -n"
                         + " maintenance-mode -v false")
                 .forEach(all::add);
+        all.addAll(heldFencings.problems());
         all.addAll(fabricFenced.problems());
         all.addAll(reboots.problems());
         all.addAll(deadlines.problems());
@@ -129,6 +134,7 @@ final class Coordinator {
         intentsUnderWay = false;
         membershipUnderWay.clear();
         deadlines.reset();
+        absences.reset();
         planning.forget();
         fencing.forget();
         unfencing.forget();
@@ -241,7 +247,8 @@ final class Coordinator {
                 membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
             } else if (record.isLiving(incarnation)
                     && record.idle()
-                    && planning.leaving().isTurn(node)) {
+                    && planning.leaving().isTurn(node)
+                    && !RebootCompletion.mustStayMember(known, node)) {
                 membership(node, new Entry.Drained(term(), node, incarnation, known.at()));
             }
         });
@@ -254,10 +261,22 @@ final class Coordinator {
                 membership(record.node(), new Entry.Lost(term(), record.node(), record.incarnation(), why, known.at()));
             }
         }
-        deadlines.check().forEach(this::loseRunningMember);
+        Map<NodeId, String> overdue = deadlines.check();
+        planning.current()
+                .ifPresent(plan -> heldFencings.retain(node -> overdue.containsKey(node) || fences(plan, node)));
+        overdue.forEach(this::loseRunningMember);
+    }
+
+    private static boolean fences(Plan plan, NodeId node) {
+        return plan.steps().stream()
+                .anyMatch(step -> step.action() instanceof Action.Fence fence
+                        && fence.node().equals(node));
     }
 
     private void loseRunningMember(NodeId node, String why) {
+        if (heldFencings.holds(node, why)) {
+            return;
+        }
         membership(node, new Entry.Lost(term(), node, known.state.node(node).incarnation(), why, known.at(), true));
     }
 
@@ -389,6 +408,11 @@ final class Coordinator {
                 loseRunningMember(node, "must be fenced: " + fence.reason());
             }
         });
+        // In maintenance mode the plan has no fencing, not even one that an operator has requested.
+        known.state.fencing().demands().values().stream()
+                .filter(demand ->
+                        known.inMaintenance() && demand.cuts() && !demand.how().isEmpty())
+                .forEach(demand -> due.putIfAbsent(demand.target(), new Walk.Fence(demand.how(), demand.reason())));
         due.keySet()
                 .removeIf(n -> known.state.node(n).life() != Life.UNCLEAN || absences.isBack(n) || hasBootedAnew(n));
         return due;

@@ -93,8 +93,12 @@ public sealed interface Effect {
         }
     }
 
-    /** Drives a fencing device from this node. */
-    record Fence(Fencing attempt) implements Effect {
+    /**
+     * Drives a fencing device from this node.
+     *
+     * @param alreadyOff whether the same devices have just confirmed the same order for a two-node takeover
+     */
+    record Fence(Fencing attempt, boolean alreadyOff) implements Effect {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.fence(this);

@@ -37,6 +37,12 @@ public sealed interface Event {
     /** Whether this node's disk takes the log's entries: without, it knows nothing new and counts as being alone. */
     record LogUsable(boolean usable) implements Event {}
 
+    /** Whether the network devices for the services' addresses have a carrier. Comes before each new view. */
+    record ServiceNetwork(boolean up) implements Event {}
+
+    /** This node sends no further command for a fencing attempt, not even to switch the target on. */
+    record FencingFinished(IntentId attempt) implements Event {}
+
     /** Time passed; comes several times a second. */
     record Tick() implements Event {}
 

@@ -8,6 +8,7 @@ import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.fencing.config.FencingTopology.Levels;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.TwoNodeMode;
 
 /** Who can drive fencing devices. */
 final class Executors {
@@ -24,6 +25,7 @@ final class Executors {
      */
     List<NodeId> of(NodeId target, Level level, Kind kind) {
         List<NodeRecord> able = others(target).stream()
+                .filter(n -> kind == Kind.ON || survivesWithout(n, target))
                 .filter(n -> level.devices().stream().allMatch(d -> drives(n, d)))
                 .toList();
         if (kind == Kind.ON && (able.isEmpty() || level.devices().stream().anyMatch(this::isOnTarget))) {
@@ -39,6 +41,13 @@ final class Executors {
                         .map(NodeRecord::node)
                         .sorted(Comparator.comparing((NodeId n) -> !n.equals(known.self())))
                         .toList();
+    }
+
+    /** One of two nodes that could not take over would lose quorum, and never switch its peer on again. */
+    private boolean survivesWithout(NodeRecord executor, NodeId target) {
+        return !TwoNodeMode.isActive(known.state)
+                || !known.voters().contains(target)
+                || (known.voters().contains(executor.node()) && TwoNodeMode.holdsVote(executor));
     }
 
     private boolean isOnTarget(Device device) {
@@ -74,7 +83,10 @@ final class Executors {
         }
         List<Device> devices =
                 levels.levels().stream().flatMap(l -> l.devices().stream()).toList();
-        List<NodeId> others = others(target).stream().map(NodeRecord::node).toList();
+        List<NodeId> others = others(target).stream()
+                .filter(n -> survivesWithout(n, target))
+                .map(NodeRecord::node)
+                .toList();
         if (others.isEmpty()) {
             return target + " must be fenced, but no other node is available to operate " + devices
                     + ", and a node cannot confirm its own fencing; start another node, or " + byHand;

@@ -1,9 +1,7 @@
 package org.systole.core.controller;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -13,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.model.NodeId;
-import org.systole.api.notify.ClusterEvent;
 import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingRound;
@@ -195,16 +192,7 @@ final class FencingDecisions {
 
     private void shout(NodeId target, String why) {
         if (held.add(target)) {
-            known.warn("SY-1501 " + why);
-            known.effect(new Effect.Announce(new ClusterEvent(
-                    known.position + ".brake." + target,
-                    Instant.ofEpochSecond(known.at()),
-                    ClusterEvent.Kind.FENCING_FAILED,
-                    target.value(),
-                    "",
-                    "fencing is suspended by the circuit breaker",
-                    why,
-                    Map.of())));
+            HeldFencings.alert(known, target, why);
         }
     }
 

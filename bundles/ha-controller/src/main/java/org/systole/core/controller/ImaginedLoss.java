@@ -77,7 +77,7 @@ public final class ImaginedLoss {
         if (effect instanceof Effect.Submit submit) {
             commit(submit.entry());
             events.add(new Event.Submitted(submit.ticket(), new Event.Submission(Event.Submission.How.ACCEPTED, "")));
-        } else if (effect instanceof Effect.MakePlan make && make.request().quorate()) {
+        } else if (effect instanceof Effect.MakePlan make && make.request().manner() == PlanRequest.Manner.TOGETHER) {
             events.add(new Event.Planned(make.request(), Optional.of(planner.make(make.request())), ""));
         }
     }

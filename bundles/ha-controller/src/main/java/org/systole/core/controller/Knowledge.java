@@ -34,6 +34,7 @@ final class Knowledge {
     View view = new View(0, new TreeMap<>());
     Leadership leadership = Leadership.NONE;
     boolean logUsable = true;
+    boolean serviceNetworkUp = true;
     /** Monotonic time of the present event. */
     long nowMillis;
     /** Wall time of the present event. */

@@ -41,7 +41,7 @@ public final class NodeController {
         alone = new Alone(known, participant);
         requests = new Requests(known);
         selfFencing = new SelfFencing(known, participant);
-        twoNodes = new TwoNodeQuorum(known);
+        twoNodes = new TwoNodeQuorum(known, participant.reboots());
         missingMembers = new MissingMemberTimer(known);
     }
 
@@ -63,7 +63,8 @@ public final class NodeController {
                 selfFencing.tick();
             }
             participant.decide();
-            twoNodes.decide(alone.isLeavingView(), participant.isProved());
+            boolean shutsDown = alone.leaves() && !participant.reboots().isRebootingAnotherNode();
+            twoNodes.decide(shutsDown || alone.isRejoining(), participant.isProved());
             alone.keepResources(twoNodes.keepsResources());
             alone.decide();
             coordinator.decide();
@@ -95,6 +96,10 @@ public final class NodeController {
             known.clock.read(e.node(), e.wallMillis(), e.readMillis());
         } else if (event instanceof Event.LogUsable e) {
             known.logUsable = e.usable();
+        } else if (event instanceof Event.ServiceNetwork e) {
+            known.serviceNetworkUp = e.up();
+        } else if (event instanceof Event.FencingFinished e) {
+            participant.reboots().finished(e.attempt());
         } else if (event instanceof Event.Submitted e) {
             known.settled(e.ticket(), e.submission());
         } else if (event instanceof Event.OperationEnded e) {
@@ -115,7 +120,7 @@ public final class NodeController {
             coordinator.seedFound(e.cib(), e.clusterId());
         } else if (event instanceof Event.Paused e) {
             participant.paused(e.millis());
-            twoNodes.paused();
+            twoNodes.paused(e.millis());
         } else if (event instanceof Event.WasAway) {
             alone.wasAway();
         } else if (event instanceof Event.LifeBegan e) {
@@ -143,7 +148,7 @@ public final class NodeController {
     private void leaveIfDrained() {
         Optional<String> why =
                 participant.mayLeave().filter(reason -> !alone.executes()).or(alone::mayLeave);
-        if (why.isPresent() && twoNodes.handOver()) {
+        if (why.isPresent() && !participant.reboots().delaysExit(twoNodes.keepsResources()) && twoNodes.handOver()) {
             leaving = true;
             known.effect(new Effect.Leave(why.get()));
         }

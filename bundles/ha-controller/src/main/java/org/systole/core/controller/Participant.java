@@ -37,6 +37,7 @@ final class Participant {
 
     private final Knowledge known;
     private final Proofs proofs;
+    private final RebootCompletion reboots;
     private final Watching watching;
     private final StartDelays delays;
     private final WatchdogPromise promise;
@@ -66,6 +67,7 @@ final class Participant {
     Participant(Knowledge known) {
         this.known = known;
         this.proofs = new Proofs(known);
+        this.reboots = new RebootCompletion(known);
         this.watching = new Watching(known);
         this.delays = new StartDelays(known);
         this.promise = new WatchdogPromise(known);
@@ -126,12 +128,25 @@ final class Participant {
         draining = true;
     }
 
+    Watching monitors() {
+        return watching;
+    }
+
+    RebootCompletion reboots() {
+        return reboots;
+    }
+
     void lifeBegan() {
+        fenced.clear();
+        proofs.lifeBegan();
+        forgetOperations();
+    }
+
+    /** The state has dropped this node's pending operations. */
+    void forgetOperations() {
         begun.clear();
         begunIn = NodeRecord.unseen(known.self());
         unsettled.clear();
-        fenced.clear();
-        proofs.lifeBegan();
         watching.lifeBegan();
     }
 
@@ -346,7 +361,7 @@ final class Participant {
             boolean mine = attempt.executor().equals(known.self())
                     && attempt.executorLife().equals(known.incarnation);
             if (mine && driving.add(attempt.id())) {
-                known.effect(new Effect.Fence(attempt));
+                reboots.execute(attempt);
             }
         }
     }
@@ -355,7 +370,7 @@ final class Participant {
         if (submitter.isBusy() || known.nowMillis < quietUntil || !known.quorate()) {
             return;
         }
-        List<Entry.Result> news = watching.news();
+        List<Entry.Result> news = watching.usesFork() ? List.of() : watching.news();
         if (unsettled.isEmpty() && news.isEmpty()) {
             submitter.clear();
         } else if (!waitsForMore(news)) {

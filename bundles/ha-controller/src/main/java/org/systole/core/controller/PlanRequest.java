@@ -2,6 +2,7 @@ package org.systole.core.controller;
 
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -10,8 +11,12 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.RuleZone;
+import org.systole.core.model.Position;
+import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;
+import org.systole.core.state.Entry;
+import org.systole.core.state.TwoNodeMode;
 import org.systole.policy.SnapshotInput;
 
 /**
@@ -45,7 +50,7 @@ public record PlanRequest(
         ALONE,
         /** The same, and whatever the configuration says, everything on it has to stop. */
         ALONE_AND_ENDING,
-        /** Without a majority, and with {@code no-quorum-policy=freeze} whatever the configuration says. */
+        /** One of two nodes without its peer: the peer's resources are frozen, and this node recovers its own. */
         ALONE_AND_FROZEN
     }
 
@@ -57,12 +62,18 @@ public record PlanRequest(
 
     /** The state to plan with. */
     ClusterState planned() {
+        if (manner == Manner.ALONE_AND_FROZEN) {
+            NodeId peer = TwoNodeMode.peerOf(state, present.first()).node();
+            return Applier.apply(
+                            state, Position.NONE, new Entry.SetAttribute(peer, "maintenance", Optional.of("true"), at))
+                    .state();
+        }
         return early.isEmpty() ? state : state.asIfStaying(early);
     }
 
-    /** Whether the cluster it is for has a majority. */
+    /** Whether the scheduler may plan starts. {@link Alone} executes only those of its own resources. */
     boolean quorate() {
-        return manner == Manner.TOGETHER;
+        return manner == Manner.TOGETHER || manner == Manner.ALONE_AND_FROZEN;
     }
 
     /**
@@ -73,12 +84,7 @@ public record PlanRequest(
     SnapshotInput input(Element cib) {
         Element seen =
                 quorate() ? cib : cib.mapChildren(s -> s.name().equals("status") ? s.mapChildren(this::seen) : s);
-        Element document =
-                switch (manner) {
-                    case ALONE_AND_ENDING -> withPolicy(seen, "stop");
-                    case ALONE_AND_FROZEN -> withPolicy(seen.mapChildren(PlanRequest::withPolicyOption), "freeze");
-                    case TOGETHER, ALONE -> seen;
-                };
+        Element document = manner == Manner.ALONE_AND_ENDING ? withPolicy(seen, "stop") : seen;
         RuleZone zone = ClusterZone.of(state).map(RuleZone::of).orElse(RuleZone.UTC);
         return new SnapshotInput(document, quorate(), Instant.ofEpochSecond(at), zone, returning);
     }
@@ -90,14 +96,6 @@ public record PlanRequest(
         return unchanged
                 ? state
                 : state.with("in_ccm", "false").with("crmd", "offline").with("join", "down");
-    }
-
-    /** Makes sure that the configuration has a {@code no-quorum-policy} to override. */
-    private static Element withPolicyOption(Element section) {
-        Element set = Element.of("cluster_property_set")
-                .with("id", "systole-frozen")
-                .and(Element.of("nvpair").with("id", "systole-frozen-policy").with("name", "no-quorum-policy"));
-        return section.mapChildren(part -> part.name().equals("crm_config") ? part.and(set) : part);
     }
 
     private static Element withPolicy(Element cib, String value) {

@@ -188,7 +188,7 @@ final class Planning {
         if (event.plan().isEmpty()) {
             return false;
         }
-        plan = event.plan().get();
+        plan = HeldFencings.withoutNeedlessWaits(known, event.plan().get());
         blocked = plan.steps().stream()
                 .map(Plan.Step::blocked)
                 .filter(why -> !why.isEmpty())

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.model.Incarnation;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
@@ -103,10 +104,7 @@ final class Requests {
 
         @Override
         public Runnable confirmDown(Verb.ConfirmDown v) {
-            return () -> put(
-                    ticket,
-                    new Entry.ConfirmDown(v.node(), v.origin(), known.at()),
-                    v.node() + " is confirmed to be down");
+            return () -> Requests.this.confirmDown(ticket, v);
         }
 
         @Override
@@ -228,6 +226,25 @@ final class Requests {
                             + after.map(u -> ", with role " + u.role().word()
                                             + (v.digest().isPresent() ? " and the given password" : ""))
                                     .orElse(""));
+        }
+    }
+
+    /** Another boot or machine under the same name says nothing about the one that is recorded. */
+    private void confirmDown(long ticket, Verb.ConfirmDown v) {
+        Incarnation heard = known.view.members().get(v.node());
+        if (heard != null
+                && known.state
+                        .node(v.node())
+                        .incarnation()
+                        .filter(heard::sameBoot)
+                        .isPresent()) {
+            known.effect(NodeController.refuse(
+                    ticket,
+                    OUT_OF_DATE,
+                    v.node() + " cannot be confirmed down, because it is still communicating with the cluster and"
+                            + " may run resources; switch it off first"));
+        } else {
+            put(ticket, new Entry.ConfirmDown(v.node(), v.origin(), known.at()), v.node() + " is confirmed to be down");
         }
     }
 

@@ -13,7 +13,7 @@ import org.systole.core.state.TwoNodeMode;
 
 /**
  * One attempt to continue without the peer, valid in one view: wait, switch the peer off, become the only voter. The
- * coordinator then fences the peer as any lost node, which records the fencing and switches the peer on again.
+ * coordinator then records the confirmation as the peer's fencing, and switches the peer on again.
  */
 final class Takeover {
     /** For an election that is due, and for a peer that has announced a new incarnation. */
@@ -24,6 +24,7 @@ final class Takeover {
 
     private final Knowledge known;
     private final TakeoverFencing fencing;
+    private final RebootCompletion reboots;
     private final long view;
     private long notBefore;
     private int failures;
@@ -32,7 +33,8 @@ final class Takeover {
     private boolean busy;
     private boolean cancelled;
 
-    Takeover(Knowledge known, TakeoverFencing fencing) {
+    Takeover(Knowledge known, TakeoverFencing fencing, RebootCompletion reboots) {
+        this.reboots = reboots;
         this.known = known;
         this.fencing = fencing;
         this.view = known.view.number();
@@ -85,13 +87,13 @@ final class Takeover {
         }
         known.warn("SY-1142 " + order.target() + " is unreachable; switching it off with " + order.device()
                 + " in order to continue alone");
-        execute(
-                new TakeoverStep.PowerOff(order),
-                orders.size(),
-                () -> execute(becomeSoleVoter(known, false), 1, () -> {
-                    notBefore = Long.MAX_VALUE;
-                    known.info("SY-1143 " + order.target() + " is off; this node is now the only voter");
-                }));
+        execute(new TakeoverStep.PowerOff(order), orders.size(), () -> {
+            reboots.peerSwitchedOff(order);
+            execute(becomeSoleVoter(known, false), 1, () -> {
+                notBefore = Long.MAX_VALUE;
+                known.info("SY-1143 " + order.target() + " is off; this node is now the only voter");
+            });
+        });
     }
 
     private void execute(TakeoverStep step, int levels, Runnable onSuccess) {

@@ -1,15 +1,12 @@
 package org.systole.core.controller;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.model.NodeId;
-import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Resource;
 import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingRound;
@@ -19,15 +16,11 @@ import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.Known;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
 
 /** Which devices one of two nodes may use to fence the other without quorum, and which node fences first. */
 final class TakeoverFencing {
-    /** Longer than the preferred node needs to detect the loss and to switch a common power device. */
-    static final Duration DEFAULT_DELAY = Duration.ofSeconds(10);
-
     private final Knowledge known;
     private final UnfencingDevices traits;
     private final FencingDeviceCache devices = new FencingDeviceCache();
@@ -104,31 +97,12 @@ final class TakeoverFencing {
                 .toList();
     }
 
-    /** How long this node lets its peer fence first. From the same state, exactly one of the two gets zero. */
+    /** How long this node lets its peer fence first. */
     Duration delay() {
-        Duration configured = known.state.options().priorityFencingDelay();
-        Comparator<NodeRecord> rank = Comparator.comparing((NodeRecord node) -> node.online() && !node.draining())
-                .thenComparingLong(node -> configured.isZero() ? 0 : priority(node))
-                .thenComparing(NodeRecord::node, Comparator.reverseOrder());
-        if (rank.compare(known.me(), known.peer()) > 0) {
-            return Duration.ZERO;
-        }
-        return configured.isZero() ? DEFAULT_DELAY : configured;
+        return new TakeoverDelay(known.state, this::firstDevices).of(known.me(), known.serviceNetworkUp);
     }
 
-    private long priority(NodeRecord node) {
-        return node.resources().entrySet().stream()
-                .mapToLong(entry -> priority(entry.getKey(), entry.getValue().known()))
-                .sum();
-    }
-
-    /** As in Pacemaker, a promoted instance counts one more than its priority, unless that is 0. */
-    private long priority(ResourceId instance, Known role) {
-        if (role != Known.STARTED && role != Known.PROMOTED) {
-            return 0;
-        }
-        ResourceId id = new ResourceId(instance.value().replaceFirst(":\\d+$", ""));
-        int priority = known.state.view().resource(id).map(Resource::priority).orElse(0);
-        return priority != 0 && role == Known.PROMOTED ? priority + 1L : priority;
+    private List<Device> firstDevices(NodeRecord survivor) {
+        return levels(survivor).stream().findFirst().map(Level::devices).orElse(List.of());
     }
 }

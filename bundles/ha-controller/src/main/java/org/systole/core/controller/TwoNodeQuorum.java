@@ -13,14 +13,20 @@ import org.systole.core.state.TwoNodeMode;
 
 /** Lets one of two nodes continue alone, and says why it does not; see decision 0039. */
 final class TwoNodeQuorum {
+    /** After a longer pause, an operator or a hypervisor may have taken this node for switched off. */
+    static final long LONGEST_PAUSE_MILLIS = 20_000;
+
+    private final RebootCompletion reboots;
     private final Knowledge known;
     private final OwnVote vote;
     private final TakeoverFencing fencing;
     private final PeerConfirmation confirmation;
     private Optional<Takeover> takeover = Optional.empty();
     private boolean warned;
+    private long notBefore = Long.MIN_VALUE;
 
-    TwoNodeQuorum(Knowledge known) {
+    TwoNodeQuorum(Knowledge known, RebootCompletion reboots) {
+        this.reboots = reboots;
         this.known = known;
         this.vote = new OwnVote(known);
         this.fencing = new TakeoverFencing(known);
@@ -33,8 +39,16 @@ final class TwoNodeQuorum {
                 && known.state.nodes().keySet().containsAll(known.voters());
     }
 
-    void paused() {
-        vote.revoke();
+    /** A process that still runs has not lost power. SBD confirms by time, though, and a watchdog can pause too. */
+    void paused(long millis) {
+        NodeRecord me = known.me();
+        if (millis > LONGEST_PAUSE_MILLIS
+                || !me.mailboxes().isEmpty()
+                || !me.watchedBySbd().isEmpty()) {
+            vote.revoke();
+        }
+        // The peer may be fencing this node right now.
+        notBefore = known.nowMillis + Takeover.GRACE_MILLIS;
     }
 
     /** Returns false if the request is for the coordinator. */
@@ -59,13 +73,16 @@ final class TwoNodeQuorum {
         } else {
             vote.revoke();
         }
-        boolean due = vote.mayTakeOver() && isWithoutPeer() && obstacle().isEmpty();
+        boolean due = vote.mayTakeOver()
+                && isWithoutPeer()
+                && obstacle().isEmpty()
+                && (known.nowMillis >= notBefore || confirmed);
         if (takeover.isPresent() && !(due && takeover.get().isCurrent())) {
             takeover.get().cancel();
             takeover = Optional.empty();
         }
         if (due && takeover.isEmpty()) {
-            takeover = Optional.of(new Takeover(known, fencing));
+            takeover = Optional.of(new Takeover(known, fencing, reboots));
         }
         takeover.ifPresent(Takeover::decide);
         confirmation.decide();
@@ -78,7 +95,7 @@ final class TwoNodeQuorum {
     }
 
     private Optional<String> obstacle() {
-        if (known.inMaintenance()) {
+        if (known.inMaintenance() && known.peer().life() != Life.UNCLEAN) {
             return Optional.of("the cluster is in maintenance mode");
         }
         return fencing.obstacle(known.me()).or(() -> known.state
@@ -89,9 +106,11 @@ final class TwoNodeQuorum {
 
     /** Whether the resources keep running without quorum. The peer starts them only after it has fenced this node. */
     boolean keepsResources() {
+        // Another site can take a ticket without fencing, so a node that will never regain quorum must stop.
         return vote.mayTakeOver()
                 && !known.inMajority()
-                && (TwoNodeMode.hasReleasedVote(known.peer())
+                && (known.state.tickets().children().isEmpty()
+                        || TwoNodeMode.hasReleasedVote(known.peer())
                         || fencing.obstacle(known.me()).isEmpty());
     }
 

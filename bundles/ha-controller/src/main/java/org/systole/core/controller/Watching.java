@@ -13,7 +13,6 @@ import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Operation;
 import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Text;
 import org.systole.core.controller.Event.MonitorKey;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
@@ -41,11 +40,30 @@ final class Watching {
     /** Since when each monitor has had a result that may not be recorded, in monotonic time. */
     private final SortedMap<MonitorKey, Long> unrecordedSince = new TreeMap<>();
 
+    private Optional<ClusterState> fork = Optional.empty();
     private ClusterState followed;
     private boolean nodeInMaintenance;
 
     Watching(Knowledge known) {
         this.known = known;
+    }
+
+    /** Without quorum, the committed state does not show what this node has stopped or restarted. */
+    void useFork(Optional<ClusterState> local) {
+        fork = local;
+    }
+
+    /** Results that refer to a fork must not reach the Raft log. */
+    boolean usesFork() {
+        return fork.isPresent();
+    }
+
+    private ClusterState state() {
+        return fork.orElse(known.state);
+    }
+
+    private NodeRecord me() {
+        return state().node(known.self());
     }
 
     /** How many resources are watched. */
@@ -77,34 +95,24 @@ final class Watching {
 
     /** Begins and ends monitors as the state has it. */
     void follow() {
-        if (followed != known.state) {
+        if (followed != state()) {
             boolean wasInMaintenance = nodeInMaintenance;
-            nodeInMaintenance = isNodeInMaintenance();
+            nodeInMaintenance = NodeAttributes.isTrue(state(), known.self(), "maintenance");
             SortedSet<ResourceId> changed = changed(wasInMaintenance != nodeInMaintenance);
-            NodeRecord before = followed == null ? known.me() : followed.node(known.self());
-            followed = known.state;
+            NodeRecord before = followed == null ? me() : followed.node(known.self());
+            followed = state();
             boolean leftAlone = known.inMaintenance() || nodeInMaintenance;
             changed.forEach(
                     resource -> watch(resource, leftAlone ? Collections.emptySortedSet() : desired(resource, before)));
         }
     }
 
-    /** A transient attribute overrides a permanent one, as in the scheduler. */
-    private boolean isNodeInMaintenance() {
-        String permanent = known.state.view().nodes().stream()
-                .filter(node -> node.id().equals(known.self()))
-                .findFirst()
-                .map(node -> node.attributes().get("maintenance"))
-                .orElse("");
-        return Text.truth(known.me().attributes().getOrDefault("maintenance", permanent), false);
-    }
-
     private SortedSet<ResourceId> changed(boolean maintenanceChanged) {
-        NodeRecord me = known.me();
+        NodeRecord me = me();
         if (followed != null
                 && !maintenanceChanged
-                && known.state.resolvesLike(followed)
-                && followed.level() == known.state.level()
+                && state().resolvesLike(followed)
+                && followed.level() == state().level()
                 && followed.node(known.self()).agents().equals(me.agents())) {
             return me.changedSince(followed.node(known.self()));
         }
@@ -134,7 +142,7 @@ final class Watching {
 
     /** A monitor that has run since the resource's last operation is not delayed again when its settings change. */
     private Duration startDelay(MonitorKey key) {
-        boolean hasRun = known.me().resources().get(key.resource()).history().containsKey(historyId(key));
+        boolean hasRun = me().resources().get(key.resource()).history().containsKey(historyId(key));
         return key.operation().filter(o -> !hasRun).map(Operation::startDelay).orElse(Duration.ZERO);
     }
 
@@ -145,15 +153,14 @@ final class Watching {
     /** One monitor for each interval: two would overwrite each other's history entry repeatedly. */
     private SortedSet<MonitorKey> desired(ResourceId resource, NodeRecord before) {
         SortedMap<Long, MonitorKey> byInterval = new TreeMap<>();
-        ResourceRecord record = known.me().resources().get(resource);
+        ResourceRecord record = me().resources().get(resource);
         if (record != null
                 && record.pending().isEmpty()
-                && known.state
-                        .view()
+                && state().view()
                         .primitive(resource)
                         .filter(Primitive::maintenance)
                         .isEmpty()
-                && AgentTemplate.covers(known.me().agents(), record.agent())) {
+                && AgentTemplate.covers(me().agents(), record.agent())) {
             for (Brain.Recurring m : monitors(resource, record)) {
                 byInterval.putIfAbsent(
                         m.intervalMillis(),
@@ -179,16 +186,15 @@ final class Watching {
         return before != null
                 && before.known() == record.known()
                 && !record.certainlyInactive()
-                && !known.state.options().cancelRemoved();
+                && !state().options().cancelRemoved();
     }
 
     private List<Brain.Recurring> monitors(ResourceId resource, ResourceRecord record) {
         return switch (record.known()) {
-            case STARTED, FAILED -> known.brain.monitors(known.state.view(), resource, record.definition(), false);
-            case PROMOTED, FAILED_PROMOTED -> known.brain.monitors(
-                    known.state.view(), resource, record.definition(), true);
-            case STOPPED -> known.state.level() >= LogLevel.STOPPED_MONITORS
-                    ? known.brain.monitorsWhileStopped(known.state.view(), resource)
+            case STARTED, FAILED -> known.brain.monitors(state().view(), resource, record.definition(), false);
+            case PROMOTED, FAILED_PROMOTED -> known.brain.monitors(state().view(), resource, record.definition(), true);
+            case STOPPED -> state().level() >= LogLevel.STOPPED_MONITORS
+                    ? known.brain.monitorsWhileStopped(state().view(), resource)
                     : List.of();
             case UNHEARD, UNKNOWN, SENT, ARRIVING, STRAY -> List.of();
         };
@@ -207,7 +213,7 @@ final class Watching {
 
     /** A monitor's result is news only if the state does not say so already. */
     private Optional<Entry.Result> news(MonitorKey key, Event.Execution execution) {
-        ResourceRecord record = known.me().resources().get(key.resource());
+        ResourceRecord record = me().resources().get(key.resource());
         if (record == null || execution.notRun() || record.pending().isPresent()) {
             return Optional.empty();
         }
@@ -236,7 +242,7 @@ final class Watching {
 
     /** Whether that piece of news only says that what was started runs. */
     boolean isAsExpected(Entry.Result result) {
-        return result.rc() == 0 && known.me().resources().get(result.resource()).known() == Known.STARTED;
+        return result.rc() == 0 && me().resources().get(result.resource()).known() == Known.STARTED;
     }
 
     /** A problem while the state lacks a monitor's finding, for example one that was made without quorum. */

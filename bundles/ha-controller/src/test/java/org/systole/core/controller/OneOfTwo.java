@@ -46,6 +46,7 @@ final class OneOfTwo {
     final NodeId peer;
     final List<TakeoverStep> steps = new ArrayList<>();
     final List<String> operations = new ArrayList<>();
+    final List<Effect.Fence> fences = new ArrayList<>();
     final List<Answer> answers = new ArrayList<>();
     NodeController controller;
     ClusterState state = ClusterState.empty();
@@ -155,6 +156,11 @@ final class OneOfTwo {
         return this;
     }
 
+    OneOfTwo voteAlone() {
+        commit(new Entry.Voters(term, new TreeSet<>(List.of(self)), 100));
+        return elect();
+    }
+
     List<String> stepNames() {
         return steps.stream().map(step -> step.getClass().getSimpleName()).toList();
     }
@@ -218,6 +224,8 @@ final class OneOfTwo {
         } else if (effect instanceof Effect.TakeOver takeOver) {
             steps.add(takeOver.step());
             stepTicket = takeOver.step() instanceof TakeoverStep.Cancel ? stepTicket : takeOver.ticket();
+        } else if (effect instanceof Effect.Fence fence) {
+            fences.add(fence);
         } else if (effect instanceof Effect.Reply reply) {
             answers.add(reply.answer());
         }

@@ -17,19 +17,19 @@ import org.systole.core.state.TwoNodeMode;
 class OwnVoteTest {
     static Stream<Event> doubts() {
         return Stream.of(
-                new Event.Paused(5000), new Event.LogUsable(false), new Event.WasAway(), new Event.DrainSelf());
+                new Event.Paused(21_000), new Event.LogUsable(false), new Event.WasAway(), new Event.DrainSelf());
     }
 
     @ParameterizedTest
     @MethodSource("doubts")
     void aNodeWithAFaultOfItsOwnFencesNothing(Event event) {
-        assertThat(new OneOfTwo(NODE2, ON).losePeer().tell(event).after(60).steps)
+        assertThat(new OneOfTwo(NODE1, ON).losePeer().tell(event).after(60).steps)
                 .isEmpty();
     }
 
     @Test
     void aPausedNodeMayTakeOverAgainOnceItHasHadQuorum() {
-        assertThat(new OneOfTwo(NODE1, ON).tell(new Event.Paused(5000)).losePeer().steps)
+        assertThat(new OneOfTwo(NODE2, ON).tell(new Event.Paused(21_000)).losePeer().steps)
                 .hasSize(1);
     }
 
@@ -90,5 +90,20 @@ class OwnVoteTest {
         node.tell(new Event.FencingEnded(node.state.fencings().get(NODE2), Fencing.Outcome.CONFIRMED, ""))
                 .after(1);
         assertThat(node.operations).contains("start web");
+    }
+
+    @Test
+    void aShortPauseOnlyDelaysATakeoverByPower() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON).losePeer().tell(new Event.Paused(4000));
+        assertThat(node.after(24).steps).isEmpty();
+        assertThat(node.after(1).stepNames()).containsExactly("PowerOff");
+    }
+
+    @Test
+    void anyPauseEndsTheRightOfANodeThatSbdCanFence() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON)
+                .tell(new Event.AgentsChanged(OneOfTwo.agents(NodeRecord.MAILBOX + "boot:disk")))
+                .after(1);
+        assertThat(node.losePeer().tell(new Event.Paused(4000)).after(60).steps).isEmpty();
     }
 }

@@ -23,11 +23,11 @@ class PeerConfirmationTest {
 
     @Test
     void aWorkingVoterContinuesAndThePeerKeepsItsLog() {
-        OneOfTwo node = confirm(new OneOfTwo(NODE2, ON).losePeer(), NODE1).endStep(How.ACCEPTED);
+        OneOfTwo node = confirm(new OneOfTwo(NODE1, ON).losePeer(), NODE2).endStep(How.ACCEPTED);
 
         assertThat(givesUpPeerLog(node)).isFalse();
         assertThat(node.answers)
-                .containsExactly(new Answer.Done("node1 is confirmed to be down, and node2 continues alone"));
+                .containsExactly(new Answer.Done("node2 is confirmed to be down, and node1 continues alone"));
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.systole.core.controller.OneOfTwo.NODE2;
 import static org.systole.core.controller.OneOfTwo.ON;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Fencing;
@@ -14,7 +16,7 @@ import org.systole.core.state.NodeRecord;
 class TakeoverTest {
     @Test
     void resourcesStartOnlyAfterThePeerIsOffTheVoteIsRecordedAndTheFencingIsCommitted() {
-        OneOfTwo node = new OneOfTwo(NODE1, ON).losePeer();
+        OneOfTwo node = new OneOfTwo(NODE1, ON).losePeer().after(10);
         assertThat(node.stepNames()).containsExactly("PowerOff");
 
         node.endStep(How.ACCEPTED).endStep(How.ACCEPTED);
@@ -35,8 +37,8 @@ class TakeoverTest {
     }
 
     @Test
-    void theSecondNodeWaitsAndKeepsItsResources() {
-        OneOfTwo node = new OneOfTwo(NODE2, ON).losePeer().after(9);
+    void theIdleNodeWaits() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON).losePeer().after(9);
         assertThat(node.steps).isEmpty();
         assertThat(node.problems()).contains("after a delay of 10 s");
 
@@ -57,14 +59,14 @@ class TakeoverTest {
     @Test
     void aPeerThatIsToBeFencedGetsNoHeadStart() {
         OneOfTwo node =
-                new OneOfTwo(NODE2, ON).tell(new Event.Asked(1, new Verb.Fence(NODE1, "reboot", "test", "root")));
+                new OneOfTwo(NODE1, ON).tell(new Event.Asked(1, new Verb.Fence(NODE2, "reboot", "test", "root")));
 
         assertThat(node.losePeer().stepNames()).containsExactly("PowerOff");
     }
 
     @Test
     void aConfirmationIsVoidIfThePeerWasSeenMeanwhile() {
-        OneOfTwo node = new OneOfTwo(NODE2, ON).losePeer().after(10);
+        OneOfTwo node = new OneOfTwo(NODE1, ON).losePeer().after(10);
 
         node.see(true).see(false).endStep(How.ACCEPTED);
 
@@ -73,12 +75,12 @@ class TakeoverTest {
 
     @Test
     void afterAFailureTheDelayCountsFromWhenTheDeviceRespondsAgain() {
-        OneOfTwo node = new OneOfTwo(NODE2, ON)
+        OneOfTwo node = new OneOfTwo(NODE1, ON)
                 .losePeer()
                 .after(10)
                 .endStep(How.REFUSED)
                 .after(60);
-        assertThat(node.problems()).contains("keeps retrying: no response", "stonith_admin --confirm node1");
+        assertThat(node.problems()).contains("keeps retrying: no response", "stonith_admin --confirm node2");
 
         assertThat(node.endStep(How.ACCEPTED).after(14).stepNames()).containsExactly("PowerOff", "CheckDevices");
         assertThat(node.after(1).stepNames()).endsWith("PowerOff");
@@ -87,8 +89,8 @@ class TakeoverTest {
 
     @Test
     void aPeerThatAnnouncedANewIncarnationGetsTimeToReturn() {
-        OneOfTwo node = new OneOfTwo(NODE1, ON)
-                .peerSets(NodeRecord.ENDING_LIFE, Members.life(NODE2).toString())
+        OneOfTwo node = new OneOfTwo(NODE2, ON)
+                .peerSets(NodeRecord.ENDING_LIFE, Members.life(NODE1).toString())
                 .losePeer();
 
         assertThat(node.after(14).steps).isEmpty();
@@ -130,7 +132,7 @@ class TakeoverTest {
 
     @Test
     void aHeuristicRunsBeforeThePowerDevice() {
-        OneOfTwo node = new OneOfTwo(NODE1, true, ON).losePeer().after(5);
+        OneOfTwo node = new OneOfTwo(NODE1, true, ON).losePeer().after(10);
 
         assertThat(node.steps).singleElement().isInstanceOfSatisfying(TakeoverStep.PowerOff.class, off -> assertThat(
                         off.order().devices())
@@ -140,11 +142,21 @@ class TakeoverTest {
     @Test
     void aMemberThatReappearsBrieflyIsNotWaitedForUntilInitdead() {
         OneOfTwo node =
-                new OneOfTwo(NODE1, ON).losePeer().seeRebootedPeer().see(false).after(1);
+                new OneOfTwo(NODE1, ON).losePeer().seeRebootedPeer().see(false).after(10);
 
         node.endStep(How.ACCEPTED).endStep(How.ACCEPTED).after(1);
 
         assertThat(node.controller.quorate()).isTrue();
         assertThat(node.state.node(NODE2).online()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNodeKeepsItsResourcesWhileItWaits(boolean fencing) {
+        assertThat(new OneOfTwo(NODE2, ON, "stonith-enabled=" + fencing)
+                        .losePeer()
+                        .after(60)
+                        .operations)
+                .isEmpty();
     }
 }

@@ -114,15 +114,35 @@ public final class FencingWorker implements AutoCloseable {
      * @param then told the outcome once, by a thread of the worker
      */
     public void fence(Job job, BiConsumer<Fencing.Outcome, String> then) {
+        fence(job, false, then, () -> {});
+    }
+
+    /**
+     * The same for a target that these devices may have just confirmed as off.
+     *
+     * @param finished called after the last command, which for a reboot is later than the outcome
+     */
+    public void fence(Job job, boolean alreadyOff, BiConsumer<Fencing.Outcome, String> then, Runnable finished) {
         attempts.execute(() -> {
-            awaitOrElse(job.delay(), () -> !job.orders().mayCut());
-            if (!job.attempt().cuts()) {
-                all(job, Kind.ON, PowerState.ON, then);
-            } else if (all(job, Kind.OFF, PowerState.OFF, then)
-                    && job.attempt().how().equals("reboot")) {
-                switchOn(job);
+            try {
+                execute(job, alreadyOff, then);
+            } finally {
+                finished.run();
             }
         });
+    }
+
+    private void execute(Job job, boolean alreadyOff, BiConsumer<Fencing.Outcome, String> then) {
+        if (alreadyOff) {
+            then.accept(Fencing.Outcome.CONFIRMED, "confirmed during the two-node takeover");
+        }
+        awaitOrElse(job.delay(), () -> !job.orders().mayCut());
+        if (!job.attempt().cuts()) {
+            all(job, Kind.ON, PowerState.ON, then);
+        } else if ((alreadyOff || all(job, Kind.OFF, PowerState.OFF, then))
+                && job.attempt().how().equals("reboot")) {
+            switchOn(job);
+        }
     }
 
     /** Ends all fencing by this node, whose own reset is pending: it could take the surviving node with it. */

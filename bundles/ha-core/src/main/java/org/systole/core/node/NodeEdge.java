@@ -187,15 +187,18 @@ final class NodeEdge implements Effect.Visitor<Void> {
         List<FencingDevices.Device> devices =
                 attempt.devices().stream().flatMap(d -> all.device(d).stream()).toList();
         BiConsumer<Fencing.Outcome, String> then = told(attempt);
+        Runnable finished = () -> parts.tell().accept(new Event.FencingFinished(attempt.id()));
         if (devices.size() < attempt.devices().size()) {
             then.accept(
                     Fencing.Outcome.FAILED,
                     "of " + attempt.devices() + " the configuration has only " + devices
                             + ", or the others are disabled");
+            finished.run();
         } else {
             var watched = parts.now().get().state().node(attempt.target()).armedMailboxes();
             Duration delay = delay(attempt, devices);
-            parts.fencing().fence(new FencingWorker.Job(attempt, devices, watched, delay, orders(attempt)), then);
+            FencingWorker.Job job = new FencingWorker.Job(attempt, devices, watched, delay, orders(attempt));
+            parts.fencing().fence(job, effect.alreadyOff(), then, finished);
         }
         return null;
     }

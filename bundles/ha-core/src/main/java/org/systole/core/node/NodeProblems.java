@@ -1,5 +1,6 @@
 package org.systole.core.node;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import org.systole.core.node.sync.SettingsKeeper;
 
 /** Collects the problems of this node that its controller does not know of. */
 record NodeProblems(
+        Path base,
         LogTrouble log,
         LocalFencing fencing,
         LocalCib cib,
@@ -19,6 +21,7 @@ record NodeProblems(
     List<String> list() {
         return Stream.of(
                         log.problem().stream(),
+                        DiskSpaceCheck.problem(base.resolve("var/raft")).stream(),
                         fencing.problems(),
                         cib.problems().stream(),
                         settings.problem().stream(),

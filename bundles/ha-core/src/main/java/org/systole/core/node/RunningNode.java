@@ -235,10 +235,12 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     }
 
     private StatusExchange statusExchange(Supplier<List<String>> localProblems) {
+        var problems = new NodeProblems(
+                settings.base(), logTrouble, localFencing, localCib, settingsKeeper, link, localProblems);
         return new StatusExchange(
                 this::now,
                 () -> own.shown().index(),
-                new NodeProblems(logTrouble, localFencing, localCib, settingsKeeper, link, localProblems)::list,
+                problems::list,
                 (leader, report) -> dispatch.ask(leader, Dispatch.STATUS, report, ASK_TIMEOUT),
                 this::tell);
     }
@@ -281,7 +283,10 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         localFencing.start();
         localCib.start();
         offer();
-        link.membership().listen(view -> tell(new Event.ViewChanged(view)));
+        link.membership().listen(view -> {
+            tell(new Event.ServiceNetwork(ServiceNetworkCheck.isUp(now.state())));
+            tell(new Event.ViewChanged(view));
+        });
         link.membership().onDoubt(members -> tell(new Event.OutOfTouch(members)));
         clocks.start(link.membership());
         audit.start(link.membership());

@@ -45,6 +45,8 @@ class FencingWorkerTest {
     private volatile boolean mayCut = true;
     private volatile boolean maySwitchOn = true;
     private volatile boolean overtaken;
+    private boolean alreadyOff;
+    private final CompletableFuture<List<String>> finished = new CompletableFuture<>();
     private FencingEffect effect = FencingEffect.UNKNOWN;
     private final TreeSet<String> watched = new TreeSet<>(List.of("45fb", "77aa"));
 
@@ -148,8 +150,18 @@ class FencingWorkerTest {
         CompletableFuture<String> outcome = new CompletableFuture<>();
         worker.fence(
                 new FencingWorker.Job(attempt, List.of(devices), watched, Duration.ZERO, orders),
-                (o, said) -> outcome.complete(o + ": " + said));
+                alreadyOff,
+                (o, said) -> outcome.complete(o + ": " + said),
+                () -> finished.complete(List.copyOf(strip.asked)));
         return outcome;
+    }
+
+    @Test
+    void aTargetThatATakeoverSwitchedOffIsOnlySwitchedOn() {
+        alreadyOff = true;
+
+        assertThat(fence("node2", "reboot", PDU).join()).startsWith("CONFIRMED");
+        assertThat(finished.join()).contains("pdu ON 2").doesNotContain("pdu OFF 2");
     }
 
     @Test

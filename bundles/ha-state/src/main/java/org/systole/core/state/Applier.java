@@ -99,6 +99,12 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             if (entry.running() && !state.fencingEnabled() && state.level() >= LogLevel.RUNNING_NODES) {
                 return refused(entry.node() + " is still running, and fencing is disabled");
             }
+            Brake breaker = state.fencing().brake();
+            Optional<String> held =
+                    entry.running() ? breaker.holdsRunning(entry.node(), state, entry.at()) : Optional.empty();
+            if (held.isPresent()) {
+                return refused(held.get());
+            }
             boolean mayBeActive = !unseen || TwoNodeMode.isAwaitedByLastVoter(state, node);
             boolean dangerous = state.fencingEnabled() && (mayBeActive || AppliedOption.STARTUP_FENCING.in(state));
             NodeRecord after;
@@ -113,6 +119,9 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             ClusterState next = state.withNode(after);
             if (after.life() == Life.UNCLEAN) {
                 next = FencingRules.demanded(next, demand(entry));
+                if (entry.running() && state.level() >= LogLevel.BREAKER_FOR_RUNNING_NODES) {
+                    next = next.withFencing(next.fencing().with(breaker.cut(entry.node(), entry.at())));
+                }
             }
             return changed(Membership.withoutExecutor(next, entry.node(), entry.at()), entry.at());
         });
@@ -285,6 +294,9 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         if (!state.nodes().containsKey(entry.node())) {
             return refused("there is no node " + entry.node() + "; nodes are "
                     + state.nodes().keySet());
+        }
+        if (Reprobe.isRequest(state, entry)) {
+            return changed(Reprobe.apply(state, entry), entry.at());
         }
         NodeRecord node = state.node(entry.node()).withAttribute(entry.name(), entry.valueIn(state));
         boolean settles = entry.name().equals(SwitchedOn.DEVICES) && state.level() >= LogLevel.SWITCHED_ON_BY;

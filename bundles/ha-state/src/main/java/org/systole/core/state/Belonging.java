@@ -3,6 +3,7 @@ package org.systole.core.state;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.cib.load.TwoNodeDefault;
 
 /** The rules of which machines are nodes of the cluster, in its state and in its configuration alike. */
 public final class Belonging {
@@ -96,9 +97,13 @@ public final class Belonging {
 
     private static ClusterState configured(ClusterState state, Edit edit, String user, String client, long at) {
         Element nodes = edit.of(state.configuration().childOrEmpty(NODES));
+        Element cib = Element.of("cib").and(state.configuration().replacing(nodes));
+        Element completed = state.level() >= LogLevel.TWO_NODE_DEFAULTS
+                ? TwoNodeDefault.apply(cib, state.nodes().size())
+                : cib;
         return state.withConfiguration(
                 state.clusterId(),
-                state.configuration().replacing(nodes),
+                completed.childOrEmpty("configuration"),
                 state.version().nextConfiguration(),
                 user + "\t" + client + "\t" + at + "\t");
     }

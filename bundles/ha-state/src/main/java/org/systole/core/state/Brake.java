@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 
 /**
@@ -23,6 +24,9 @@ import org.systole.api.model.NodeId;
  *
  * Then fencing waits until the ten minutes are over, or an operator releases the brake. A site of which all nodes are
  * to end has nothing to lose: what some of them ran before they were lost must be known to have stopped.
+ *
+ * <p>From {@link LogLevel#BREAKER_FOR_RUNNING_NODES} on, the limits apply before a running member is declared lost,
+ * and only those decisions count towards the second one. Fencing an absent node costs the cluster nothing.
  *
  * @param cuts confirmed fencings of late, oldest first
  * @param released when and by whom the brake was released last, for display; time 0 for never
@@ -80,25 +84,44 @@ public record Brake(List<Cut> cuts, Release released) {
      * @return a sentence; empty if it may be
      */
     public Optional<String> holds(NodeId target, ClusterState state, Collection<NodeId> underWay, long now) {
+        SortedSet<NodeId> pending = new TreeSet<>(underWay);
+        pending.remove(target);
+        Stream<NodeId> fenced =
+                since(now).stream().map(Cut::node).filter(n -> !state.node(n).online());
+        return holds(target, state, Stream.concat(fenced, pending.stream()).toList(), pending.size(), now);
+    }
+
+    /** Why a running member must not be declared lost in order to fence it; empty if it may be. */
+    public Optional<String> holdsRunning(NodeId target, ClusterState state, long now) {
+        if (state.level() < LogLevel.BREAKER_FOR_RUNNING_NODES) {
+            return Optional.empty();
+        }
+        Stream<NodeId> fenced = state.fencingHistory().stream()
+                .filter(attempt -> attempt.ended() > Math.max(now - SECONDS, released.at()))
+                .map(Fencing::target)
+                .filter(node -> state.node(node).fenced());
+        Stream<NodeId> unclean = state.nodes().values().stream()
+                .filter(node -> node.life() == Life.UNCLEAN)
+                .map(NodeRecord::node);
+        return holds(target, state, Stream.concat(fenced, unclean).toList(), 0, now);
+    }
+
+    private Optional<String> holds(
+            NodeId target, ClusterState state, Collection<NodeId> fenced, int pending, long now) {
         Collection<NodeRecord> nodes = state.nodes().values();
         if (isEnding(nodes)) {
             return Optional.empty();
         }
         List<Cut> late = since(now);
         int limit = VoterSelection.breaksTies(state) ? nodes.size() / 2 : limit(nodes.size());
-        SortedSet<NodeId> pending = new TreeSet<>(underWay);
-        pending.remove(target);
-        SortedSet<NodeId> back = new TreeSet<>();
-        nodes.stream().filter(NodeRecord::online).map(NodeRecord::node).forEach(back::add);
-        SortedSet<NodeId> down = new TreeSet<>();
-        late.stream().map(Cut::node).filter(n -> !back.contains(n)).forEach(down::add);
-        down.addAll(pending);
+        SortedSet<NodeId> down = new TreeSet<>(fenced);
+
         down.remove(target);
         if (down.size() >= limit) {
             return Optional.of(
                     sentence(target, down + " were fenced, or are being fenced, and have not rejoined", limit, now));
         }
-        if (late.size() + pending.size() >= 2 * limit) {
+        if (late.size() + pending >= 2 * limit) {
             return Optional.of(sentence(
                     target,
                     late.size() + " fencings were confirmed ("
@@ -117,12 +140,14 @@ public record Brake(List<Cut> cuts, Release released) {
     }
 
     private String sentence(NodeId target, String what, int limit, long now) {
-        long first = since(now).stream().map(Cut::at).findFirst().orElse(now);
-        Instant over = Instant.ofEpochSecond(first + SECONDS);
+        String over = since(now).stream()
+                .findFirst()
+                .map(first -> " before " + Instant.ofEpochSecond(first.at() + SECONDS))
+                .orElse("");
         return target + " is not fenced: the circuit breaker has tripped, because within ten minutes " + what
                 + ", and this cluster can spare " + limit
                 + ". The node's resources are not recovered. Find the common cause of these failures; to"
-                + " resume fencing before " + over
+                + " resume fencing" + over
                 + ", run: stonith_admin --release-brake --reason TEXT";
     }
 }

@@ -68,7 +68,7 @@ public record FencingRecords(
     }
 
     /** The same with this attempt in the history. */
-    FencingRecords ended(Fencing attempt) {
+    FencingRecords ended(Fencing attempt, int level) {
         TreeMap<NodeId, Fencing> under = new TreeMap<>(pending);
         under.remove(attempt.target());
         List<Fencing> all = new ArrayList<>(history);
@@ -77,7 +77,9 @@ public record FencingRecords(
         if (attempt.failed()) {
             asked.computeIfPresent(attempt.target(), (node, demand) -> demand.tried());
         }
-        boolean fenced = attempt.outcome() == Fencing.Outcome.CONFIRMED && attempt.cuts();
+        boolean fenced = attempt.outcome() == Fencing.Outcome.CONFIRMED
+                && attempt.cuts()
+                && level < LogLevel.BREAKER_FOR_RUNNING_NODES;
         return new FencingRecords(
                 asked, under, all, fenced ? brake.cut(attempt.target(), attempt.ended()) : brake, reports);
     }
@@ -106,6 +108,9 @@ public record FencingRecords(
 
     /** Why the brake keeps a node from being fenced now; empty if it does not. */
     public Optional<String> held(NodeId target, ClusterState state, long now) {
+        if (state.level() >= LogLevel.BREAKER_FOR_RUNNING_NODES) {
+            return Optional.empty();
+        }
         List<NodeId> underWay = pending.values().stream()
                 .filter(Fencing::cuts)
                 .map(Fencing::target)

@@ -111,8 +111,20 @@ public final class LogLevel {
     /** A monitor result that reaches the log several times is recorded once. */
     public static final int UNIQUE_MONITOR_RESULTS = 4;
 
+    /** The circuit breaker counts and delays only the fencing of running members that the cluster itself decides. */
+    public static final int BREAKER_FOR_RUNNING_NODES = 5;
+
+    /** A node that acted without quorum has its resources probed again, and keeps its incarnation. */
+    public static final int REPROBE = 5;
+
+    /** Two nodes choose their survivor by ability to serve, device delays and active resources. */
+    public static final int SURVIVOR_RANKING = 5;
+
+    /** Two-node mode does not rely on watchdogs, and is enabled when adding or removing a node leaves two. */
+    public static final int TWO_NODE_DEFAULTS = 5;
+
     /** What this version knows. */
-    public static final int NEWEST = 4;
+    public static final int NEWEST = 5;
 
     private LogLevel() {}
 

@@ -38,7 +38,7 @@ final class Membership {
      * A new life in the same boot proves nothing stopped: what may have been active is unknown until a probe, also
      * where no agent is left to probe with. The rest is as if never heard of.
      */
-    private static TreeMap<ResourceId, ResourceRecord> perhapsStillActive(NodeRecord before) {
+    static TreeMap<ResourceId, ResourceRecord> perhapsStillActive(NodeRecord before) {
         if (before.life() == Life.DOWN) {
             return perhapsBrought(before);
         }
@@ -114,6 +114,6 @@ final class Membership {
 
     /** The state with this attempt moved to the history. */
     static ClusterState ended(ClusterState state, Fencing attempt) {
-        return state.withFencing(state.fencing().ended(attempt));
+        return state.withFencing(state.fencing().ended(attempt, state.level()));
     }
 }

@@ -1,0 +1,19 @@
+package org.systole.core.controller;
+
+import org.systole.api.model.NodeId;
+import org.systole.cib.view.Text;
+import org.systole.core.state.ClusterState;
+
+/** Reads a node attribute as the scheduler does: a transient value overrides a permanent one. */
+final class NodeAttributes {
+    private NodeAttributes() {}
+
+    static boolean isTrue(ClusterState state, NodeId node, String name) {
+        String permanent = state.view().nodes().stream()
+                .filter(configured -> configured.id().equals(node))
+                .findFirst()
+                .map(configured -> configured.attributes().get(name))
+                .orElse("");
+        return Text.truth(state.node(node).attributes().getOrDefault(name, permanent), false);
+    }
+}

@@ -1,0 +1,110 @@
+package org.systole.core.controller;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.core.state.Fencing;
+import org.systole.core.state.FencingOrder;
+import org.systole.core.state.IntentId;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.TwoNodeMode;
+
+/**
+ * Starts this node's fencing attempts, and delays its exit until the reboots among them are complete. Switching a node
+ * on needs quorum, so the other nodes of a cluster that shuts down wait too.
+ */
+final class RebootCompletion {
+    /** A device that does not respond must not block a shutdown. */
+    static final long LONGEST_WAIT_MILLIS = 90_000;
+
+    /** How long after the confirmation another node may still be switching its target on. */
+    private static final long SWITCH_ON_SECONDS = 30;
+
+    private final Knowledge known;
+    private final SortedSet<IntentId> unfinished = new TreeSet<>();
+    private Optional<PowerCut> takeover = Optional.empty();
+    private OptionalLong waitingSince = OptionalLong.empty();
+
+    private record PowerCut(FencingOrder order, long view) {}
+
+    RebootCompletion(Knowledge known) {
+        this.known = known;
+    }
+
+    /** Draining a node ends its attempt. One of two nodes also stays between attempts, as no other could continue. */
+    static boolean mustStayMember(Knowledge known, NodeId node) {
+        boolean peerIsDue = TwoNodeMode.isActive(known.state)
+                && known.seesPeer()
+                && known.state
+                        .fencing()
+                        .demand(TwoNodeMode.peerOf(known.state, node).node())
+                        .filter(demand -> demand.cuts() && (known.at() - demand.since()) * 1000 < LONGEST_WAIT_MILLIS)
+                        .isPresent();
+        return peerIsDue
+                || known.state.fencings().values().stream()
+                        .anyMatch(attempt -> attempt.executor().equals(node) && switchesOnAgain(attempt));
+    }
+
+    private static boolean switchesOnAgain(Fencing attempt) {
+        return attempt.how().equals("reboot") && !attempt.devices().contains(NodeRecord.WATCHDOG_DEVICE);
+    }
+
+    /** The devices have confirmed a takeover's order in the current view. */
+    void peerSwitchedOff(FencingOrder order) {
+        takeover = Optional.of(new PowerCut(order, known.view.number()));
+    }
+
+    void execute(Fencing attempt) {
+        if (switchesOnAgain(attempt)) {
+            unfinished.add(attempt.id());
+        }
+        known.effect(new Effect.Fence(
+                attempt, takeover.filter(cut -> confirms(cut, attempt)).isPresent()));
+        takeover = Optional.empty();
+    }
+
+    /** A peer that has rebooted since has started nothing, unless it was in a view or received a live migration. */
+    private boolean confirms(PowerCut cut, Fencing attempt) {
+        return cut.view() == known.view.number()
+                && cut.order().target().equals(attempt.target())
+                && cut.order().incarnation().equals(attempt.incarnation())
+                && cut.order().how().equals(attempt.how())
+                && cut.order().devices().equals(attempt.devices())
+                && known.state.node(attempt.target()).resources().values().stream()
+                        .noneMatch(record -> record.known().brought());
+    }
+
+    void finished(IntentId attempt) {
+        unfinished.remove(attempt);
+    }
+
+    boolean isRebootingAnotherNode() {
+        return !unfinished.isEmpty();
+    }
+
+    /** Called while this node could otherwise exit. */
+    boolean delaysExit(boolean mayTakeOver) {
+        waitingSince = OptionalLong.of(waitingSince.orElse(known.nowMillis));
+        return known.nowMillis - waitingSince.getAsLong() < LONGEST_WAIT_MILLIS
+                && (known.inMajority() || mayTakeOver)
+                && (isRebootingAnotherNode() || isVoteNeeded());
+    }
+
+    private boolean isVoteNeeded() {
+        long since = known.at() - SWITCH_ON_SECONDS;
+        Stream<Fencing> confirmed = known.state.fencingHistory().stream()
+                .filter(attempt -> attempt.ended() > since && attempt.outcome() == Fencing.Outcome.CONFIRMED);
+        return Stream.concat(known.state.fencings().values().stream(), confirmed)
+                .filter(attempt -> switchesOnAgain(attempt)
+                        && !known.state.node(attempt.target()).online())
+                .map(attempt -> known.state.node(attempt.executor()))
+                .filter(executor ->
+                        !executor.node().equals(known.self()) && known.present().contains(executor.node()))
+                .anyMatch(executor ->
+                        executor.draining() || !executor.online() || !known.inMajorityWithout(Set.of(known.self())));
+    }
+}

@@ -1,0 +1,127 @@
+package org.systole.core.controller;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Resource;
+import org.systole.core.fencing.config.DeviceOptions;
+import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Known;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.TwoNodeMode;
+
+/**
+ * Chooses the survivor of two nodes that cannot reach each other. Each waits for a multiple of the head start. From the
+ * same state the two multiples always differ, whatever each node finds about its own network.
+ */
+final class TakeoverDelay {
+    /** Longer than the preferred node needs to detect the loss and to switch a common power device. */
+    private static final Duration DEFAULT_HEAD_START = Duration.ofSeconds(10);
+
+    /** Even, so that the preferred node's multiple stays even, and the other's odd. */
+    private static final int UNABLE_TO_SERVE = 2;
+
+    private final ClusterState state;
+    private final Function<NodeRecord, List<Device>> devices;
+
+    /** Takes the devices with which a node first tries to fence its peer. */
+    TakeoverDelay(ClusterState state, Function<NodeRecord, List<Device>> devices) {
+        this.state = state;
+        this.devices = devices;
+    }
+
+    Duration of(NodeRecord node, boolean serviceNetworkUp) {
+        NodeRecord peer = TwoNodeMode.peerOf(state, node.node());
+        Duration configured = state.options().priorityFencingDelay();
+        Duration least = configured.isZero() ? DEFAULT_HEAD_START : configured;
+        int rank = ranking().compare(node, peer) > 0 ? 0 : 1;
+        if (state.level() < LogLevel.SURVIVOR_RANKING) {
+            return least.multipliedBy(rank);
+        }
+        Duration common =
+                Collections.min(List.of(delay(node, DeviceOptions::delay), delay(peer, DeviceOptions::delay)));
+        Duration longest = Collections.max(
+                List.of(delay(node, DeviceOptions::longestDelay), delay(peer, DeviceOptions::longestDelay)));
+        Duration headStart = Collections.max(List.of(least, longest.minus(common)));
+        boolean unable = !serviceNetworkUp || (isInStandby(node) && rank > 0);
+        return common.plus(headStart.multipliedBy(rank + (unable ? UNABLE_TO_SERVE : 0L)));
+    }
+
+    /** The greater node is preferred. Nodes of different versions must agree on it. */
+    private Comparator<NodeRecord> ranking() {
+        Comparator<NodeRecord> stays = Comparator.comparing(node -> node.online() && !node.draining());
+        Comparator<NodeRecord> priority = Comparator.comparingLong(
+                node -> state.options().priorityFencingDelay().isZero() ? 0 : priority(node));
+        Comparator<NodeRecord> name = Comparator.comparing(NodeRecord::node, Comparator.reverseOrder());
+        if (state.level() < LogLevel.SURVIVOR_RANKING) {
+            return stays.thenComparing(priority).thenComparing(name);
+        }
+        return stays.thenComparing(node -> !isInStandby(node))
+                .thenComparing(node -> !hasLostAServiceToItsPeer(node))
+                .thenComparing(priority)
+                .thenComparing(node -> delay(node, DeviceOptions::delay), Comparator.reverseOrder())
+                .thenComparingLong(this::services)
+                .thenComparing(name);
+    }
+
+    private Duration delay(NodeRecord survivor, BiFunction<DeviceOptions, NodeId, Duration> setting) {
+        NodeId target = TwoNodeMode.peerOf(state, survivor.node()).node();
+        return devices.apply(survivor).stream()
+                .map(device -> setting.apply(device.options(), target))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    private boolean isInStandby(NodeRecord node) {
+        return NodeAttributes.isTrue(state, node.node(), "standby");
+    }
+
+    /** A service that has failed on the node, and now runs only on its peer, may be banned from the node. */
+    private boolean hasLostAServiceToItsPeer(NodeRecord node) {
+        return active(TwoNodeMode.peerOf(state, node.node()))
+                .map(Map.Entry::getKey)
+                .filter(node::certainlyInactive)
+                .anyMatch(id -> !node.attributes()
+                        .subMap("fail-count-" + id + "#", "fail-count-" + id + "$")
+                        .isEmpty());
+    }
+
+    /** A promoted instance counts twice. */
+    private long services(NodeRecord node) {
+        return active(node)
+                .mapToLong(entry -> entry.getValue().known() == Known.PROMOTED ? 2 : 1)
+                .sum();
+    }
+
+    private static Stream<Map.Entry<ResourceId, ResourceRecord>> active(NodeRecord node) {
+        return node.resources().entrySet().stream()
+                .filter(entry -> !entry.getValue().certainlyInactive()
+                        && !entry.getValue().agent().startsWith("stonith:"));
+    }
+
+    private long priority(NodeRecord node) {
+        return node.resources().entrySet().stream()
+                .mapToLong(entry -> priority(entry.getKey(), entry.getValue().known()))
+                .sum();
+    }
+
+    /** As in Pacemaker, a promoted instance counts one more than its priority, unless that is 0. */
+    private long priority(ResourceId instance, Known role) {
+        if (role != Known.STARTED && role != Known.PROMOTED) {
+            return 0;
+        }
+        ResourceId id = new ResourceId(instance.value().replaceFirst(":\\d+$", ""));
+        int priority = state.view().resource(id).map(Resource::priority).orElse(0);
+        return priority != 0 && role == Known.PROMOTED ? priority + 1L : priority;
+    }
+}

@@ -1,0 +1,215 @@
+package org.systole.simulator;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.systole.api.model.NodeId;
+import org.systole.core.controller.PolicyBrain;
+
+/**
+ * Takes a {@link Site} through ordinary incidents. The services must return while a fault lasts. The operator then
+ * repairs only the hardware: there is no cleanup, no confirmation and no release of the circuit breaker.
+ */
+final class AvailabilitySimulation {
+    private static final int INCIDENTS = 5;
+
+    /** More fencings of running nodes within ten minutes are a fence loop, which the circuit breaker must stop. */
+    private static final int FENCINGS_FOR_AGENTS = 2;
+
+    private final Site site;
+    private final Simulation simulation;
+    private final Agenda agenda;
+    private final World world;
+    private final AvailabilityCheck check;
+    private final SiteOperator operator;
+    private final List<Incident> played = new ArrayList<>();
+    private int fencingsForAgents;
+
+    enum Incident {
+        POWER_CUT,
+        POWER_CUT_AND_PAUSE,
+        POWER_CUT_WITH_DEVICE,
+        POWER_CUT_OF_ALL,
+        UNPLUG,
+        LINK_CUT,
+        SWITCH_OUTAGE,
+        PROCESS_CRASH,
+        PAUSE,
+        DAEMON_CRASH,
+        FAILED_STOP,
+        FAILED_STOP_IN_SHUTDOWN_OF_ALL,
+        REBOOT,
+        REBOOT_OF_ALL,
+        TEST_FENCING,
+        TEST_FENCING_IN_MAINTENANCE,
+        STANDBY,
+        JOIN,
+        REMOVE
+    }
+
+    AvailabilitySimulation(long seed) {
+        site = Site.of(seed);
+        simulation = new Simulation(site.options(), PolicyBrain::new, Optional.of(site));
+        agenda = simulation.agenda;
+        world = simulation.world;
+        check = new AvailabilityCheck(simulation, site);
+        operator = new SiteOperator(simulation, check);
+    }
+
+    Simulation.Outcome run() {
+        check.beginIncident();
+        simulation.names().forEach(simulation::boot);
+        replicate();
+        check.endIncident();
+        while (played.size() < INCIDENTS && world.violations().isEmpty()) {
+            Incident incident = Incident.values()[agenda.pick(Incident.values().length)];
+            NodeId node = simulation.names().get(agenda.pick(simulation.names().size()));
+            if (isPossible(incident, node)) {
+                played.add(incident);
+                simulation.tale("---- " + incident + " " + node);
+                check.beginIncident();
+                play(incident, node);
+                check.expectServices();
+                operator.repair();
+                check.endIncident();
+            }
+        }
+        return simulation.outcome();
+    }
+
+    List<Incident> played() {
+        return List.copyOf(played);
+    }
+
+    private void replicate() {
+        simulation.log.trickle();
+        agenda.after(20, this::replicate);
+    }
+
+    /** Leaves out the exceptions that docs/failure-model.md lists. */
+    private boolean isPossible(Incident incident, NodeId node) {
+        int nodes = simulation.names().size();
+        boolean active = check.active().equals(Optional.of(node));
+        boolean fenceable = nodes > 1 && fencingsForAgents < FENCINGS_FOR_AGENTS;
+        boolean devices = site.supply() != Options.Supply.WATCHDOG;
+        return switch (incident) {
+            case POWER_CUT, POWER_CUT_OF_ALL, PROCESS_CRASH, PAUSE, REBOOT, REBOOT_OF_ALL -> true;
+            case UNPLUG, SWITCH_OUTAGE, TEST_FENCING, TEST_FENCING_IN_MAINTENANCE, STANDBY -> nodes > 1;
+            case LINK_CUT -> nodes == 2;
+            case POWER_CUT_AND_PAUSE -> nodes == 2 && !site.has(Site.Feature.WATCHDOG);
+            case POWER_CUT_WITH_DEVICE -> nodes == 2 && active;
+            case DAEMON_CRASH -> active && (fenceable || !site.onFail().equals("fence"));
+            case FAILED_STOP, FAILED_STOP_IN_SHUTDOWN_OF_ALL -> active && fenceable;
+            case JOIN -> devices && nodes < simulation.machines().size();
+            case REMOVE -> devices && nodes > 1 && !site.has(Site.Feature.WITNESS);
+        };
+    }
+
+    private void play(Incident incident, NodeId node) {
+        switch (incident) {
+            case POWER_CUT -> operator.cutPower(node);
+            case POWER_CUT_AND_PAUSE -> {
+                operator.cutPower(peerOf(node));
+                check.advance(agenda.pick(8000));
+                pause(node);
+            }
+            case POWER_CUT_WITH_DEVICE -> losePeerAndDevice(node);
+            case POWER_CUT_OF_ALL -> simulation.names().forEach(operator::cutPower);
+            case UNPLUG -> {
+                check.failed.add(node);
+                // If only the unplugged one of two nodes may run the services, it is the better survivor.
+                check.mayReboot.addAll(simulation.names().size() == 2 ? check.standby : Set.of());
+                check.mayReboot.add(node);
+                isolate(List.of(node), false);
+            }
+            case LINK_CUT -> {
+                check.mayReboot.addAll(simulation.names());
+                isolate(List.of(node), true);
+                check.advance(45_000);
+            }
+            case SWITCH_OUTAGE -> switchOutage();
+            case PROCESS_CRASH -> {
+                check.mayReboot.add(node);
+                simulation.killProcess(node);
+                agenda.within(2000, 8000, () -> simulation.startProcess(node));
+            }
+            case PAUSE -> {
+                check.mayReboot.add(node);
+                pause(node);
+            }
+            case DAEMON_CRASH -> crashDaemon(node);
+            case FAILED_STOP -> failStop(node, List.of(node));
+            case FAILED_STOP_IN_SHUTDOWN_OF_ALL -> failStop(node, simulation.names());
+            case REBOOT -> operator.shutDown(List.of(node));
+            case REBOOT_OF_ALL -> operator.shutDown(simulation.names());
+            case TEST_FENCING -> operator.fence(node);
+            case TEST_FENCING_IN_MAINTENANCE -> operator.inMaintenance(() -> operator.fence(node));
+            case STANDBY -> operator.toggleStandby(check.standby.isEmpty() ? node : check.standby.first());
+            case JOIN -> operator.join();
+            case REMOVE -> operator.remove(node);
+        }
+    }
+
+    private NodeId peerOf(NodeId node) {
+        return simulation.names().get(1 - simulation.names().indexOf(node));
+    }
+
+    private void isolate(List<NodeId> nodes, boolean carrier) {
+        for (NodeId node : nodes) {
+            world.machine(node).group = 1 + simulation.machines().indexOf(node);
+            world.machine(node).carrier = carrier;
+        }
+        simulation.networkChanged();
+    }
+
+    /** The fence devices are behind the same switch. */
+    private void switchOutage() {
+        if (site.has(Site.Feature.WATCHDOG) && simulation.names().size() > 2) {
+            check.mayReboot.addAll(simulation.names());
+        }
+        simulation.powerSwitch.orElseThrow().reachable = false;
+        isolate(simulation.names(), false);
+        check.advance(5000L + agenda.pick(25_000));
+        operator.repair();
+    }
+
+    /** As with IPMI, the device fails with its node. The survivor must look after what it runs. */
+    private void losePeerAndDevice(NodeId survivor) {
+        simulation.powerSwitch.orElseThrow().reachable = false;
+        operator.cutPower(peerOf(survivor));
+        check.advance(5000);
+        if (site.onFail().equals("restart") && !site.has(Site.Feature.THRESHOLD)) {
+            crashDaemon(survivor);
+        }
+        check.expect("A1 the survivor runs its own group", 15_000, () -> check.active()
+                .isPresent());
+        simulation.powerSwitch.orElseThrow().reachable = true;
+    }
+
+    private void pause(NodeId node) {
+        Optional.ofNullable(simulation.processes().get(node)).ifPresent(process -> {
+            process.pause();
+            agenda.after(Watchdogs.DEADTIME, simulation::networkChanged);
+            check.advance(4000L + agenda.pick(4000));
+            process.resume();
+            simulation.networkChanged();
+        });
+    }
+
+    private void crashDaemon(NodeId node) {
+        check.agentFails(node);
+        world.stop(node, Site.identity("daemon"));
+        if (site.onFail().equals("fence")) {
+            fencingsForAgents++;
+            check.mayReboot.add(node);
+        }
+    }
+
+    private void failStop(NodeId node, List<NodeId> leaving) {
+        fencingsForAgents++;
+        check.agentFails(node);
+        world.machine(node).stopsFail = true;
+        operator.shutDown(leaving);
+    }
+}

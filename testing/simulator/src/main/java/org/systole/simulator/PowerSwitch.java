@@ -1,0 +1,95 @@
+package org.systole.simulator;
+
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.systole.core.controller.Effect;
+import org.systole.core.controller.Event;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Fencing;
+import org.systole.core.state.FencingOrder;
+import org.systole.core.state.TwoNodeMode;
+
+/**
+ * The fence devices of a {@link Site}. A command that was accepted takes effect even if its sender dies, and an outlet
+ * stays off until a node switches it on.
+ */
+final class PowerSwitch {
+    private static final long DWELL_MILLIS = 5000;
+    private static final long TIMEOUT_MILLIS = 2000;
+
+    private final Simulation simulation;
+    private final Agenda agenda;
+    private final Site site;
+    boolean reachable = true;
+
+    PowerSwitch(Simulation simulation, Site site) {
+        this.simulation = simulation;
+        this.agenda = simulation.agenda;
+        this.site = site;
+    }
+
+    boolean responds(FencingOrder order) {
+        return reachable
+                && !(site.supply() == Options.Supply.LEVELS && order.devices().contains("power-a"));
+    }
+
+    void off(FencingOrder order, Consumer<Boolean> then) {
+        if (!responds(order)) {
+            agenda.after(TIMEOUT_MILLIS, () -> then.accept(false));
+            return;
+        }
+        agenda.after(site.switchMillis(), () -> {
+            simulation.world.machine(order.target()).withheld.addAll(order.devices());
+            simulation.powerCut(order.target());
+            agenda.within(5, 1500, () -> then.accept(true));
+        });
+    }
+
+    /** Follows the rules of the node's own executor of fencing attempts. */
+    void fence(SimulatedNode executor, Effect.Fence effect) {
+        Fencing attempt = effect.attempt();
+        Consumer<Boolean> ended = off -> {
+            executor.fenced(attempt, off ? Fencing.Outcome.CONFIRMED : Fencing.Outcome.FAILED, "simulated");
+            if (off) {
+                agenda.after(DWELL_MILLIS, () -> on(executor, attempt));
+            }
+        };
+        ClusterState state = executor.controller().state();
+        boolean delayed = !TwoNodeMode.isSoleVoter(state, executor.node)
+                && state.fencing()
+                        .demand(attempt.target())
+                        .filter(demand -> demand.tries() == 0)
+                        .isPresent();
+        agenda.after(delayed ? 1000 * site.delaySeconds(attempt.target()) : 0, () -> {
+            if (effect.alreadyOff()) {
+                ended.accept(true);
+            } else if (executor.alive
+                    && executor.controller().quorate()
+                    && executor.controller().state().fencings().containsValue(attempt)) {
+                off(attempt.order(), ended);
+            } else {
+                ended.accept(false);
+            }
+        });
+    }
+
+    private void on(SimulatedNode executor, Fencing attempt) {
+        if (!executor.alive) {
+            return;
+        }
+        ClusterState state = executor.controller().state();
+        boolean superseded = Stream.concat(state.fencings().values().stream(), state.fencingHistory().stream())
+                .anyMatch(other ->
+                        other.target().equals(attempt.target()) && other.id().compareTo(attempt.id()) > 0);
+        if (executor.paused || !(superseded || executor.controller().quorate())) {
+            agenda.after(100, () -> on(executor, attempt));
+            return;
+        }
+        if (!superseded && reachable) {
+            simulation.tale(executor.node + " switches " + attempt.target() + " on");
+            simulation.world.machine(attempt.target()).withheld.clear();
+            simulation.boot(attempt.target());
+        }
+        executor.tell(new Event.FencingFinished(attempt.id()));
+    }
+}

@@ -1,0 +1,38 @@
+package org.systole.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Simulates {@code -Dsimulation.sites=N} seeds, from {@code -Dsimulation.first}. */
+class AvailabilityTest {
+    private static final long FIRST = Long.getLong("simulation.first", 1);
+    private static final long SEEDS = Long.getLong("simulation.sites", 300);
+
+    @Test
+    @Timeout(value = 6, unit = TimeUnit.HOURS)
+    void servicesReturnWithoutAnOperator() {
+        List<AvailabilitySimulation.Incident> played = LongStream.range(FIRST, FIRST + SEEDS)
+                .parallel()
+                .mapToObj(AvailabilityTest::simulate)
+                .flatMap(List::stream)
+                .toList();
+
+        if (SEEDS >= 100) {
+            assertThat(played).contains(AvailabilitySimulation.Incident.values());
+        }
+    }
+
+    private static List<AvailabilitySimulation.Incident> simulate(long seed) {
+        AvailabilitySimulation simulation = new AvailabilitySimulation(seed);
+        Simulation.Outcome outcome = simulation.run();
+        assertThat(outcome.violations())
+                .as(() -> Site.of(seed) + " " + simulation.played() + "\n" + String.join("\n", outcome.story()))
+                .isEmpty();
+        return simulation.played();
+    }
+}
