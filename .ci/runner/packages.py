@@ -2,7 +2,7 @@
 
 import re
 
-from runner.selection import Form, Selection, TestClass
+from runner.selection import Selection, TestClass
 
 GIT = "git=git"
 LINTERS = (GIT, "shellcheck=shellcheck", "flake8=flake8", "mypy=mypy", "npm=npm")

@@ -40,6 +40,7 @@ class LoopbackDemoIT {
         await().untilAsserted(() -> assertThat(processes(directory)).isEmpty());
     }
 
+    @SuppressWarnings("BanJNDI") // connects as JConsole does, to a node of this test
     private static Set<ObjectName> nodeBeans(LoopbackCluster cluster) throws Exception {
         String password = Files.readString(cluster.directory().resolve("node3/var/admin.password"))
                 .strip();

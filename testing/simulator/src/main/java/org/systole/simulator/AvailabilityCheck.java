@@ -72,7 +72,7 @@ final class AvailabilityCheck {
     /** The working node that runs the whole group. */
     Optional<NodeId> active() {
         return working()
-                .filter(machine -> Site.GROUP.stream().map(Site::identity).allMatch(machine.running::containsKey))
+                .filter(machine -> Site.GROUP.stream().map(Site::identity).allMatch(machine.running.keySet()::contains))
                 .map(machine -> machine.node)
                 .findFirst();
     }

@@ -40,7 +40,8 @@ final class SiteOperator {
         // A node whose stop fails stays up until it is fenced.
         List<NodeId> leaving =
                 nodes.stream().filter(node -> !world.machine(node).stopsFail).toList();
-        check.expect("A5 the shutdown ends", 0, () -> leaving.stream().noneMatch(simulation.processes()::containsKey));
+        check.expect("A5 the shutdown ends", 0, () -> leaving.stream()
+                .noneMatch(node -> simulation.processes().containsKey(node)));
         leaving.forEach(simulation::powerCut);
     }
 
