@@ -315,7 +315,8 @@ final class Alone {
             return;
         }
         underWay = Optional.empty();
-        boolean wanted = event.request().state() == fork && event.plan().isPresent();
+        // A plan from before this node lost its right to take over could restart what the peer now runs.
+        boolean wanted = fork != null && planned == fork && event.plan().isPresent();
         if (wanted && !known.inMajority() && !known.inMaintenance()) {
             known.brain.configuration(event.request().state().view());
             walk(event.plan().get());

@@ -289,6 +289,17 @@ class AloneTest {
     }
 
     @Test
+    void aPlanIsDiscardedIfTheRightToTakeOverHasChanged() throws Xml.Malformed {
+        withoutMajority("stop", true);
+        PlanRequest asked = asked();
+
+        alone.keepResources(true);
+        alone.planned(plan(asked));
+
+        assertThat(operations(known.takeEffects())).isEmpty();
+    }
+
+    @Test
     void onePlanIsMadeAtATime() throws Xml.Malformed {
         withoutMajority("stop", true);
         alone.decide();
