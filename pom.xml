@@ -201,6 +201,9 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.2</version>
+          <configuration>
+            <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
+          </configuration>
           <executions>
             <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
           </executions>
@@ -282,6 +285,8 @@ Bundle-License: Apache-2.0
           <argLine>@{argLine} ${test.jvm.options}</argLine>
           <excludedGroups>${excluded.groups}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
+          <!-- In the POSIX locale, Java cannot encode the non-ASCII file names that tests use. -->
+          <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
           <systemPropertyVariables>
             <junit.jupiter.execution.timeout.default>300 s</junit.jupiter.execution.timeout.default>
             <java.net.preferIPv4Stack>true</java.net.preferIPv4Stack>
