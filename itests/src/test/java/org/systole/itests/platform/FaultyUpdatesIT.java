@@ -8,6 +8,7 @@ import static org.systole.itests.platform.SampleBundles.THROW;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -171,5 +172,18 @@ class FaultyUpdatesIT {
         platform.awaitNotifier("chat", "1.0.0");
         platform.awaitProblem("hangs.jar", "did not finish its activation within 4 s");
         assertThat(platform.notifier("hangs")).isEmpty();
+    }
+
+    @Test
+    void aPlugInThatFailedForLackOfSpaceStartsWhenThereIsSpace() throws IOException {
+        Path data = Files.createSymbolicLink(work.resolve("data"), Path.of("/dev/full"));
+        String write = "java.nio.file.Files.writeString(java.nio.file.Path.of(\"" + data + "\"), \"x\");";
+        platform.drop(bundles.constructor("chat", "1.0.0", write), "chat.jar");
+        platform.awaitProblem("deploy/chat.jar", "No space left on device");
+
+        Files.delete(data);
+
+        platform.awaitNotifier("chat", "1.0.0");
+        platform.awaitNoProblem();
     }
 }

@@ -31,6 +31,8 @@ public final class Deployer implements AutoCloseable {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+
     private final Semaphore wakeUps = new Semaphore(0);
     private final PassInterval interval = new PassInterval(System::nanoTime);
     private final PlugInRuntime runtime;
@@ -44,6 +46,7 @@ public final class Deployer implements AutoCloseable {
     private final Optional<NodePlugins> service;
     private final List<Thread> threads = new ArrayList<>();
     private long lastCheck = System.nanoTime();
+    private long lastRetry = System.nanoTime();
     private volatile boolean closed;
 
     /**
@@ -128,6 +131,10 @@ public final class Deployer implements AutoCloseable {
         try {
             while (!closed) {
                 sleep(interval.next(busy || settings.isPending()));
+                if (System.nanoTime() - lastRetry > RETRY_INTERVAL.toNanos()) {
+                    lastRetry = System.nanoTime();
+                    deployment.retryAfterExhaustion();
+                }
                 busy = passOrLog();
             }
         } catch (InterruptedException e) {

@@ -134,6 +134,13 @@ final class Deployment {
         retry(failure -> failure.retry() != Retry.NEVER);
     }
 
+    /** Felix reports a directory that it cannot create without the reason. */
+    void retryAfterExhaustion() {
+        retry(failure -> failure.retry() != Retry.NEVER
+                && (Exhaustion.explains(failure.cause())
+                        || failure.cause().matches(".*Unable to create .*directory.*")));
+    }
+
     private void retry(Predicate<Failure> which) {
         attempts.keySet().forEach(name -> outdated.merge(name, which, Predicate::or));
         failures.forEach((file, failure) -> {
