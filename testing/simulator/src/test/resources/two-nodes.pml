@@ -7,6 +7,9 @@
  * do so although its peer is healthy. A delay also covers a paused node that keeps its right to take over.
  * An operator's confirmation on such a node is the takeover step if it is true, and the planted error FABRIC_FENCING if
  * it is false. A confirmation on a restarted node, and restored disks, are not modelled.
+ *
+ * With LIVENESS, one node of a working pair fails for good in any reachable state. After that nothing else fails and
+ * nobody helps, and the survivor must commit its log as the only voter.
  */
 #define LENGTH 5
 #define ELECTIONS 2
@@ -37,6 +40,9 @@ typedef Node {
     bool up = true;
     bool leads;
     bool mayTakeOver = true;
+#ifdef LIVENESS
+    bool working = true; /* it has had its vote in this boot and is not shutting down; the protocol never reads this */
+#endif
     bool peerIsOff; /* confirmed by a device, and the peer has not been heard since */
 };
 
@@ -53,6 +59,14 @@ hidden byte k, found, voters;
 #define CAN_APPEND (me.leads && me.last < LENGTH)
 #define CAN_CHANGE_VOTERS (CAN_APPEND && me.entryTerm[me.commit] == me.term && me.votersAt <= me.commit)
 #define IF(condition, action) if :: (condition) -> action :: else fi
+
+#ifdef LIVENESS
+#define SET_WORKING(n, value) n.working = value
+#else
+#define SET_WORKING(n, value) skip
+#endif
+
+bool failed, recovered;
 
 inline append(value, inTerm) {
     me.last++;
@@ -86,7 +100,7 @@ inline commitTo(index) {
 }
 
 inline powerOff(n) {
-    n.up = false; n.leads = false; n.mayTakeOver = false; n.peerIsOff = false; n.sent = 0
+    n.up = false; n.leads = false; n.mayTakeOver = false; n.peerIsOff = false; n.sent = 0; SET_WORKING(n, false)
 }
 
 inline meet() {
@@ -145,7 +159,7 @@ inline release(who) {
 #ifndef TAKEOVER_AFTER_RELEASE
     node[who].mayTakeOver = false; node[who].peerIsOff = false;
 #endif
-    node[who].sent = RELEASED;
+    node[who].sent = RELEASED; SET_WORKING(node[who], false);
     append(ENTRY(RELEASED, INCARNATION(who)), me.term)
 }
 
@@ -163,7 +177,35 @@ inline removeVoter(who) {
 #define PROOF HELD
 #endif
 
-proctype member(bit self) {
+inline electAlone() {
+    d_step { me.up && !me.leads && elections < ELECTIONS && VOTERS_OF(me) == ONLY(self) ->
+        me.term++; lead() }
+}
+
+inline commitAlone() {
+    d_step { me.leads && VOTERS_OF(me) == ONLY(self) && LAST_TERM(me) == me.term ->
+        commitTo(me.last); recovered = failed }
+}
+
+inline openTerm() {
+    d_step { CAN_APPEND && LAST_TERM(me) != me.term -> append(ENTRY(WRITE, 0), me.term) }
+}
+
+inline switchPeerOff() {
+    d_step { me.mayTakeOver && !(failed && me.peerIsOff) ->
+#ifndef FABRIC_FENCING
+        powerOff(peer);
+#endif
+        me.peerIsOff = true }
+}
+
+inline becomeSoleVoter() {
+    d_step { me.mayTakeOver && me.peerIsOff && VOTERS_OF(me) != ONLY(self) && me.last < LENGTH ->
+        append(ENTRY(VOTERS, ONLY(self)), me.term + 1);
+        me.term = me.term + 2; me.leads = false; me.peerIsOff = false; checkComplete() }
+}
+
+proctype member(bit self) provided (!failed || me.up) {
 end:
     do
     :: d_step { me.up -> powerOff(me) }
@@ -175,16 +217,15 @@ end:
         me.boot++ }
 
     /* Raft: elections, and replication with and without its acknowledgement. */
-    :: d_step { me.up && !me.leads && elections < ELECTIONS && VOTERS_OF(me) == ONLY(self) ->
-        me.term++; lead() }
+    :: electAlone()
     :: d_step { me.up && peer.up && !me.leads && elections < ELECTIONS &&
             (LAST_TERM(me) > LAST_TERM(peer) || LAST_TERM(me) == LAST_TERM(peer) && me.last >= peer.last) ->
         me.term = 1 + (me.term > peer.term -> me.term : peer.term); meet(); lead() }
     :: d_step { me.leads && peer.up && peer.term <= me.term -> replicate() }
     :: d_step { me.leads && peer.up && peer.term <= me.term ->
         replicate(); IF(found > me.commit && me.entryTerm[found] == me.term, commitTo(found)) }
-    :: d_step { me.leads && VOTERS_OF(me) == ONLY(self) && LAST_TERM(me) == me.term -> commitTo(me.last) }
-    :: d_step { CAN_APPEND && LAST_TERM(me) != me.term -> append(ENTRY(WRITE, 0), me.term) }
+    :: commitAlone()
+    :: openTerm()
 
     /* Joining and leaving. */
     :: d_step { CAN_APPEND && me.sent < HELD -> admit(self) }
@@ -199,20 +240,36 @@ end:
 #ifdef TAKEOVER_WITHOUT_VOTE
         voters = BOTH;
 #endif
-        me.mayTakeOver = found == ENTRY(PROOF, INCARNATION(self)) && (voters & ONLY(self)) }
+        me.mayTakeOver = found == ENTRY(PROOF, INCARNATION(self)) && (voters & ONLY(self));
+        SET_WORKING(me, me.mayTakeOver) }
 
     /* The takeover. An order without a confirmation is the same as a power failure. */
-    :: d_step { me.mayTakeOver ->
-#ifndef FABRIC_FENCING
-        powerOff(peer);
+    :: switchPeerOff()
+    :: becomeSoleVoter()
+#ifdef PAUSE_ENDS_TAKEOVER
+    :: me.mayTakeOver = false
 #endif
-        me.peerIsOff = true }
-    :: d_step { me.mayTakeOver && me.peerIsOff && VOTERS_OF(me) != ONLY(self) && me.last < LENGTH ->
-        append(ENTRY(VOTERS, ONLY(self)), me.term + 1);
-        me.term = me.term + 2; me.leads = false; me.peerIsOff = false; checkComplete() }
+#ifdef LIVENESS
+    /* The bounds must leave room for one election and two entries. */
+    :: d_step { me.working && me.last + 2 <= LENGTH -> powerOff(peer); elections = 0; failed = true };
+        do
+        :: switchPeerOff()
+        :: becomeSoleVoter()
+        :: electAlone()
+        :: openTerm()
+        :: commitAlone()
+#ifdef WATCHDOG_WITHOUT_QUORUM
+        :: d_step { VOTERS_OF(me) == BOTH -> powerOff(me) }
+#endif
+        od
+#endif
     od
 }
 
 init {
     atomic { node[0].leads = true; run member(0); run member(1) }
 }
+
+#ifdef LIVENESS
+ltl survivorContinues { [] (failed -> <> recovered) }
+#endif

@@ -31,8 +31,11 @@ final class AvailabilitySimulation {
         POWER_CUT_AND_PAUSE,
         POWER_CUT_WITH_DEVICE,
         POWER_CUT_OF_ALL,
+        POWER_CUT_IN_MAINTENANCE,
         UNPLUG,
         LINK_CUT,
+        SHUTDOWN_DURING_TAKEOVER,
+        STAGGERED_RESTART,
         SWITCH_OUTAGE,
         PROCESS_CRASH,
         PAUSE,
@@ -96,7 +99,8 @@ final class AvailabilitySimulation {
         return switch (incident) {
             case POWER_CUT, POWER_CUT_OF_ALL, PROCESS_CRASH, PAUSE, REBOOT, REBOOT_OF_ALL -> true;
             case UNPLUG, SWITCH_OUTAGE, TEST_FENCING, TEST_FENCING_IN_MAINTENANCE, STANDBY -> nodes > 1;
-            case LINK_CUT -> nodes == 2;
+            case POWER_CUT_IN_MAINTENANCE -> nodes > 1;
+            case LINK_CUT, SHUTDOWN_DURING_TAKEOVER, STAGGERED_RESTART -> nodes == 2;
             case POWER_CUT_AND_PAUSE -> nodes == 2 && !site.has(Site.Feature.WATCHDOG);
             case POWER_CUT_WITH_DEVICE -> nodes == 2 && active;
             case DAEMON_CRASH -> active && (fenceable || !site.onFail().equals("fence"));
@@ -128,6 +132,12 @@ final class AvailabilitySimulation {
                 isolate(List.of(node), true);
                 check.advance(45_000);
             }
+            case POWER_CUT_IN_MAINTENANCE -> operator.inMaintenance(() -> {
+                operator.cutPower(node);
+                check.advance(agenda.pick(20_000));
+            });
+            case SHUTDOWN_DURING_TAKEOVER -> shutDownDuringTakeover(node);
+            case STAGGERED_RESTART -> restartBeforePeer(node);
             case SWITCH_OUTAGE -> switchOutage();
             case PROCESS_CRASH -> {
                 check.mayReboot.add(node);
@@ -185,6 +195,30 @@ final class AvailabilitySimulation {
         check.expect("A1 the survivor runs its own group", 15_000, () -> check.active()
                 .isPresent());
         simulation.powerSwitch.orElseThrow().reachable = true;
+    }
+
+    private void shutDownDuringTakeover(NodeId survivor) {
+        NodeId peer = peerOf(survivor);
+        operator.cutPower(peer);
+        check.expect("A1 the failed node is switched off", 0, () -> !world.machine(peer)
+                .withheld
+                .isEmpty());
+        check.advance(agenda.pick(2000));
+        operator.shutDown(List.of(survivor));
+    }
+
+    /** The peer's machine stays on for longer than {@code initdead}, as when it installs updates. */
+    private void restartBeforePeer(NodeId first) {
+        NodeId peer = peerOf(first);
+        operator.shutDown(List.of(peer));
+        operator.shutDown(List.of(first));
+        world.machine(first).keptDown = false;
+        simulation.boot(first);
+        int commands = simulation.powerSwitch.orElseThrow().offCommands;
+        check.advance(60_000);
+        if (simulation.powerSwitch.orElseThrow().offCommands > commands) {
+            world.violation("A4 " + peer + " was fenced after a clean shutdown");
+        }
     }
 
     private void pause(NodeId node) {

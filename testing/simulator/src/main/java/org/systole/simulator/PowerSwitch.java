@@ -21,6 +21,7 @@ final class PowerSwitch {
     private final Agenda agenda;
     private final Site site;
     boolean reachable = true;
+    int offCommands;
 
     PowerSwitch(Simulation simulation, Site site) {
         this.simulation = simulation;
@@ -34,6 +35,7 @@ final class PowerSwitch {
     }
 
     void off(FencingOrder order, Consumer<Boolean> then) {
+        offCommands++;
         if (!responds(order)) {
             agenda.after(TIMEOUT_MILLIS, () -> then.accept(false));
             return;

@@ -1,6 +1,7 @@
 package org.systole.simulator;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
@@ -117,7 +118,14 @@ final class SiteOperator {
     }
 
     private void change(String xml) {
-        simulation.operators.change(CibRequest.Operation.MODIFY, Changes.xml(xml));
+        Verb verb = new Verb.ChangeConfiguration(
+                new CibRequest(CibRequest.Operation.MODIFY, "", Optional.of(Changes.xml(xml)), USER, "test", ""), USER);
+        simulation.operators.ask(verb);
+        if (simulation.log.leader().isEmpty()) {
+            simulation.processes().values().stream()
+                    .findFirst()
+                    .ifPresent(process -> process.tell(new Event.Asked(-1, verb)));
+        }
     }
 
     /** A command waits for a coordinator, and the operator repeats one whose result is unknown. */

@@ -38,13 +38,24 @@ class TwoNodeModelTest {
         }
     }
 
-    private String verify(String definition, String optimization) throws IOException, InterruptedException {
+    private void copyModel() throws IOException {
         assumeTrue(
                 Files.isExecutable(Path.of("/usr/bin/spin")) && Files.isExecutable(Path.of("/usr/bin/gcc")),
                 "needs spin and gcc");
         try (InputStream model = getClass().getResourceAsStream("/two-nodes.pml")) {
             Files.copy(model, directory.resolve("model.pml"));
         }
+    }
+
+    private String verifyLiveness(String definition, String optimization) throws IOException, InterruptedException {
+        copyModel();
+        run("spin", "-DLIVENESS", "-D" + definition, "-a", "model.pml");
+        run("gcc", optimization, "-DNOREDUCE", "-DMEMLIM=4000", "-o", "pan", "pan.c");
+        return run(directory.resolve("pan").toString(), "-a", "-n");
+    }
+
+    private String verify(String definition, String optimization) throws IOException, InterruptedException {
+        copyModel();
         run("spin", "-D" + definition, "-a", "model.pml");
         run("gcc", optimization, "-DSAFETY", "-DNOREDUCE", "-DMEMLIM=4000", "-o", "pan", "pan.c");
         return run(directory.resolve("pan").toString(), "-n");
@@ -80,5 +91,18 @@ class TwoNodeModelTest {
         assertThat(verify(error, "-O0"))
                 .contains("assertion violated", "errors: 1")
                 .doesNotContain("array index");
+    }
+
+    @Test
+    void theSurvivorOfAWorkingPairContinues() throws Exception {
+        assertThat(verifyLiveness("BOOTS=1", "-O1"))
+                .contains("survivorContinues", "errors: 0")
+                .doesNotContain("not completed", "too small");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PAUSE_ENDS_TAKEOVER", "WATCHDOG_WITHOUT_QUORUM"})
+    void aPlantedOutageHasACounterexample(String error) throws Exception {
+        assertThat(verifyLiveness(error, "-O0")).contains("acceptance cycle (at depth", "errors: 1");
     }
 }

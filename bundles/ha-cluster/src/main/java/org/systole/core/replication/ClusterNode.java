@@ -102,9 +102,14 @@ public final class ClusterNode implements AutoCloseable {
         Path directory = settings.base().resolve("var").resolve("raft");
         GivenUpLogs givenUp = new GivenUpLogs(directory, files);
         LogStore store = store(settings, directory, files, limits);
-        if (givenUp.ids().contains(store.disk().toString())) {
+        String logId = store.disk().toString();
+        if (givenUp.ids().contains(logId)) {
             store.close();
-            throw new IOException(givenUpRemedy(settings));
+            if (!givenUp.ids().contains(OutdatedLog.replaceable(logId))) {
+                throw new IOException(givenUpRemedy(settings));
+            }
+            OutdatedLog.setAside(directory, logId, files);
+            store = store(settings, directory, files, limits);
         }
         return new ClusterNode(settings, incarnation, store, givenUp);
     }
@@ -234,7 +239,10 @@ public final class ClusterNode implements AutoCloseable {
     public Optional<String> takeOver(byte[] entry, long view, boolean giveUpPeerLog) {
         return replicated.takeOver(entry, () -> membership.view().number() == view, () -> {
             if (giveUpPeerLog) {
-                givenUp.add(replicated.logsOfOthers(List.of(settings.self().value())));
+                for (String logId :
+                        replicated.logsOfOthers(List.of(settings.self().value()))) {
+                    givenUp.add(List.of(logId, OutdatedLog.replaceable(logId)));
+                }
             }
         });
     }
@@ -244,7 +252,9 @@ public final class ClusterNode implements AutoCloseable {
         if (!logs.contains(store.disk().toString()) || !toldOfGivingUp.compareAndSet(false, true)) {
             return;
         }
-        String reason = sender + " reports that " + givenUpRemedy(settings);
+        String reason = logs.contains(OutdatedLog.replaceable(store.disk().toString()))
+                ? sender + " has continued without this node, which replaces its Raft log when it restarts"
+                : sender + " reports that " + givenUpRemedy(settings);
         try {
             givenUp.add(logs);
         } catch (IOException e) {

@@ -25,6 +25,13 @@ public final class Newcomer {
         return at(base.resolve("var").resolve("raft")).mark;
     }
 
+    void create(FileOperations files) throws IOException {
+        if (!isMarked()) {
+            files.open(mark, true).close();
+        }
+        files.forceDirectory(mark.getParent());
+    }
+
     boolean isMarked() {
         return Files.exists(mark);
     }

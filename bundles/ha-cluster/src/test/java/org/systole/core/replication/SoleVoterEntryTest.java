@@ -134,5 +134,11 @@ class SoleVoterEntryTest {
         cluster.write("afterwards");
         assertThat(survivor.failures).isEmpty();
         assertThat(survivor.machine.entries()).contains("only on n2").doesNotContain("only on n1");
+
+        Member returned = cluster.start(1);
+
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(returned.machine.entries())
+                .contains("afterwards")
+                .doesNotContain("only on n1"));
     }
 }

@@ -21,6 +21,7 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OptionCompatibility;
 import org.systole.core.state.Return;
+import org.systole.core.state.TwoNodeMode;
 import org.systole.core.transition.Leftovers;
 import org.systole.core.transition.Walk;
 import org.systole.policy.Action;
@@ -309,6 +310,7 @@ final class Coordinator {
                 && !expected
                 && !mayFollow()
                 && !absences.isWaitedFor(record)
+                && !(TwoNodeMode.isAwaitedAfterCleanStop(record) && known.state.fencingEnabled())
                 && !absences.isBetweenLives(record);
     }
 

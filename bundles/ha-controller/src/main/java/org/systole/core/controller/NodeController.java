@@ -29,6 +29,7 @@ public final class NodeController {
     private final Requests requests;
     private final SelfFencing selfFencing;
     private final TwoNodeQuorum twoNodes;
+    private final DeferredBreakerRelease breakerRelease;
     private final MissingMemberTimer missingMembers;
     private final SettingProblems settingProblems = new SettingProblems();
     private final DeviceCheckProblems deviceCheckProblems = new DeviceCheckProblems();
@@ -42,6 +43,7 @@ public final class NodeController {
         requests = new Requests(known);
         selfFencing = new SelfFencing(known, participant);
         twoNodes = new TwoNodeQuorum(known, participant.reboots());
+        breakerRelease = new DeferredBreakerRelease(known);
         missingMembers = new MissingMemberTimer(known);
     }
 
@@ -69,6 +71,7 @@ public final class NodeController {
             alone.decide();
             coordinator.decide();
             requests.decide();
+            breakerRelease.decide();
             leaveIfDrained();
         }
         return known.takeEffects();
@@ -140,7 +143,8 @@ public final class NodeController {
     }
 
     private void asked(Event.Asked request) {
-        if (!twoNodes.handle(request.ticket(), request.verb())) {
+        if (!twoNodes.handle(request.ticket(), request.verb())
+                && !breakerRelease.handle(request.ticket(), request.verb())) {
             requests.asked(request.ticket(), request.verb());
         }
     }
@@ -218,6 +222,7 @@ public final class NodeController {
     public List<String> statusProblems() {
         List<String> all = problems();
         all.addAll(deviceCheckProblems.of(known.state));
+        twoNodes.missingOption().ifPresent(all::add);
         return all;
     }
 

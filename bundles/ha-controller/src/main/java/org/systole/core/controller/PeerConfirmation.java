@@ -3,11 +3,10 @@ package org.systole.core.controller;
 import java.util.Optional;
 import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.request.Answer;
-import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
-import org.systole.core.state.CibRendering;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
 
@@ -26,20 +25,17 @@ final class PeerConfirmation {
 
     /** Returns false if the request is for the coordinator. */
     boolean handle(long ticket, Verb verb) {
-        Verb request = verb instanceof Verb.OnBehalf other ? other.verb() : verb;
-        if (!(request instanceof Verb.ConfirmDown confirm)
+        if (!(LocalAuthorization.unwrap(verb) instanceof Verb.ConfirmDown confirm)
                 || !TwoNodeMode.isActive(known.state)
                 || known.leadership.leader().isPresent()
                 || known.seesPeer()
                 || !confirm.node().equals(known.peer().node())) {
             return false;
         }
-        Optional<Answer.Refused> refusal = verb instanceof Verb.OnBehalf other
-                ? Rights.of(other.caller(), CibRendering.cib(known.state, false))
-                        .refusal(request)
-                : Optional.empty();
-        refusal.ifPresentOrElse(
-                answer -> known.effect(new Effect.Reply(ticket, answer)),
+        LocalAuthorization.ifAllowed(
+                known,
+                ticket,
+                verb,
                 () -> takeOver(new Pending(ticket, confirm.origin(), known.view.number(), !vote.mayTakeOver())));
         return true;
     }
@@ -78,8 +74,10 @@ final class PeerConfirmation {
     private void record(Pending request, NodeRecord peer) {
         String done = peer.node() + " is confirmed to be down, and " + known.self() + " continues alone"
                 + (request.gaveUpLog()
-                        ? ". Any change that " + peer.node() + " made alone is lost. Move var/raft away on "
-                                + peer.node() + " before you start Systole there"
+                        ? ". Any change that " + peer.node() + " made alone is lost"
+                                + (peer.level() < LogLevel.OUTDATED_LOGS
+                                        ? ". Move var/raft away on " + peer.node() + " before you start Systole there"
+                                        : "")
                         : "");
         if (peer.life() == Life.DOWN) {
             known.effect(new Effect.Reply(request.ticket(), new Answer.Done(done)));

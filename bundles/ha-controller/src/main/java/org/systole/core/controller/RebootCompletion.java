@@ -10,6 +10,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.IntentId;
+import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
 
@@ -27,6 +28,7 @@ final class RebootCompletion {
     private final Knowledge known;
     private final SortedSet<IntentId> unfinished = new TreeSet<>();
     private Optional<PowerCut> takeover = Optional.empty();
+    private OptionalLong rebootingPeerInView = OptionalLong.empty();
     private OptionalLong waitingSince = OptionalLong.empty();
 
     private record PowerCut(FencingOrder order, long view) {}
@@ -37,20 +39,34 @@ final class RebootCompletion {
 
     /** Draining a node ends its attempt. One of two nodes also stays between attempts, as no other could continue. */
     static boolean mustStayMember(Knowledge known, NodeId node) {
-        boolean peerIsDue = TwoNodeMode.isActive(known.state)
-                && known.seesPeer()
-                && known.state
-                        .fencing()
-                        .demand(TwoNodeMode.peerOf(known.state, node).node())
-                        .filter(demand -> demand.cuts() && (known.at() - demand.since()) * 1000 < LONGEST_WAIT_MILLIS)
-                        .isPresent();
-        return peerIsDue
+        return (TwoNodeMode.isActive(known.state) && isPeerDue(known, node))
                 || known.state.fencings().values().stream()
                         .anyMatch(attempt -> attempt.executor().equals(node) && switchesOnAgain(attempt));
     }
 
+    private static boolean isPeerDue(Knowledge known, NodeId node) {
+        NodeRecord peer = TwoNodeMode.peerOf(known.state, node);
+        boolean aboutToBeLost = peer.online() && !known.seesPeer() && !known.inMaintenance();
+        return aboutToBeLost
+                || known.state
+                        .fencing()
+                        .demand(peer.node())
+                        .filter(demand -> demand.cuts() && (known.at() - demand.since()) * 1000 < LONGEST_WAIT_MILLIS)
+                        .isPresent();
+    }
+
     private static boolean switchesOnAgain(Fencing attempt) {
         return attempt.how().equals("reboot") && !attempt.devices().contains(NodeRecord.WATCHDOG_DEVICE);
+    }
+
+    /** From now on the peer may be off, and only the fencing that follows the takeover switches it on again. */
+    void takeoverStarted(FencingOrder order) {
+        rebootingPeerInView =
+                order.how().equals("reboot") ? OptionalLong.of(known.view.number()) : OptionalLong.empty();
+    }
+
+    void takeoverFailed() {
+        rebootingPeerInView = OptionalLong.empty();
     }
 
     /** The devices have confirmed a takeover's order in the current view. */
@@ -83,7 +99,10 @@ final class RebootCompletion {
     }
 
     boolean isRebootingAnotherNode() {
-        return !unfinished.isEmpty();
+        return !unfinished.isEmpty()
+                || (rebootingPeerInView.equals(OptionalLong.of(known.view.number()))
+                        && TwoNodeMode.isActive(known.state)
+                        && known.peer().life() != Life.DOWN);
     }
 
     /** Called while this node could otherwise exit. */

@@ -20,7 +20,7 @@ final class Requests {
 
     static final int NOT_NOW = 102;
     private static final int EXISTS = 108;
-    private static final int OUT_OF_DATE = 103;
+    static final int OUT_OF_DATE = 103;
     private static final int INTERNAL_ERROR = 70;
 
     private final Knowledge known;

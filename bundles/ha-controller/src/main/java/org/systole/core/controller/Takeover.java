@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -87,13 +88,29 @@ final class Takeover {
         }
         known.warn("SY-1142 " + order.target() + " is unreachable; switching it off with " + order.device()
                 + " in order to continue alone");
+        long started = known.nowMillis;
+        reboots.takeoverStarted(order);
         execute(new TakeoverStep.PowerOff(order), orders.size(), () -> {
+            warnIfSlow(order, Duration.ofMillis(known.nowMillis - started));
             reboots.peerSwitchedOff(order);
             execute(becomeSoleVoter(known, false), 1, () -> {
                 notBefore = Long.MAX_VALUE;
                 known.info("SY-1143 " + order.target() + " is off; this node is now the only voter");
             });
         });
+    }
+
+    /** SBD and kdump stop their target long before they confirm. */
+    private void warnIfSlow(FencingOrder order, Duration took) {
+        boolean confirmsLate = !known.peer().mailboxes().isEmpty()
+                || !known.peer().watchedBySbd().isEmpty()
+                || fencing.waitsForDump(order);
+        if (!confirmsLate && took.compareTo(fencing.headStart()) >= 0) {
+            known.warn("SY-1146 " + order.device() + " needed " + took.toSeconds() + " s to switch " + order.target()
+                    + " off, but the head start is only " + fencing.headStart().toSeconds()
+                    + " s, so both nodes could lose power if their link breaks. Run: crm_attribute -n"
+                    + " priority-fencing-delay -v " + 2 * took.toSeconds() + "s");
+        }
     }
 
     private void execute(TakeoverStep step, int levels, Runnable onSuccess) {
@@ -119,6 +136,7 @@ final class Takeover {
         checked = false;
         failures++;
         if (failures % levels == 0) {
+            reboots.takeoverFailed();
             notBefore = known.nowMillis + known.settings.fencingRetry().toMillis();
         }
     }

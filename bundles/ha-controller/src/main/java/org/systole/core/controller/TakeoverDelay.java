@@ -42,19 +42,29 @@ final class TakeoverDelay {
 
     Duration of(NodeRecord node, boolean serviceNetworkUp) {
         NodeRecord peer = TwoNodeMode.peerOf(state, node.node());
-        Duration configured = state.options().priorityFencingDelay();
-        Duration least = configured.isZero() ? DEFAULT_HEAD_START : configured;
         int rank = ranking().compare(node, peer) > 0 ? 0 : 1;
         if (state.level() < LogLevel.SURVIVOR_RANKING) {
-            return least.multipliedBy(rank);
+            return headStart().multipliedBy(rank);
         }
-        Duration common =
-                Collections.min(List.of(delay(node, DeviceOptions::delay), delay(peer, DeviceOptions::delay)));
-        Duration longest = Collections.max(
-                List.of(delay(node, DeviceOptions::longestDelay), delay(peer, DeviceOptions::longestDelay)));
-        Duration headStart = Collections.max(List.of(least, longest.minus(common)));
         boolean unable = !serviceNetworkUp || (isInStandby(node) && rank > 0);
-        return common.plus(headStart.multipliedBy(rank + (unable ? UNABLE_TO_SERVE : 0L)));
+        return commonDelay().plus(headStart().multipliedBy(rank + (unable ? UNABLE_TO_SERVE : 0L)));
+    }
+
+    Duration headStart() {
+        Duration configured = state.options().priorityFencingDelay();
+        Duration least = configured.isZero() ? DEFAULT_HEAD_START : configured;
+        Duration longest = Collections.max(delays(DeviceOptions::longestDelay));
+        return state.level() < LogLevel.SURVIVOR_RANKING
+                ? least
+                : Collections.max(List.of(least, longest.minus(commonDelay())));
+    }
+
+    private Duration commonDelay() {
+        return Collections.min(delays(DeviceOptions::delay));
+    }
+
+    private List<Duration> delays(BiFunction<DeviceOptions, NodeId, Duration> setting) {
+        return state.nodes().values().stream().map(node -> delay(node, setting)).toList();
     }
 
     /** The greater node is preferred. Nodes of different versions must agree on it. */

@@ -37,7 +37,8 @@ final class TakeoverFencing {
         if (!known.state.fencingEnabled()) {
             return Optional.of("fencing is disabled. Set stonith-enabled=true");
         }
-        return levels(survivor).isEmpty()
+        return levels(survivor).stream()
+                        .allMatch(level -> level.devices().stream().anyMatch(TakeoverFencing::isKdump))
                 ? Optional.of("it can operate no device that cuts the other node's power. With only fabric devices or"
                         + " watchdogs, both nodes could continue. Add a power device, SBD or a witness")
                 : Optional.empty();
@@ -62,14 +63,15 @@ final class TakeoverFencing {
                 .stream()
                 .filter(level -> level.devices().stream().allMatch(device -> Executors.drives(survivor, device)))
                 .map(level -> new Level(level.devices().stream()
-                        .filter(device -> device.isHeuristic() || cutsPower(device))
+                        .filter(device -> device.isHeuristic() || isKdump(device) || cutsPower(device))
                         .toList()))
-                .filter(level -> level.devices().stream().anyMatch(this::cutsPower))
+                .filter(level -> !level.devices().stream().allMatch(Device::isHeuristic))
                 .toList();
     }
 
     private boolean cutsPower(Device device) {
         return traits.cutsPower(device)
+                && !isKdump(device)
                 && !device.id().equals(NodeRecord.WATCHDOG_DEVICE)
                 && !device.type().equals("fence_watchdog");
     }
@@ -102,7 +104,27 @@ final class TakeoverFencing {
         return new TakeoverDelay(known.state, this::firstDevices).of(known.me(), known.serviceNetworkUp);
     }
 
+    Duration headStart() {
+        return new TakeoverDelay(known.state, this::firstDevices).headStart();
+    }
+
+    boolean waitsForDump(FencingOrder order) {
+        return order.devices().stream()
+                .flatMap(id -> devices.of(known.state).device(id).stream())
+                .anyMatch(TakeoverFencing::isKdump);
+    }
+
+    /** It confirms only that the target runs its crash kernel, which cannot be true of a node that takes over. */
+    private static boolean isKdump(Device device) {
+        return device.type().equals("fence_kdump");
+    }
+
+    /** The first level that can stop a running peer. */
     private List<Device> firstDevices(NodeRecord survivor) {
-        return levels(survivor).stream().findFirst().map(Level::devices).orElse(List.of());
+        return levels(survivor).stream()
+                .map(Level::devices)
+                .filter(level -> level.stream().anyMatch(this::cutsPower))
+                .findFirst()
+                .orElse(List.of());
     }
 }

@@ -10,17 +10,22 @@ import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
+import org.systole.core.state.VoterSelection;
 
 /** Lets one of two nodes continue alone, and says why it does not; see decision 0039. */
 final class TwoNodeQuorum {
     /** After a longer pause, an operator or a hypervisor may have taken this node for switched off. */
     static final long LONGEST_PAUSE_MILLIS = 20_000;
 
+    private static final String NO_FAILOVER = "this cluster has two nodes and loses quorum when either one stops. Add a"
+            + " witness, or run: crm_attribute -n two-node -v true";
+
     private final RebootCompletion reboots;
     private final Knowledge known;
     private final OwnVote vote;
     private final TakeoverFencing fencing;
     private final PeerConfirmation confirmation;
+    private final TakeoverInMaintenance requested;
     private Optional<Takeover> takeover = Optional.empty();
     private boolean warned;
     private long notBefore = Long.MIN_VALUE;
@@ -30,6 +35,7 @@ final class TwoNodeQuorum {
         this.known = known;
         this.vote = new OwnVote(known);
         this.fencing = new TakeoverFencing(known);
+        this.requested = new TakeoverInMaintenance(known);
         this.confirmation = new PeerConfirmation(known, vote);
     }
 
@@ -53,7 +59,8 @@ final class TwoNodeQuorum {
 
     /** Returns false if the request is for the coordinator. */
     boolean handle(long ticket, Verb verb) {
-        return confirmation.handle(ticket, verb);
+        return confirmation.handle(ticket, verb)
+                || (isActive() && vote.mayTakeOver() && isWithoutPeer() && requested.handle(ticket, verb));
     }
 
     /** Returns false while a node that is about to exit must wait for its peer to take its vote. */
@@ -95,13 +102,10 @@ final class TwoNodeQuorum {
     }
 
     private Optional<String> obstacle() {
-        if (known.inMaintenance() && known.peer().life() != Life.UNCLEAN) {
-            return Optional.of("the cluster is in maintenance mode");
+        if (known.inMaintenance() && known.peer().life() != Life.UNCLEAN && !requested.isRequested()) {
+            return Optional.of("the cluster is in maintenance mode. To take over, end maintenance mode");
         }
-        return fencing.obstacle(known.me()).or(() -> known.state
-                .fencing()
-                .held(known.peer().node(), known.state, known.at())
-                .map(reason -> "the fencing circuit breaker has tripped, and resets within ten minutes"));
+        return fencing.obstacle(known.me());
     }
 
     /** Whether the resources keep running without quorum. The peer starts them only after it has fenced this node. */
@@ -114,14 +118,21 @@ final class TwoNodeQuorum {
                         || fencing.obstacle(known.me()).isEmpty());
     }
 
+    /** An explicit {@code two-node=false}, or a tie breaker, is the operator's decision. */
+    Optional<String> missingOption() {
+        boolean missing = known.state.nodes().size() == 2
+                && known.state.options().get("two-node", "").isEmpty()
+                && !VoterSelection.breaksTies(known.state);
+        return missing ? Optional.of(NO_FAILOVER) : Optional.empty();
+    }
+
     private void warnIfDisabled() {
         if (!warned
                 && known.state.nodes().size() == 2
                 && known.quorate()
                 && !known.state.options().twoNode()) {
             warned = true;
-            known.warn("SY-1140 this cluster has two nodes and loses quorum when either one stops. Add a witness, or"
-                    + " run: crm_attribute -n two-node -v true");
+            known.warn("SY-1140 " + NO_FAILOVER);
         }
     }
 
@@ -162,6 +173,10 @@ final class TwoNodeQuorum {
         NodeId peer = known.peer().node();
         if (isWithoutPeer()) {
             return Optional.of(peer + " is unreachable. " + situation() + ". " + confirmAdvice());
+        }
+        if (TwoNodeMode.isAwaitedAfterCleanStop(known.peer()) && !known.seesPeer()) {
+            return Optional.of("both nodes were shut down, so " + known.self() + " starts resources when " + peer
+                    + " has joined. To continue without it, run: stonith_admin --fence " + peer);
         }
         if (known.peer().life() == Life.UNSEEN && !known.seesPeer()) {
             return Optional.of(known.self() + " was the last voter. It starts resources when " + peer

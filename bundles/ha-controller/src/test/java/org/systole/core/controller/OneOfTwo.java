@@ -24,6 +24,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.TwoNodeMode;
@@ -39,6 +40,12 @@ final class OneOfTwo {
             + "<nvpair id='p' name='priority' value='5'/></meta_attributes></primitive>";
 
     private static final String PING = "<primitive id='ping' class='stonith' type='fence_heuristics_ping'/>";
+
+    private static final String KDUMP = "<primitive id='kdump' class='stonith' type='fence_kdump'/>";
+
+    private static final String KDUMP_LEVELS = "<fencing-topology>"
+            + "<fencing-level id='f1' target-pattern='node' index='1' devices='kdump'/>"
+            + "<fencing-level id='f2' target-pattern='node' index='2' devices='power'/></fencing-topology>";
     private static final String LEVEL = "<fencing-topology>"
             + "<fencing-level id='f' target-pattern='node' index='1' devices='ping,power'/></fencing-topology>";
 
@@ -48,6 +55,7 @@ final class OneOfTwo {
     final List<String> operations = new ArrayList<>();
     final List<Effect.Fence> fences = new ArrayList<>();
     final List<Answer> answers = new ArrayList<>();
+    final List<String> log = new ArrayList<>();
     NodeController controller;
     ClusterState state = ClusterState.empty();
     boolean exited;
@@ -67,11 +75,20 @@ final class OneOfTwo {
 
     /** With {@code heuristic}, each node's level is a ping heuristic followed by the device. */
     OneOfTwo(NodeId self, boolean heuristic, String... options) {
+        this(heuristic ? PING : "", heuristic ? LEVEL : "", self, options);
+    }
+
+    static OneOfTwo withKdump(NodeId self) {
+        return new OneOfTwo(KDUMP, KDUMP_LEVELS, self, ON);
+    }
+
+    private OneOfTwo(String moreDevices, String topology, NodeId self, String... options) {
         this.self = self;
         this.peer = self.equals(NODE1) ? NODE2 : NODE1;
         start(Members.life(self));
-        String cib = "<cib epoch='1'><configuration>" + CoordinatedCluster.options(options) + "<resources>"
-                + CoordinatedCluster.DEVICE + WEB + (heuristic ? PING : "") + "</resources>" + (heuristic ? LEVEL : "")
+        String cib = "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0'><configuration>"
+                + CoordinatedCluster.options(options) + "<nodes/><resources>"
+                + CoordinatedCluster.DEVICE + WEB + moreDevices + "</resources>" + topology
                 + "<constraints>"
                 + "<rsc_location id='l' rsc='web' node='node2' score='9'/></constraints></configuration></cib>";
         commit(new Entry.Seed("id", Members.xml(cib), List.of(NODE1, NODE2), 100));
@@ -84,7 +101,8 @@ final class OneOfTwo {
     static SortedSet<String> agents(String... more) {
         SortedSet<String> all =
                 new TreeSet<>(List.of("ocf:x:Y", "stonith:z", "systole:node", LogLevel.WORD + LogLevel.NEWEST));
-        all.add("stonith:fence_heuristics_ping");
+        all.addAll(
+                List.of("stonith:fence_heuristics_ping", "stonith:fence_kdump", NodeRecord.OFF_ONLY + "fence_kdump"));
         all.addAll(List.of(more));
         return all;
     }
@@ -228,6 +246,8 @@ final class OneOfTwo {
             fences.add(fence);
         } else if (effect instanceof Effect.Reply reply) {
             answers.add(reply.answer());
+        } else if (effect instanceof Effect.Say say) {
+            log.add(say.toString());
         }
         exited |= effect instanceof Effect.Leave;
     }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.systole.core.request.Verb;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
@@ -105,5 +106,24 @@ class OwnVoteTest {
                 .tell(new Event.AgentsChanged(OneOfTwo.agents(NodeRecord.MAILBOX + "boot:disk")))
                 .after(1);
         assertThat(node.losePeer().tell(new Event.Paused(4000)).after(60).steps).isEmpty();
+    }
+
+    @Test
+    void afterACleanStopOfBothTheLastVoterFencesOnlyOnRequest() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON)
+                .peerSets(NodeRecord.SHUTDOWN, "1")
+                .after(5)
+                .peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(NODE2)))
+                .tell(new Event.DrainSelf())
+                .after(5);
+        node.operations.clear();
+
+        assertThat(node.reboot().elect().after(600).fences).isEmpty();
+        assertThat(node.operations).doesNotContain("start web");
+        assertThat(node.problems()).contains("stonith_admin --fence node2");
+        assertThat(node.tell(new Event.Asked(1, new Verb.Fence(NODE2, "off", "test", "root")))
+                        .after(1)
+                        .fences)
+                .hasSize(1);
     }
 }

@@ -37,7 +37,11 @@ class PeerConfirmationTest {
                 .after(2);
 
         assertThat(givesUpPeerLog(node)).isTrue();
-        assertThat(node.answers).singleElement().asString().contains("Move var/raft away on node2");
+        assertThat(node.answers)
+                .singleElement()
+                .asString()
+                .contains("that node2 made alone is lost")
+                .doesNotContain("var/raft");
         assertThat(node.operations).contains("start web");
     }
 

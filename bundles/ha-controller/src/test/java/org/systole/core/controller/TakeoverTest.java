@@ -159,4 +159,31 @@ class TakeoverTest {
                         .operations)
                 .isEmpty();
     }
+
+    @Test
+    void thePowerIsCutOnlyIfKdumpReportsNoDump() {
+        OneOfTwo node = OneOfTwo.withKdump(NODE2).losePeer().endStep(How.REFUSED);
+
+        assertThat(node.steps)
+                .map(step -> ((TakeoverStep.PowerOff) step).order().device())
+                .containsExactly("kdump", "power");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 12})
+    void aDeviceThatIsSlowerThanTheHeadStartIsReported(int seconds) {
+        OneOfTwo node = new OneOfTwo(NODE2, ON).losePeer().after(seconds).endStep(How.ACCEPTED);
+
+        assertThat(node.log).filteredOn(line -> line.contains("SY-1146")).hasSize(seconds > 10 ? 1 : 0);
+    }
+
+    @Test
+    void aPairWithoutTheOptionIsAProblemUnlessThatIsIntended() {
+        assertThat(new OneOfTwo(NODE1).controller.statusProblems())
+                .singleElement()
+                .asString()
+                .contains("two-node -v true");
+        assertThat(new OneOfTwo(NODE1, "two-node=false").controller.statusProblems())
+                .isEmpty();
+    }
 }

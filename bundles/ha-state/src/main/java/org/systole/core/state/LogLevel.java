@@ -123,6 +123,12 @@ public final class LogLevel {
     /** Two-node mode does not rely on watchdogs, and is enabled when adding or removing a node leaves two. */
     public static final int TWO_NODE_DEFAULTS = 5;
 
+    /** After a clean stop of two nodes, the first to start waits for the other instead of fencing it. */
+    public static final int WAIT_AFTER_CLEAN_STOP = 5;
+
+    /** One of two nodes replaces its own log when its peer has continued without it. */
+    public static final int OUTDATED_LOGS = 5;
+
     /** What this version knows. */
     public static final int NEWEST = 5;
 

@@ -29,7 +29,7 @@ final class Membership {
         after = after.withAttribute(NodeRecord.SHUTDOWN, Optional.empty());
         ClusterState next = withoutExecutor(state.withNode(after), entry.node(), entry.at());
         if (!sameBoot || !before.announcedNewIncarnation()) {
-            next = TwoNodeMode.afterStartOf(next, entry.node());
+            next = TwoNodeMode.afterStartOf(next, before);
         }
         return Optional.of(sameBoot ? next : withoutTarget(next, entry.node(), entry.at()));
     }

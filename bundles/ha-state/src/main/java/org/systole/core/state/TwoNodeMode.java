@@ -61,13 +61,24 @@ public final class TwoNodeMode {
      * When the only voter starts, its peer must join or be fenced before any resource starts. The peer may be active
      * although this log has it down: on an operator's confirmation, or because this log was restored from a backup.
      */
-    static ClusterState afterStartOf(ClusterState state, NodeId started) {
+    static ClusterState afterStartOf(ClusterState state, NodeRecord beforeStart) {
+        NodeId started = beforeStart.node();
         // The option does not matter: the peer does not know if it was removed meanwhile.
         if (!isPossible(state) || !isSoleVoter(state, started) || !state.fencingEnabled()) {
             return state;
         }
         NodeRecord peer = peerOf(state, started);
-        return peer.life() == Life.DOWN ? state.withNode(peer.withLife(Life.UNSEEN, "")) : state;
+        boolean cleanStop = state.level() >= LogLevel.WAIT_AFTER_CLEAN_STOP
+                && beforeStart.why().equals(NodeRecord.DRAINED)
+                && peer.why().equals(NodeRecord.DRAINED);
+        return peer.life() == Life.DOWN
+                ? state.withNode(peer.withLife(Life.UNSEEN, cleanStop ? NodeRecord.DRAINED : ""))
+                : state;
+    }
+
+    /** Both nodes shut down cleanly, and this one has not started yet. Nothing has failed, so it is not fenced. */
+    public static boolean isAwaitedAfterCleanStop(NodeRecord node) {
+        return node.life() == Life.UNSEEN && node.why().equals(NodeRecord.DRAINED);
     }
 
     /** Whether {@link #afterStartOf} applies to this unseen node, which is fenced even without startup fencing. */

@@ -12,6 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.TwoNodeMode;
 import org.systole.core.transport.Messenger;
@@ -63,11 +64,14 @@ public final class LeaderRequests {
                 && now.get().state().level() < LogLevel.INCREMENTS;
     }
 
-    /** One of two nodes takes the confirmation that the other one is off. */
+    /** This node itself takes the requests that can help it to recover. */
     private Optional<NodeId> handlerWithoutQuorum(Verb verb) {
         Verb asked = verb instanceof Verb.OnBehalf other ? other.verb() : verb;
-        return asked instanceof Verb.ConfirmDown
-                        && TwoNodeMode.isActive(now.get().state())
+        ClusterState state = now.get().state();
+        boolean mayStartTakeover = asked instanceof Verb.ConfirmDown
+                || (state.options().maintenance()
+                        && (asked instanceof Verb.Fence || asked instanceof Verb.ChangeConfiguration));
+        return asked instanceof Verb.ReleaseBrake || (mayStartTakeover && TwoNodeMode.isActive(state))
                 ? Optional.of(self)
                 : Optional.empty();
     }
