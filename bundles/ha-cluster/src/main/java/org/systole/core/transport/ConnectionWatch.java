@@ -1,18 +1,26 @@
 package org.systole.core.transport;
 
+import java.io.DataInput;
+import java.nio.channels.SelectionKey;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.Membership;
+import org.jgroups.blocks.cs.NioServer;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_SOCK2;
+import org.jgroups.protocols.FD_SOCK2.FdHeader;
 import org.jgroups.stack.IpAddress;
+import org.jgroups.util.ByteArrayDataInputStream;
+import org.jgroups.util.Util;
 import org.systole.support.DaemonThreads;
 
 /**
@@ -26,10 +34,15 @@ import org.systole.support.DaemonThreads;
 final class ConnectionWatch extends FD_SOCK2 {
     private static final long IDLE_SECONDS = 30;
     private static final long RETRY_SECONDS = 1;
+    private static final int MAX_FRAME_BYTES = 4096;
+
+    /** Members need two. If other hosts occupy the rest, an exit is noticed only after {@code deadtime}. */
+    static final int MAX_CONNECTIONS = 128;
 
     private final AtomicBoolean retryScheduled = new AtomicBoolean();
     private final Detours detours;
     private final Predicate<Address> relayed;
+    private Consumer<Address> malformed = sender -> {};
     private final ThreadPoolExecutor connecting = new ThreadPoolExecutor(
             0,
             1,
@@ -45,6 +58,50 @@ final class ConnectionWatch extends FD_SOCK2 {
         setId(ClassConfigurator.getProtocolId(FD_SOCK2.class)); // the same messages
         // A repeated suspicion would be outdated. If the first message is lost, the missing keepalives are noticed.
         setSuspectMsgInterval(TimeUnit.DAYS.toMillis(365));
+    }
+
+    ConnectionWatch onMalformed(Consumer<Address> listener) {
+        malformed = listener;
+        return this;
+    }
+
+    @Override
+    protected NioServer createServer(int[] ports) {
+        try {
+            return new BoundedServer(ports[0], ports[ports.length - 1]);
+        } catch (Exception e) {
+            throw new IllegalStateException("none of the TCP ports " + Arrays.toString(ports) + " is free", e);
+        }
+    }
+
+    private final class BoundedServer extends NioServer {
+        BoundedServer(int firstPort, int lastPort) throws Exception {
+            super(getThreadFactory(), getSocketFactory(), bind_addr, firstPort, lastPort, null, 0, 0);
+            setMaxLength(MAX_FRAME_BYTES);
+        }
+
+        @Override
+        protected void handleAccept(SelectionKey key) throws Exception {
+            if (locks.size() > 2 * MAX_CONNECTIONS) {
+                locks.keySet().retainAll(conns.keySet()); // JGroups keeps one for every address that was claimed
+            }
+            if (selector.keys().size() <= MAX_CONNECTIONS) {
+                super.handleAccept(key);
+            } else {
+                Util.close(channel.accept());
+            }
+        }
+    }
+
+    @Override
+    public void receive(Address sender, DataInput in, int length) throws Exception {
+        byte[] frame = new byte[length];
+        in.readFully(frame);
+        if (PacketFraming.isHandshake(frame)) {
+            super.receive(sender, new ByteArrayDataInputStream(frame), length);
+        } else {
+            malformed.accept(sender);
+        }
     }
 
     @Override

@@ -8,8 +8,10 @@ import org.jgroups.protocols.UDP;
 /** UDP that goes around the first network to nodes which that does not reach. */
 final class DetouringUdp extends UDP {
     private final Detours detours;
+    private final AuthenticatingReceiver receiver;
 
-    DetouringUdp(Detours detours) {
+    DetouringUdp(Detours detours, AuthenticatingReceiver.Decryption decryption) {
+        this.receiver = new AuthenticatingReceiver(this, decryption);
         this.detours = detours;
         setId(ClassConfigurator.getProtocolId(UDP.class)); // the same messages
     }
@@ -49,10 +51,10 @@ final class DetouringUdp extends UDP {
     public void receive(Address sender, byte[] data, int offset, int length) {
         if (Slices.isSlice(data, offset, length)) {
             detours.slices().join(sender, data, offset, length).ifPresent(whole -> {
-                super.receive(sender, whole, 0, whole.length);
+                receiver.receive(sender, whole, 0, whole.length);
             });
         } else {
-            super.receive(sender, data, offset, length);
+            receiver.receive(sender, data, offset, length);
         }
     }
 }

@@ -2,6 +2,7 @@ package org.systole.core.transport;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jgroups.blocks.cs.NioServer;
 import org.jgroups.logging.CustomLogFactory;
 import org.jgroups.logging.Log;
 import org.jgroups.logging.LogFactory;
@@ -30,7 +31,9 @@ public final class JGroupsLogs implements CustomLogFactory {
     public Log getLog(Class<?> type) {
         // Connections that break when a node dies are no news: what matters is the view that follows.
         // The configurator misses IPv4 addresses where nobody asks for one.
-        return new Slf4jLog(LoggerFactory.getLogger(type), type == QueueingTcp.class || type == Configurator.class);
+        return new Slf4jLog(
+                LoggerFactory.getLogger(type),
+                type == QueueingTcp.class || NioServer.class.isAssignableFrom(type) || type == Configurator.class);
     }
 
     @Override

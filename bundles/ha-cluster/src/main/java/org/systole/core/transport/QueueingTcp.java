@@ -1,10 +1,14 @@
 package org.systole.core.transport;
 
+import java.io.DataInput;
 import java.io.IOException;
+import java.net.SocketException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -28,11 +32,44 @@ final class QueueingTcp extends TCP {
     private static final long IDLE_SECONDS = 30;
     private static final long FAREWELL_MILLIS = 100;
 
+    /** Twice the largest datagram; the same packets must also fit those. */
+    private static final int MAX_FRAME_BYTES = 128 * 1024;
+
     private final Map<Address, ThreadPoolExecutor> senders = new ConcurrentHashMap<>();
     private final Detours detours;
+    private final AuthenticatingReceiver receiver;
+    private final UnauthenticatedConnections unauthenticated = new UnauthenticatedConnections();
 
-    QueueingTcp(Detours detours) {
+    QueueingTcp(Detours detours, AuthenticatingReceiver.Decryption decryption) {
         this.detours = detours;
+        this.receiver = new AuthenticatingReceiver(this, decryption);
+    }
+
+    @Override
+    public void receive(Address sender, byte[] data, int offset, int length) {
+        receiver.receive(sender, data, offset, length);
+    }
+
+    @Override
+    public void receive(Address sender, DataInput in, int length) throws IOException {
+        byte[] frame = new byte[length < 0 || length > MAX_FRAME_BYTES ? 0 : length];
+        in.readFully(frame);
+        if (receiver.receive(sender, frame, 0, frame.length)) {
+            unauthenticated.authenticated(sender);
+        } else if (frame.length == 0) {
+            throw new SocketException("invalid frame length"); // JGroups closes the connection without logging
+        }
+    }
+
+    @Override
+    public void connectionEstablished(Connection connection) {
+        unauthenticated.opened(connection).ifPresent(oldest -> {
+            cut(oldest);
+            // JGroups keeps a lock for every address that a connection has ever claimed.
+            Set<Address> connected = new HashSet<>(Set.of(connection.peerAddress()));
+            srv.forAllConnections((peer, open) -> connected.add(peer));
+            srv.retainAll(connected);
+        });
     }
 
     @Override

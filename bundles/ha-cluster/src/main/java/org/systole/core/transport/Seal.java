@@ -1,9 +1,14 @@
 package org.systole.core.transport;
 
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.Objects;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.jgroups.Address;
 import org.jgroups.BytesMessage;
+import org.jgroups.Global;
 import org.jgroups.Message;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.stack.Protocol;
@@ -22,6 +27,8 @@ final class Seal extends Protocol {
 
     static {
         ClassConfigurator.addProtocol(ID, Seal.class);
+        // No message needs Java serialization, so not even a member may use it.
+        System.setProperty(Global.DESERIALIZATION_FILTER, "!*");
     }
 
     private final SealedBox box;
@@ -65,7 +72,7 @@ final class Seal extends Protocol {
             throw new IllegalStateException("cannot serialize a message: " + message.printHeaders(), e);
         }
         byte[] sealed = box.seal(plain.array(), plain.offset(), plain.length());
-        Message outer = new BytesMessage(message.getDest(), sealed).setSrc(message.getSrc());
+        Message outer = new Encrypted(message.getDest(), sealed, plain).setSrc(message.getSrc());
         outer.setFlag(message.getFlags(false), false);
         outer.setFlag(message.getFlags(true), true);
         // The flag speaks about the payload, which is plain bytes now.
@@ -75,7 +82,7 @@ final class Seal extends Protocol {
 
     @Override
     public Object up(Message message) {
-        Message inner = open(message);
+        Message inner = unwrap(message);
         return inner == null ? null : up_prot.up(inner);
     }
 
@@ -83,7 +90,7 @@ final class Seal extends Protocol {
     public void up(MessageBatch batch) {
         MessageBatch opened = new MessageBatch(batch.capacity());
         for (Iterator<Message> each = batch.iterator(); each.hasNext(); ) {
-            Message inner = open(each.next());
+            Message inner = unwrap(each.next());
             if (inner != null) {
                 opened.add(inner);
             }
@@ -95,29 +102,54 @@ final class Seal extends Protocol {
         }
     }
 
-    private Message open(Message outer) {
+    /** The transport delivers only what {@link #open} has returned, and this node's own messages. */
+    private Message unwrap(Message message) {
         if (muted) {
             return null;
         }
-        SealedBox.Opened opened = outer instanceof BytesMessage && outer.hasArray() && outer.getLength() > 0
-                ? box.open(outer.getArray(), outer.getOffset(), outer.getLength())
-                : new SealedBox.Opened.Refused("", SealedBox.Reason.NO_KEY, 0);
-        if (opened instanceof SealedBox.Opened.Refused refused) {
-            if (!several.getAsBoolean() || refused.reason() != SealedBox.Reason.REPLAY) {
-                reports.refused(refused, () -> String.valueOf(outer.getSrc()), box::keyNumbers);
-            }
-            return null;
+        return message instanceof Encrypted own ? parse(own.plain, local_addr).orElse(null) : message;
+    }
+
+    /** The authenticated messages of a packet as it came from the network. Anything else is counted and reported. */
+    List<Message> open(Address sender, byte[] data, int offset, int length) {
+        List<ByteBuffer> payloads = PacketFraming.payloads(data, offset, length);
+        if (payloads.isEmpty()) {
+            refuseMalformed(sender);
         }
-        byte[] plain = ((SealedBox.Opened.Message) opened).bytes();
+        List<Message> messages = new ArrayList<>(payloads.size());
+        for (ByteBuffer payload : payloads) {
+            SealedBox.Opened opened = box.open(data, payload.arrayOffset(), payload.remaining());
+            if (opened instanceof SealedBox.Opened.Message message) {
+                parse(new ByteArray(message.bytes()), sender).ifPresent(messages::add);
+            } else if (opened instanceof SealedBox.Opened.Refused refused
+                    && (!several.getAsBoolean() || refused.reason() != SealedBox.Reason.REPLAY)) {
+                reports.refused(refused, sender::toString, box::keyNumbers);
+            }
+        }
+        return messages;
+    }
+
+    void refuseMalformed(Address sender) {
+        reports.refused(
+                new SealedBox.Opened.Refused("", SealedBox.Reason.NO_KEY, 0), sender::toString, box::keyNumbers);
+    }
+
+    private Optional<Message> parse(ByteArray plain, Address sender) {
         try {
-            Message inner = Util.messageFromBuffer(plain, 0, plain.length);
-            // The outer addresses are not authenticated, and protocols above look at them in batches.
-            boolean agree =
-                    Objects.equals(inner.getSrc(), outer.getSrc()) && Objects.equals(inner.getDest(), outer.getDest());
-            return agree ? inner : null;
+            return Optional.of(Util.messageFromBuffer(plain.array(), plain.offset(), plain.length()));
         } catch (Exception e) {
-            log.warn("SY-1116 %s: cannot read an encrypted message from %s: %s", local_addr, outer.getSrc(), e);
-            return null;
+            log.warn("SY-1116 %s: cannot read an encrypted message from %s: %s", local_addr, sender, e);
+            return Optional.empty();
+        }
+    }
+
+    /** Keeps its plain text, because the transport loops the same object back to this node. */
+    private static final class Encrypted extends BytesMessage {
+        private final ByteArray plain;
+
+        Encrypted(Address destination, byte[] sealed, ByteArray plain) {
+            super(destination, sealed);
+            this.plain = plain;
         }
     }
 }

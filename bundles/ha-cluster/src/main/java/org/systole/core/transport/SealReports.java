@@ -11,6 +11,9 @@ final class SealReports {
     private static final long MINUTE_NANOS = 60_000_000_000L;
     private static final int MOST_SENDERS = 256;
 
+    /** For all senders together, because a sender can claim any name. */
+    static final int MAX_LINES_PER_MINUTE = 40;
+
     private final Consumer<String> listener;
     private final LongSupplier ticker;
     private final Map<String, Count> counts = new LinkedHashMap<>(16, 0.75f, true) {
@@ -22,6 +25,8 @@ final class SealReports {
         }
     };
     private long total;
+    private long minuteStart;
+    private int lines;
 
     /**
      * @param listener takes a sentence for an operator
@@ -51,9 +56,14 @@ final class SealReports {
         long now = ticker.getAsLong();
         Count count = counts.computeIfAbsent(key, k -> new Count(now - MINUTE_NANOS));
         count.dropped++;
-        if (now - count.reported < MINUTE_NANOS) {
+        if (lines == 0 || now - minuteStart >= MINUTE_NANOS) {
+            minuteStart = now;
+            lines = 0;
+        }
+        if (now - count.reported < MINUTE_NANOS || lines == MAX_LINES_PER_MINUTE) {
             return 0;
         }
+        lines++;
         count.reported = now;
         long dropped = count.dropped;
         count.dropped = 0;

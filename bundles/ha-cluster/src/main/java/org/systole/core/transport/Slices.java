@@ -77,7 +77,7 @@ final class Slices {
         int number = in.getInt();
         int place = in.get();
         int count = in.get();
-        if (count < 1 || count > MOST_SLICES || place < 0 || place >= count) {
+        if (count < 1 || count > MOST_SLICES || place < 0 || place >= count || in.remaining() > LENGTH) {
             return Optional.empty();
         }
         Key key = new Key(sender, number, count);

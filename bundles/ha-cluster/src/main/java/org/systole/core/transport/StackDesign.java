@@ -119,12 +119,13 @@ final class StackDesign {
     List<Protocol> protocols(Seal seal, Protocol admission, List<Protocol> above) throws IOException {
         List<Protocol> stack = new ArrayList<>();
         boolean multicast = settings.transport() instanceof Transport.Multicast;
-        stack.add(transport());
+        stack.add(transport(seal));
         stack.add(seal);
         stack.add(relay);
         stack.add(discovery());
         stack.add(merging);
         stack.add(new ConnectionWatch(detours, relay::isRelayed)
+                .onMalformed(seal::refuseMalformed)
                 .setBindAddress(bind)
                 .setOffset(Ports.BESIDE));
         stack.add(silence);
@@ -178,10 +179,10 @@ final class StackDesign {
         return new PING().numDiscoveryRuns(asks);
     }
 
-    private TP transport() throws IOException {
+    private TP transport(Seal seal) throws IOException {
         TP transport;
         if (settings.transport() instanceof Transport.Multicast multicast) {
-            transport = new DetouringUdp(detours)
+            transport = new DetouringUdp(detours, seal::open)
                     .setMcastGroupAddr(InetAddress.getByName(multicast.group()))
                     .setIpTTL(multicast.ttl())
                     .setMulticastPort(multicast.port());
@@ -189,7 +190,7 @@ final class StackDesign {
             transport.setBindPort(multicast.port()).setPortRange(Ports.NEIGHBOURS);
         } else {
             Transport.Unicast unicast = (Transport.Unicast) settings.transport();
-            transport = new QueueingTcp(detours)
+            transport = new QueueingTcp(detours, seal::open)
                     .tcpNodelay(true) // else a message waits until the one before it is acknowledged
                     .setSockConnTimeout(300)
                     .setClientBindAddr(bind)

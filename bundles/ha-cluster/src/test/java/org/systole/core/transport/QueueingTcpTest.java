@@ -23,7 +23,7 @@ class QueueingTcpTest {
     /** Does something while a sender is stuck in a connection whose other end takes nothing more. */
     private static void getsDoneBesideASilentNode(BiConsumer<QueueingTcp, JChannel> work) throws Exception {
         InetAddress home = InetAddress.getByName("127.0.2.2");
-        QueueingTcp tcp = new QueueingTcp(new Detours());
+        QueueingTcp tcp = new QueueingTcp(new Detours(), (sender, data, offset, length) -> List.of());
         tcp.setBindAddress(home).setBindPort(9400).setPortRange(200);
         GMS views = new GMS().setJoinTimeout(100).printLocalAddress(false);
         try (JChannel channel = new JChannel(tcp, new KnownHosts(), new NAKACK2(), new UNICAST3(), views);

@@ -44,4 +44,15 @@ class SealReportsTest {
         assertThat(lines.get(2)).contains("are duplicates", "recorded traffic");
         assertThat(lines).noneMatch(line -> line.contains("\n"));
     }
+
+    @Test
+    void changingTheNameDoesNotFillTheLog() {
+        for (int i = 0; i < 1000; i++) {
+            refused("n" + i, Reason.WRONG_KEY, 1);
+        }
+        now.addAndGet(TimeUnit.SECONDS.toNanos(61));
+        refused("n1", Reason.WRONG_KEY, 1);
+
+        assertThat(lines).hasSize(SealReports.MAX_LINES_PER_MINUTE + 1);
+    }
 }

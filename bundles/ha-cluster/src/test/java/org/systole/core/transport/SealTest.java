@@ -7,12 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jgroups.BytesMessage;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
+import org.jgroups.ObjectMessage;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.Protocol;
-import org.jgroups.util.MessageBatch;
 import org.jgroups.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,17 +39,6 @@ class SealTest {
             messages.add(message);
             return null;
         }
-
-        @Override
-        public Object up(Message message) {
-            messages.add(message);
-            return null;
-        }
-
-        @Override
-        public void up(MessageBatch batch) {
-            batch.forEach(messages::add);
-        }
     }
 
     private Seal seal(String node, String key) {
@@ -69,12 +59,10 @@ class SealTest {
     }
 
     private List<Message> opened(Message outer) {
-        Ends above = new Ends();
         Seal seal = seal("n2", "secret");
-        seal.setUpProtocol(above);
-        seal.up(outer);
-        seal.up(new MessageBatch(List.of(outer)));
-        return above.messages;
+        return Stream.of(Packets.single(outer), Packets.list(outer))
+                .flatMap(packet -> seal.open(sender, packet, 0, packet.length).stream())
+                .toList();
     }
 
     private Message join() {
@@ -108,10 +96,16 @@ class SealTest {
     }
 
     @Test
-    void aSealedMessageUnderAnotherAddressEndsHere() {
+    void theUnauthenticatedAddressesAreIgnored() {
         Message forged = sealed("secret", join()).setSrc(UUID.randomUUID());
-        assertThat(opened(forged)).isEmpty();
+        assertThat(opened(forged)).map(Message::getSrc).containsExactly(sender);
         Message diverted = sealed("secret", join()).setDest(UUID.randomUUID());
-        assertThat(opened(diverted)).isEmpty();
+        assertThat(opened(diverted)).map(Message::getDest).containsExactly(receiver);
+    }
+
+    @Test
+    void notEvenAMemberCanUseJavaSerialization() {
+        assertThat(opened(sealed("secret", new ObjectMessage(receiver, new ArrayList<>(List.of(1))).setSrc(sender))))
+                .isEmpty();
     }
 }

@@ -3,6 +3,7 @@ package org.systole.core.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -51,5 +52,12 @@ class SlicesTest {
         take("a", slices.get(0));
         take("a", slices.get(1));
         assertThat(take("a", slices.get(2))).hasValue(whole);
+    }
+
+    @Test
+    void anOversizedSliceIsNotKept() {
+        byte[] slice = Arrays.copyOf(new Slices().cut(new byte[1], 0, 1).get(0), 60_000);
+
+        assertThat(new Slices().join("sender", slice, 0, slice.length)).isEmpty();
     }
 }

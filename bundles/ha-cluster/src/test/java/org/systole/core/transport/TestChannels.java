@@ -25,7 +25,10 @@ final class TestChannels {
     private final List<String> addresses;
     private final Path base;
     private final boolean multicast;
-    private final int port = TestPorts.next();
+    final int port = TestPorts.next();
+
+    /** Whether unicast channels also open their UDP ports, for which they need an explicit address. */
+    boolean udpPorts;
 
     TestChannels(Path base, boolean multicast) {
         this(base, multicast, 3);
@@ -77,7 +80,7 @@ final class TestChannels {
                 Duration.ofSeconds(10),
                 multicast
                         ? new Transport.Multicast("lo", "127.0.3." + node, "239.192.0.77", port, 1)
-                        : new Transport.Unicast("", addresses, port),
+                        : new Transport.Unicast(udpPorts ? "127.0.3." + node : "", addresses, port),
                 keys);
         MemberAddress address = new MemberAddress(
                 self,
