@@ -91,6 +91,12 @@ final class Border extends Protocol {
         Passport shown = shownIn(message);
         if (!shown.givenUp().isEmpty()) {
             givenUp.accept(MemberAddress.nameOf(message.getSrc()), shown.givenUp());
+            // This node is about to exit. If it joined the sender's view first, it would be fenced for leaving.
+            if (MemberAddress.of(local_addr)
+                    .filter(self -> shown.givenUp().contains(self.disk()))
+                    .isPresent()) {
+                return true;
+            }
         }
         if (shown.cluster().isEmpty() || !shown.isForeignTo(own.get())) {
             return false;

@@ -42,7 +42,11 @@ final class AuthenticatingReceiver {
                         .add(message);
             }
         }
-        flows.forEach(this::deliver);
+        try {
+            flows.forEach(this::deliver);
+        } catch (RuntimeException | OutOfMemoryError e) { // the latter if no thread can be started
+            transport.getLog().error("cannot deliver a message from " + sender, e);
+        }
         return !messages.isEmpty();
     }
 
