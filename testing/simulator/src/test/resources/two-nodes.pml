@@ -11,7 +11,12 @@
  * With LIVENESS, one node of a working pair fails for good in any reachable state. After that nothing else fails and
  * nobody helps, and the survivor must commit its log as the only voter.
  */
-#define LENGTH 5
+#define ENTRIES 5
+#ifdef LIVENESS
+#define LENGTH 8 /* the recovery needs up to three more entries */
+#else
+#define LENGTH ENTRIES
+#endif
 #define ELECTIONS 2
 #ifndef BOOTS
 #define BOOTS 1
@@ -56,7 +61,8 @@ hidden byte k, found, voters;
 #define peer node[1 - self]
 #define VOTERS_OF(n) (n.votersAt -> n.entry[n.votersAt] % 16 : BOTH)
 #define LAST_TERM(n) n.entryTerm[n.last]
-#define CAN_APPEND (me.leads && me.last < LENGTH)
+#define HAS_ROOM (me.last < (failed -> LENGTH : ENTRIES))
+#define CAN_APPEND (me.leads && HAS_ROOM)
 #define CAN_CHANGE_VOTERS (CAN_APPEND && me.entryTerm[me.commit] == me.term && me.votersAt <= me.commit)
 #define IF(condition, action) if :: (condition) -> action :: else fi
 
@@ -200,7 +206,7 @@ inline switchPeerOff() {
 }
 
 inline becomeSoleVoter() {
-    d_step { me.mayTakeOver && me.peerIsOff && VOTERS_OF(me) != ONLY(self) && me.last < LENGTH ->
+    d_step { me.mayTakeOver && me.peerIsOff && VOTERS_OF(me) != ONLY(self) && HAS_ROOM ->
         append(ENTRY(VOTERS, ONLY(self)), me.term + 1);
         me.term = me.term + 2; me.leads = false; me.peerIsOff = false; checkComplete() }
 }
@@ -250,8 +256,7 @@ end:
     :: me.mayTakeOver = false
 #endif
 #ifdef LIVENESS
-    /* The bounds must leave room for one election and two entries. */
-    :: d_step { me.working && me.last + 2 <= LENGTH -> powerOff(peer); elections = 0; failed = true };
+    :: d_step { me.working -> powerOff(peer); elections = 0; failed = true };
         do
         :: switchPeerOff()
         :: becomeSoleVoter()

@@ -25,6 +25,7 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.StateCodec;
 import org.systole.core.state.TwoNodeMode;
+import org.systole.core.state.VoterSelection;
 
 /**
  * A log with the promises of the real port and its unpleasantness: a leader that does not know yet that it is none,
@@ -331,6 +332,8 @@ final class SimulatedLog {
     }
 
     private boolean takesUnreleasedVote(List<NodeId> next) {
-        return voters.stream().anyMatch(voter -> !next.contains(voter) && !TwoNodeMode.mayLoseVote(committed, voter));
+        return !VoterSelection.isActive(committed)
+                && voters.stream()
+                        .anyMatch(voter -> !next.contains(voter) && !TwoNodeMode.mayLoseVote(committed, voter));
     }
 }

@@ -7,6 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates {@code -Dsimulation.sites=N} seeds, from {@code -Dsimulation.first}. */
 class AvailabilityTest {
@@ -34,5 +36,12 @@ class AvailabilityTest {
                 .as(() -> Site.of(seed) + " " + simulation.played() + "\n" + String.join("\n", outcome.story()))
                 .isEmpty();
         return simulation.played();
+    }
+
+    /** A switch returns just before a pair's delay ends; a promotion is planned before its node's reprobe. */
+    @ParameterizedTest
+    @ValueSource(longs = {100_744, 200_117})
+    void alsoWithRareTimings(long seed) {
+        assertThat(simulate(seed)).isNotEmpty();
     }
 }

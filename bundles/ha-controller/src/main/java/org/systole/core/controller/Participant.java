@@ -26,6 +26,7 @@ import org.systole.core.state.ResourceRecord;
  */
 final class Participant {
     private static final long RESEND_MILLIS = 1000;
+    private static final long PROOF_RETRY_MILLIS = 200;
 
     /** With so many operations under way, or resources watched, results are gathered, for so long. */
     static final int MANY = 16;
@@ -261,6 +262,11 @@ final class Participant {
             proofUnderWay = true;
             offer(s -> {
                 proofUnderWay = false;
+                if (s.how() == Event.Submission.How.UNKNOWN) {
+                    // The same as no response. The question stays open, and its time limit still ends the feeding.
+                    quietUntil = known.nowMillis + PROOF_RETRY_MILLIS;
+                    return;
+                }
                 proofNeeded = s.how() != Event.Submission.How.ACCEPTED;
                 membershipDoubted = proofNeeded || !s.text().isEmpty();
                 if (questioned && !membershipDoubted) {

@@ -9,6 +9,7 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
 
@@ -27,6 +28,10 @@ final class Takeover {
     private final TakeoverFencing fencing;
     private final RebootCompletion reboots;
     private final long view;
+
+    /** The switch may be rebooting. If it returns late in the delay, the nodes still need time to find each other. */
+    private final boolean checksFirst;
+
     private long notBefore;
     private int failures;
     private String lastFailure = "";
@@ -39,7 +44,11 @@ final class Takeover {
         this.known = known;
         this.fencing = fencing;
         this.view = known.view.number();
-        this.notBefore = known.nowMillis + fencing.delay().toMillis() + (expectsQuorum() ? GRACE_MILLIS : 0);
+        this.checksFirst = !known.serviceNetworkUp && known.state.level() >= LogLevel.SURVIVOR_RANKING;
+        this.notBefore = known.nowMillis
+                + fencing.delay().toMillis()
+                + (expectsQuorum() ? GRACE_MILLIS : 0)
+                - (checksFirst ? MERGE_MILLIS : 0);
     }
 
     static TakeoverStep becomeSoleVoter(Knowledge known, boolean giveUpPeerLog) {
@@ -78,11 +87,14 @@ final class Takeover {
         }
         List<FencingOrder> orders = fencing.orders();
         FencingOrder order = orders.get(failures % orders.size());
-        if (failures >= orders.size() && !checked) {
+        boolean retries = failures >= orders.size();
+        if ((retries || checksFirst) && !checked) {
             // Both nodes may be retrying. The delay counts from when the device responds, or they would race.
             execute(new TakeoverStep.CheckDevices(order), orders.size(), () -> {
                 checked = true;
-                notBefore = known.nowMillis + MERGE_MILLIS + fencing.delay().toMillis();
+                notBefore = known.nowMillis
+                        + MERGE_MILLIS
+                        + (retries ? fencing.delay().toMillis() : 0);
             });
             return;
         }

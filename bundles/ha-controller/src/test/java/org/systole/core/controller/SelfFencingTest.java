@@ -340,4 +340,18 @@ class SelfFencingTest {
                         .text())
                 .isEqualTo("node1 is UNCLEAN");
     }
+
+    @Test
+    void aLostResponseDoesNotEndTheFeedingBeforeTheTimeLimit() {
+        feeding("30");
+        dog.viewChanged();
+        participant.decide();
+        Effect.Submit question = (Effect.Submit) cluster.known.takeEffects().get(0);
+
+        cluster.known.settled(question.ticket(), new Event.Submission(Event.Submission.How.UNKNOWN, "lost"));
+
+        assertThat(feeds()).isTrue();
+        cluster.known.nowMillis += SelfFencing.ANSWER_MILLIS;
+        assertThat(feeds()).isFalse();
+    }
 }

@@ -186,4 +186,15 @@ class TakeoverTest {
         assertThat(new OneOfTwo(NODE1, "two-node=false").controller.statusProblems())
                 .isEmpty();
     }
+
+    @Test
+    void withoutCarrierTheDeviceMustHaveRespondedBeforeTheDelayEnds() {
+        OneOfTwo node = new OneOfTwo(NODE2, ON)
+                .tell(new Event.ServiceNetwork(false))
+                .losePeer()
+                .after(15);
+
+        assertThat(node.endStep(How.ACCEPTED).after(4).stepNames()).containsExactly("CheckDevices");
+        assertThat(node.after(1).stepNames()).endsWith("PowerOff");
+    }
 }

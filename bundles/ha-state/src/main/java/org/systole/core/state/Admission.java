@@ -19,6 +19,9 @@ public final class Admission {
      * done since may be the very same. Empty if nothing was.
      */
     static Optional<String> refusalAfter(ClusterState state, Intent intent, long seen) {
+        if (seen > 0 && state.level() >= LogLevel.REPROBE && Reprobe.isAfter(state.node(intent.node()), seen)) {
+            return because(intent, "the node has since reported that it operated resources without quorum");
+        }
         ResourceRecord here = state.node(intent.node()).resources().get(intent.resource());
         boolean overtaken = seen > 0 && here != null && here.last().index() > seen;
         return overtaken && state.level() >= LogLevel.DEFINITIONS

@@ -296,7 +296,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                     + state.nodes().keySet());
         }
         if (Reprobe.isRequest(state, entry)) {
-            return changed(Reprobe.apply(state, entry), entry.at());
+            return changed(Reprobe.apply(state, entry, position.index()), entry.at());
         }
         NodeRecord node = state.node(entry.node()).withAttribute(entry.name(), entry.valueIn(state));
         boolean settles = entry.name().equals(SwitchedOn.DEVICES) && state.level() >= LogLevel.SWITCHED_ON_BY;

@@ -13,7 +13,7 @@ import org.systole.core.model.Incarnation;
 public record Reprobe(NodeId node, Incarnation incarnation, long index) {
     private static final String REQUEST = "#reprobe";
 
-    /** The index of the latest request that took effect. Earlier versions only store {@link #REQUEST}. */
+    /** The index of the entry with which the latest request took effect. Earlier versions only store {@link #REQUEST}. */
     private static final String APPLIED = "#reprobed";
 
     public Entry entry(long at) {
@@ -21,14 +21,19 @@ public record Reprobe(NodeId node, Incarnation incarnation, long index) {
     }
 
     public boolean isApplied(ClusterState state) {
-        return index <= number(state.node(node).attributes().getOrDefault(APPLIED, ""));
+        return isAfter(state.node(node), index);
+    }
+
+    /** Whether the node's records were discarded after this index, so that what was planned from them is void. */
+    static boolean isAfter(NodeRecord node, long index) {
+        return index < number(node.attributes().getOrDefault(APPLIED, ""));
     }
 
     static boolean isRequest(ClusterState state, Entry.SetAttribute entry) {
         return entry.name().equals(REQUEST) && state.level() >= LogLevel.REPROBE;
     }
 
-    static ClusterState apply(ClusterState state, Entry.SetAttribute entry) {
+    static ClusterState apply(ClusterState state, Entry.SetAttribute entry, long entryIndex) {
         NodeRecord record = state.node(entry.node());
         String value = entry.value().orElse("");
         long index = number(value.split(" ", 2)[0]);
@@ -36,11 +41,11 @@ public record Reprobe(NodeId node, Incarnation incarnation, long index) {
                 .filter(incarnation -> record.mayFence(incarnation) && value.equals(index + " " + incarnation))
                 .filter(incarnation -> !new Reprobe(entry.node(), incarnation, index).isApplied(state))
                 .map(incarnation -> state.withNode(record.withResources(Membership.perhapsStillActive(record))
-                        .withAttribute(APPLIED, Optional.of(Long.toString(index)))))
+                        .withAttribute(APPLIED, Optional.of(Long.toString(entryIndex)))))
                 .orElse(state);
     }
 
     private static long number(String text) {
-        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
+        return !text.isEmpty() && text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
     }
 }

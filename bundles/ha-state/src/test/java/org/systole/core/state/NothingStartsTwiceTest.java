@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.state.StateBuilder.cluster;
 import static org.systole.core.state.StateBuilder.life;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -248,5 +249,28 @@ class NothingStartsTwiceTest {
         assertThat(restored.fencings()).isEqualTo(cluster.state().fencings());
         assertThat(restored.configuration()).isEqualTo(cluster.state().configuration());
         assertThat(StateCodec.encode(restored)).isEqualTo(StateCodec.encode(cluster.state()));
+    }
+
+    @Test
+    void refusesWhatWasPlannedBeforeTheNodeAskedToBeProbedAgain() {
+        StateBuilder cluster = threeNodes()
+                .knowing(LogLevel.REPROBE)
+                .absent("web", "n1", "n2", "n3")
+                .started("web", "n2");
+        NodeRecord node = cluster.node("n2");
+        Incarnation incarnation = node.incarnation().orElseThrow();
+        List<Intent> stop =
+                List.of(new Intent("stop", new ResourceId("web"), node.node(), incarnation, 20_000, 0, "", 100));
+        long planned = cluster.index;
+        cluster.apply(new Reprobe(node.node(), incarnation, planned).entry(100));
+
+        assertThat(cluster.apply(new Entry.Intents(StateBuilder.TERM, stop, 100, planned))
+                        .last()
+                        .text())
+                .contains("without quorum");
+        assertThat(cluster.apply(new Entry.Intents(StateBuilder.TERM, stop, 100, cluster.index))
+                        .last()
+                        .accepted())
+                .isTrue();
     }
 }

@@ -14,7 +14,7 @@ import org.systole.core.model.Position;
 final class StateBuilder {
     static final long TERM = 3;
     private ClusterState state = ClusterState.empty();
-    private long index;
+    long index;
     private Verdict last = Verdict.DONE;
 
     static StateBuilder cluster(String... nodes) {
