@@ -180,7 +180,13 @@ final class AvailabilitySimulation {
         }
         simulation.powerSwitch.orElseThrow().reachable = false;
         isolate(simulation.names(), false);
+        Optional<NodeId> active = check.active();
         check.advance(5000L + agenda.pick(25_000));
+        if (site.graceSeconds() > 0
+                && !site.has(Site.Feature.WATCHDOG)
+                && !check.active().equals(active)) {
+            world.violation("A6 a service stopped within the grace period");
+        }
         operator.repair();
     }
 

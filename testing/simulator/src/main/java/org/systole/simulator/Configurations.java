@@ -171,6 +171,9 @@ final class Configurations {
     private static void options(StringBuilder text, Options options) {
         option(text, "stonith-enabled", "true");
         option(text, "no-quorum-policy", options.noQuorumPolicy());
+        if (options.seed() % 3 == 0 && options.bugs().isEmpty()) {
+            option(text, "no-quorum-grace", "30s");
+        }
         if (options.nodes() == 2) {
             option(text, "two-node", "true");
         }

@@ -70,6 +70,10 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onF
         return has(Feature.SLOW_DEVICE) ? 12_000 : 200;
     }
 
+    int graceSeconds() {
+        return seed % 2 == 0 ? 30 : 0;
+    }
+
     long delaySeconds(NodeId target) {
         return has(Feature.DEVICE_DELAY) && target.equals(PROTECTED) ? 20 : 0;
     }
@@ -81,6 +85,7 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onF
 
     Element cib() {
         String options = pair("o", "no-quorum-policy", quorumPolicy)
+                + pair("o", "no-quorum-grace", graceSeconds())
                 + pair("o", "maintenance-mode", false)
                 + pair("o", "auto-tie-breaker", has(Feature.TIE_BREAKER))
                 + pair("o", "last-man-standing", has(Feature.LAST_MAN_STANDING))

@@ -18,6 +18,7 @@ final class ClusterOptionRows {
             priority-fencing-delay | duration | 0 | TakeoverTest#theNodeWithTheMoreImportantResourcesFencesFirst | With `two-node`, how long the node whose resources have the lower `priority` waits before it fences the other. With 0, standby, device delays and active resources choose a node that waits 10 s.
             fence-remote-without-quorum | boolean | false | no effect | There are no remote nodes.
             no-quorum-policy | {stop freeze ignore demote fence suicide} | stop | AloneTest#fenceResetsTheMachineInAnySpelling | What a node without quorum does with its resources. `fence` (or `suicide`) resets the machine; `ignore` acts as `freeze`.
+            no-quorum-grace | duration | 0 | QuorumGraceTest#thePolicyAppliesWhenTheGracePeriodEnds | How long a node without quorum keeps its resources before `no-quorum-policy` applies, where every takeover needs a confirmed power cut.
             maintenance-mode | boolean | false | DateRuleEffectsTest#aMaintenanceWindowOpensAndClosesWithoutAnyChange | Whether all resources are in maintenance mode: the cluster does not start, stop or monitor them.
             stop-all-resources | boolean | false | ClusterOptionEffectsTest#stopAllResourcesStopsEverything | Whether all resources are stopped.
             symmetric-cluster | boolean | true | ClusterOptionEffectsTest#anAsymmetricClusterRunsOnlyWhatIsAllowedSomewhere | Whether a resource may run on a node that no constraint names.

@@ -111,6 +111,11 @@ public final class ClusterOptions {
         return truth("two-node", false);
     }
 
+    /** How long {@code no-quorum-policy} may wait. */
+    public Duration quorumGrace() {
+        return duration("no-quorum-grace");
+    }
+
     public boolean autoTieBreaker() {
         return truth("auto-tie-breaker", false);
     }

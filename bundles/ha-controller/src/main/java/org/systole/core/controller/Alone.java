@@ -30,6 +30,7 @@ final class Alone {
     private final Knowledge known;
     private final Participant participant;
     private final ReprobeRequester reprobe;
+    private final QuorumGrace grace;
     private final SortedMap<IntentId, Intent> running = new TreeMap<>();
     private SortedSet<ResourceId> ours = new TreeSet<>();
     private ClusterState fork;
@@ -51,6 +52,7 @@ final class Alone {
     Alone(Knowledge known, Participant participant) {
         this.known = known;
         this.participant = participant;
+        this.grace = new QuorumGrace(known);
         this.reprobe = new ReprobeRequester(known);
     }
 
@@ -240,13 +242,19 @@ final class Alone {
             participant.monitors().useFork(Optional.of(fork));
             participant.monitors().news().forEach(this::settle);
         }
-        if (planned != fork && underWay.isEmpty() && !known.me().resources().isEmpty()) {
+        if (planned != fork && underWay.isEmpty() && !known.me().resources().isEmpty() && !isInGracePeriod()) {
             ask();
         }
     }
 
+    /** A node that was paused cannot know how long ago the others lost it. */
+    private boolean isInGracePeriod() {
+        return !acted && !leaves() && !isRejoining() && participant.isProved() && grace.isRunning();
+    }
+
     private void begin() {
         fork = known.state;
+        grace.start();
         participant.notBegun().forEach(this::settle);
         participant.unsettled().forEach(this::settle);
         planned = null;
@@ -265,7 +273,10 @@ final class Alone {
                 ? known.present() + " of " + known.voters() + " are present"
                 : "this node cannot write the Raft log";
         known.warn("SY-1014 no quorum: " + why
-                + (keepsResources ? "; resources keep running in two-node mode" : "; no-quorum-policy=" + policy()));
+                + (keepsResources ? "; resources keep running in two-node mode" : "; no-quorum-policy=" + policy())
+                + (isInGracePeriod()
+                        ? " applies in " + fork.options().quorumGrace().toSeconds() + " s"
+                        : ""));
     }
 
     /**

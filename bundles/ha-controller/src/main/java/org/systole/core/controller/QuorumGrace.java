@@ -1,0 +1,73 @@
+package org.systole.core.controller;
+
+import java.time.Duration;
+import java.util.List;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.ClusterOptions;
+import org.systole.core.fencing.config.FencingDeviceCache;
+import org.systole.core.fencing.config.FencingTopology;
+import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.TwoNodeMode;
+
+/**
+ * How long a node without quorum keeps its resources before {@code no-quorum-policy} applies. Where a takeover needs a
+ * confirmed power cut, safety comes from that and not from the stop, so the stop can wait for the network to return.
+ */
+final class QuorumGrace {
+    private final Knowledge known;
+    private final FencingDeviceCache devices = new FencingDeviceCache();
+    private final UnfencingDevices traits;
+    private long quorumLost;
+
+    QuorumGrace(Knowledge known) {
+        this.known = known;
+        this.traits = new UnfencingDevices(known);
+    }
+
+    void start() {
+        quorumLost = known.nowMillis;
+    }
+
+    /** Uses the latest state, because entries can still arrive after quorum was lost. */
+    boolean isRunning() {
+        return Duration.ofMillis(known.nowMillis - quorumLost)
+                                .compareTo(known.state.options().quorumGrace())
+                        < 0
+                && known.logUsable
+                && known.me().online()
+                && !TwoNodeMode.isActive(known.state)
+                && !safetyReliesOnStop();
+    }
+
+    private boolean safetyReliesOnStop() {
+        ClusterOptions options = known.state.options();
+        return !options.fencingEnabled()
+                || !options.startupFencing()
+                || options.reliesOnWatchdogs()
+                || !known.state.tickets().children().isEmpty()
+                || !everyLevelCutsPower()
+                || known.me().resources().entrySet().stream()
+                        .anyMatch(entry -> startsWithoutFencing(entry.getKey(), entry.getValue()));
+    }
+
+    private boolean everyLevelCutsPower() {
+        List<FencingTopology.Level> levels = FencingTopology.of(
+                        devices.of(known.state), known.state.fencing().reports())
+                .of(known.self())
+                .levels();
+        return !levels.isEmpty()
+                && levels.stream().allMatch(level -> level.devices().stream().anyMatch(traits::cutsPower));
+    }
+
+    private boolean startsWithoutFencing(ResourceId instance, ResourceRecord record) {
+        if (record.certainlyInactive() || record.agent().startsWith("stonith:")) {
+            return false;
+        }
+        ResourceId id = new ResourceId(instance.value().replaceFirst(":\\d+$", ""));
+        return known.state
+                .view()
+                .primitive(id)
+                .filter(primitive -> List.of("fencing", "unfencing").contains(primitive.requires()))
+                .isEmpty();
+    }
+}
