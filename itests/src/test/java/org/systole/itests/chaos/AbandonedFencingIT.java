@@ -78,11 +78,11 @@ class AbandonedFencingIT {
     @Test
     void anUncleanCoordinatorLosesPowerWhileItWaitsForAWatchdog() throws IOException {
         start("unclean-executor", 5, Fencing.WATCHDOG);
-        cluster.machine(target).powerCut(false);
+        cluster.machine(target).powerCut();
         eventually(() -> assertThat(history()).contains("pending", "by " + coordinator));
 
         cluster.succeed(others.get(0), "stonith_admin --no-wait --reboot " + coordinator);
-        cluster.machine(coordinator).powerCut(false);
+        cluster.machine(coordinator).powerCut();
 
         cluster.awaitServedBy(others.toArray(String[]::new));
         assertThat(history()).containsPattern("unknown .* by " + coordinator);

@@ -14,6 +14,10 @@ import java.util.stream.Collectors;
 import org.awaitility.core.ThrowingRunnable;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.ChaosSettings.Network;
+import org.systole.itests.fixture.BackgroundTasks;
+import org.systole.itests.fixture.NodeMachine;
+import org.systole.itests.fixture.SbdDisks;
+import org.systole.itests.fixture.SystoleStack;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.PowerUnit;
@@ -71,7 +75,8 @@ final class ChaosCluster implements AutoCloseable {
                 useUnicast(bed.inside(node, "/var/lib/systole/ha.cf"));
             }
             flag.deploy(node);
-            machines.put(node, new NodeMachine(bed, node, disks));
+            NodeClocks.setOffset(bed, node, 0);
+            machines.put(node, new NodeMachine(bed, node, new SystoleStack(bed, NodeClocks.ENVIRONMENT), disks));
         }
         machines.values().forEach(machine -> tasks.repeat(POLL, machine::initialize));
         tasks.repeat(POLL, this::thawSwitchedOff);

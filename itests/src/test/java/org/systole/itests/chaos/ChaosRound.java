@@ -46,6 +46,9 @@ final class ChaosRound {
     /** The boot of each node whose fault lasts. Recovery includes the end of that boot. */
     private final Map<String, OptionalLong> faultyBoots = new TreeMap<>();
 
+    /** The boots of two nodes whose link stays broken. Exactly one of them must end. */
+    private final Map<String, OptionalLong> pairBoots = new TreeMap<>();
+
     ChaosRound(ChaosCluster cluster, List<Fault> faults) {
         this.cluster = cluster;
         this.story = cluster.story();
@@ -58,7 +61,12 @@ final class ChaosRound {
         return losesQuorum()
                 || faults.stream()
                         .anyMatch(fault -> fault.kind().scope() == Scope.NODE
-                                && fault.nodeName().equals(node));
+                                && (fault.nodeName().equals(node) || splitsPair(fault)));
+    }
+
+    /** Isolating either of two nodes breaks the same link, and the one that runs less is fenced. */
+    private boolean splitsPair(Fault fault) {
+        return bed.nodes().size() == 2 && fault.kind() == FaultKind.ISOLATION;
     }
 
     private boolean losesQuorum() {
@@ -125,7 +133,9 @@ final class ChaosRound {
     }
 
     private void inject(FaultInjector injector, Fault fault) throws IOException {
-        if (fault.kind().scope() == Scope.NODE && fault.length().isEmpty()) {
+        if (splitsPair(fault) && fault.length().isEmpty()) {
+            bed.nodes().forEach(node -> pairBoots.put(node, bed.pid1(node)));
+        } else if (fault.kind().scope() == Scope.NODE && fault.length().isEmpty()) {
             faultyBoots.put(fault.nodeName(), bed.pid1(fault.nodeName()));
         }
         Repair repair = injector.inject(fault);
@@ -157,6 +167,11 @@ final class ChaosRound {
     private boolean isRecovered(long since) {
         List<String> flag = cluster.flag().holders();
         return flag.size() == 1
+                && (pairBoots.isEmpty()
+                        || pairBoots.entrySet().stream()
+                                        .filter(boot -> boot.getValue().equals(bed.pid1(boot.getKey())))
+                                        .count()
+                                == 1)
                 && faultyBoots.keySet().stream().allMatch(this::hasLostPower)
                 && IntStream.range(0, story.groups())
                         .allMatch(group -> story.serving(group).isPresent()

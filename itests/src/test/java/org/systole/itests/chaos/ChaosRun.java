@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.RegisterOperation.OperationType;
+import org.systole.itests.fixture.BackgroundTasks;
 import org.systole.testbed.story.StoryCluster;
 
 /** Plays rounds of faults on one cluster under load, and fails at the first violation. */
@@ -75,24 +76,15 @@ final class ChaosRun implements AutoCloseable {
         cluster.tasks().check();
     }
 
-    /** Only what an operator does after an incident: start nodes, and clear the failures that a round caused. */
+    /** No operator helps. A process that has exited is restarted only if systemd would restart it. */
     private void awaitHealthy() throws InterruptedException, ExecutionException {
         StoryCluster story = cluster.story();
-        String allOnline = "online " + nodes.size() + "/";
-        await("all nodes are online and all servers answer", () -> {
-            nodes.forEach(node -> cluster.machine(node).ensureRunning());
+        await("all servers answer and all nodes report HEALTHY", () -> {
+            nodes.forEach(node -> cluster.machine(node).restartIfFailed());
             return story.served().size() == story.groups()
-                    && nodes.stream().allMatch(node -> cluster.status(node).contains(allOnline));
+                    && cluster.flag().holders().size() == 1
+                    && nodes.stream().allMatch(this::isHealthy);
         });
-        await(
-                "the failures are cleared",
-                () -> cluster.command("node1", "crm_resource --cleanup").exit() == 0);
-
-        await(
-                "all nodes report HEALTHY",
-                () -> story.served().size() == story.groups()
-                        && cluster.flag().holders().size() == 1
-                        && nodes.stream().allMatch(this::isHealthy));
     }
 
     private boolean isHealthy(String node) {

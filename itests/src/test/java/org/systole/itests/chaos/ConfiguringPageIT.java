@@ -71,7 +71,7 @@ class ConfiguringPageIT {
         assertThat(cluster.succeed("node1", "cibadmin -Q -o configuration")).isEqualTo(configuration);
 
         type("systole property set stonith-action=off");
-        cluster.machine("node2").powerCut(false);
+        cluster.machine("node2").powerCut();
         ChaosCluster.eventually(() -> assertThat(holders()).hasSize(1).doesNotContain("node2"));
 
         type(blocks.get(blocks.size() - 1));

@@ -69,11 +69,11 @@ class DynamicVotersIT {
     @Test
     void fiveNodesShrinkToTwoAndThoseThatLeftHaveNoQuorumWithoutThem() throws IOException {
         start("last-man-standing", 5);
-        cluster.machine("node1").powerCut(false);
+        cluster.machine("node1").powerCut();
         awaitVotes("node5", 4);
         cluster.command("node5", "systole drain node2");
         awaitVotes("node5", 3);
-        cluster.machine("node3").powerCut(false);
+        cluster.machine("node3").powerCut();
         cluster.awaitServedBy("node4", "node5");
 
         LinkCuts cuts = new LinkCuts(cluster.bed());

@@ -12,8 +12,10 @@ import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.systole.itests.cluster.ThreadLimit;
+import org.systole.itests.fixture.NodeMachine;
 import org.systole.itests.platform.PlugInBuilder;
 import org.systole.testbed.Bed;
+import org.systole.testbed.PowerEvent;
 
 /** Applies faults to a running cluster. */
 final class FaultInjector {
@@ -43,12 +45,15 @@ final class FaultInjector {
         NodeMachine machine = cluster.machine(node);
         return switch (fault.kind()) {
             case POWER_CUT, RESTORE -> {
-                machine.powerCut(fault.kind() == FaultKind.RESTORE);
-                yield machine::ensureRunning;
+                if (fault.kind() == FaultKind.RESTORE) {
+                    cluster.disks().restoreAtNextBoot(node);
+                }
+                machine.powerCut();
+                yield () -> restorePower(node);
             }
             case CRASH -> {
                 bed.killJvm(node);
-                yield machine::ensureRunning;
+                yield machine::restartIfFailed;
             }
             case PAUSE -> {
                 bed.pause(node);
@@ -58,7 +63,7 @@ final class FaultInjector {
             case THREAD_DEATH -> {
                 Path deployed = bed.inside(node, "/var/lib/systole/deploy/controller-killer.jar");
                 Files.move(Files.copy(controllerKiller, deployed.resolveSibling(".controller-killer.jar")), deployed);
-                yield machine::ensureRunning;
+                yield machine::restartIfFailed;
             }
             case DISK_HANG -> freeze(List.of(node));
             case DISK_STALL -> freeze(bed.nodes());
@@ -68,8 +73,8 @@ final class FaultInjector {
             }
             case FLAPPING_LINK -> flap(fault);
             case CLOCK_JUMP -> {
-                machine.setClockOffset(CLOCK_OFFSETS.get(random.nextInt(CLOCK_OFFSETS.size())));
-                yield () -> machine.setClockOffset(0);
+                NodeClocks.setOffset(bed, node, CLOCK_OFFSETS.get(random.nextInt(CLOCK_OFFSETS.size())));
+                yield () -> NodeClocks.setOffset(bed, node, 0);
             }
             case ESCAPE_SEQUENCE -> {
                 cluster.flag().fail("\033[31mERROR\033[0m the database is down\0");
@@ -120,10 +125,21 @@ final class FaultInjector {
 
     private Repair cutMajority(Fault fault) {
         int nodes = bed.nodes().size();
-        List<NodeMachine> majority = IntStream.rangeClosed(0, nodes / 2)
-                .mapToObj(offset -> cluster.machine(bed.nodes().get((fault.node() - 1 + offset) % nodes)))
+        List<String> majority = IntStream.rangeClosed(0, nodes / 2)
+                .mapToObj(offset -> bed.nodes().get((fault.node() - 1 + offset) % nodes))
                 .toList();
-        majority.parallelStream().forEach(machine -> machine.powerCut(false));
-        return () -> majority.forEach(NodeMachine::ensureRunning);
+        majority.parallelStream().map(cluster::machine).forEach(NodeMachine::powerCut);
+        return () -> majority.forEach(this::restorePower);
+    }
+
+    /** An outlet that the cluster has switched off stays off until the cluster switches it on. */
+    private void restorePower(String node) {
+        boolean outletOn = bed.powerEvents().stream()
+                .filter(event -> event.node().equals(node))
+                .map(PowerEvent::on)
+                .reduce(true, (earlier, later) -> later);
+        if (outletOn) {
+            bed.boot(node);
+        }
     }
 }

@@ -4,26 +4,46 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.systole.itests.cluster.FrozenDirectory;
+import org.systole.itests.fixture.NodeMachine;
 import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
 import org.systole.testbed.Programs;
 
 /** The disk of each node's replicated log, and a snapshot of each node's state. Thread-safe. */
-final class LogDisks implements AutoCloseable {
+final class LogDisks implements NodeMachine.Hooks, AutoCloseable {
     private static final String STATE = "/var/lib/systole/var";
     private static final String LOG = STATE + "/raft";
     private static final String SNAPSHOT = "/var/tmp/snapshot";
 
     private final Bed bed;
     private final Map<String, FrozenDirectory> frozen = new HashMap<>();
+    private final Set<String> toRestore = ConcurrentHashMap.newKeySet();
 
     LogDisks(Bed bed) {
         this.bed = bed;
     }
 
-    void mount(String node, long pid1) throws IOException {
+    @Override
+    public void afterBoot(String node, long pid1) throws IOException {
         FrozenDirectory.prepare(bed, node, pid1, LOG);
+        NodeClocks.disableSharedMemory(pid1);
+        if (toRestore.contains(node)) {
+            restore(node);
+            toRestore.remove(node);
+        }
+    }
+
+    /** The kernel cannot kill a process that waits for a frozen file system. */
+    @Override
+    public void beforePowerCut(String node) {
+        thaw(node);
+    }
+
+    void restoreAtNextBoot(String node) {
+        toRestore.add(node);
     }
 
     synchronized void freeze(String node) throws IOException {
@@ -54,7 +74,7 @@ final class LogDisks implements AutoCloseable {
     }
 
     /** Replaces the state of a node on which Systole does not run. */
-    void restore(String node) {
+    private void restore(String node) {
         run(node, "find %1$s -mindepth 1 ! -path %2$s -delete && cp -a %3$s/. %1$s".formatted(STATE, LOG, SNAPSHOT));
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.systole.itests.chaos.RegisterOperation.OperationType;
+import org.systole.itests.fixture.BackgroundTasks;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 

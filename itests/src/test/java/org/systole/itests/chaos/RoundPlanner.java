@@ -52,8 +52,7 @@ final class RoundPlanner {
     }
 
     private Fault fault(FaultKind kind, boolean main) {
-        // Isolating either of two nodes breaks the same link, and the first node must win.
-        int node = nodes == 2 && kind == FaultKind.ISOLATION ? 2 : 1 + random.nextInt(nodes);
+        int node = 1 + random.nextInt(nodes);
         int peer = 1 + (node + random.nextInt(nodes - 1)) % nodes;
         Optional<Duration> brief = Optional.of(Duration.ofMillis(300 + random.nextInt(9000)));
         Optional<Duration> length =

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.ChaosSettings.Network;
+import org.systole.itests.fixture.SbdDisks;
 import org.systole.testbed.Bed;
 import org.systole.testkit.NeedsRoot;
 

@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.systole.itests.fixture.BackgroundTasks;
 import org.systole.testbed.story.StoryCluster;
 
 /** Asks every node for its status each second, and compares it with what the client and the machines show. */

@@ -136,7 +136,7 @@ class TwoNodesIT {
         terminate("node2");
         await().atMost(LIMIT).pollInterval(Duration.ofMillis(2)).until(() -> Files.readString(log)
                 .contains(step));
-        cluster.machine(victim).powerCut(false);
+        cluster.machine(victim).powerCut();
 
         await().atMost(LIMIT).until(() -> !leaving.isAlive());
         if (victim.equals("node2")) {
@@ -168,7 +168,7 @@ class TwoNodesIT {
     void eachNodeLosesPower() {
         for (String node : bed.nodes()) {
             write(node, "through-" + node);
-            cluster.machine(node).powerCut(false);
+            cluster.machine(node).powerCut();
 
             cluster.awaitServedBy(peerOf(node));
             assertRead(peerOf(node), "through-" + node);
@@ -199,7 +199,7 @@ class TwoNodesIT {
     void afterBothLosePowerTheFirstToBootWaitsForTheOther() {
         for (String first : bed.nodes()) {
             write(first, "before-" + first);
-            bed.nodes().forEach(node -> cluster.machine(node).powerCut(false));
+            bed.nodes().forEach(node -> cluster.machine(node).powerCut());
 
             cluster.machine(first).ensureRunning();
             assertWaits(first);
@@ -216,7 +216,7 @@ class TwoNodesIT {
                 .filter(group -> story.serving(group).equals(Optional.of("node2")))
                 .toList();
         story.power().order("dead");
-        cluster.machine("node1").powerCut(false);
+        cluster.machine("node1").powerCut();
         cluster.awaitStatus("node2", "cannot switch it off");
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(story.served()).isNotEmpty().containsOnlyKeys(own));
@@ -246,11 +246,11 @@ class TwoNodesIT {
         shutDown("node2");
         cluster.awaitServedBy("node1");
         write("node1", "lost");
-        cluster.machine("node1").powerCut(false);
+        cluster.machine("node1").powerCut();
         cluster.machine("node2").ensureRunning();
         assertWaits("node2");
 
-        assertThat(cluster.succeed("node2", "stonith_admin --confirm node1")).contains("Move var/raft away on node1");
+        assertThat(cluster.succeed("node2", "stonith_admin --confirm node1")).contains("made alone is lost");
         cluster.awaitServedBy("node2");
         write("node2", "kept");
 
@@ -265,6 +265,7 @@ class TwoNodesIT {
                 .until(() -> !bed.nodeProcess("node1").orElseThrow().isAlive());
         story.power().order("alive");
 
+        // Here the log is a mount point, which the node cannot rename.
         assertThat(bed.exec("node1", "sh", "-c", "rm -r /var/lib/systole/var/raft/*")
                         .exit())
                 .isZero();

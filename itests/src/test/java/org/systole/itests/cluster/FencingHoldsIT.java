@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.RelayedFenceDevice;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.StoryCluster;

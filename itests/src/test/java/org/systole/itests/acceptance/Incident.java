@@ -1,0 +1,123 @@
+package org.systole.itests.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import org.systole.itests.cluster.LinkCuts;
+import org.systole.itests.fixture.TestCluster;
+import org.systole.testbed.BedException;
+import org.systole.testbed.Programs;
+
+/** The faults that scenarios are made of, and the start of their measurement. */
+final class Incident {
+    final TestCluster cluster;
+    private final LinkCuts links;
+    private long start;
+    private int earlierFencings;
+
+    Incident(TestCluster cluster) {
+        this.cluster = cluster;
+        this.links = new LinkCuts(cluster.bed());
+        startMeasuring();
+    }
+
+    /** The steps so far were preparation. */
+    void startMeasuring() {
+        start = System.nanoTime();
+        earlierFencings = cluster.fencings().size();
+    }
+
+    Duration longestOutage() {
+        return cluster.longestOutage(start);
+    }
+
+    List<String> fencings() {
+        return cluster.fencings().stream().skip(earlierFencings).toList();
+    }
+
+    /** Keeps the current faults in place. Their duration is an input of the scenario. */
+    void lastFor(double seconds) {
+        await().pollDelay(Duration.ofMillis(Math.round(seconds * 1000)))
+                .forever()
+                .until(() -> true);
+    }
+
+    /** The nodes cannot reach each other. The client and the power switch still reach them. */
+    void cutAllLinks() {
+        links.only((from, to) -> true);
+    }
+
+    void restoreLinks() {
+        links.only((from, to) -> false);
+    }
+
+    void killDaemon(String node, String resource) {
+        cluster.require(node, "kill -9 $(cat /run/" + resource + ".pid)");
+    }
+
+    /** The action fails until the node reboots. */
+    void failAction(String node, String resource, String action) {
+        cluster.require(node, "touch /run/" + resource + ".fail-" + action);
+    }
+
+    void signalSoftware(String node, String signal) {
+        Programs.require(List.of(
+                "kill",
+                "-" + signal,
+                String.valueOf(cluster.pid(node, cluster.stack().membershipProcess()))));
+    }
+
+    void exhaustDescriptors(String node, int seconds) {
+        String pid = "--pid=" + cluster.pid(node, cluster.stack().executorProcess());
+        String limit = Programs.require(List.of("prlimit", pid, "--nofile", "--noheadings", "--output=SOFT"))
+                .strip();
+        Programs.require(List.of("prlimit", pid, "--nofile=10:"));
+        lastFor(seconds);
+        // The node may have been fenced meanwhile.
+        Programs.run(List.of("prlimit", pid, "--nofile=" + limit + ":"));
+    }
+
+    void fillDisk(String node) {
+        assertThat(cluster.run(node, "cat /dev/zero > " + filler()).text()).contains("No space left");
+    }
+
+    /** A node that has been fenced must boot first. */
+    void cleanDisk(String node) {
+        await().atMost(TestCluster.LIMIT)
+                .ignoreException(BedException.class)
+                .until(() -> cluster.run(node, "rm " + filler()).exit() == 0);
+    }
+
+    private String filler() {
+        return cluster.stack().stateDirectory() + "/filler";
+    }
+
+    /** Makes 10 MB of configuration changes, which exceed any preallocated space, or as many as any node accepts. */
+    void changeConfiguration() {
+        int changes = 0;
+        for (String node : cluster.bed().nodes()) {
+            while (changes < 100 && makeLargeChange(node, changes)) {
+                changes++;
+            }
+        }
+        assertThat(changes).isPositive();
+    }
+
+    private boolean makeLargeChange(String node, int value) {
+        try {
+            return cluster.run(node, "timeout 5 crm_attribute -N node1 -n note -v $(printf %0100000d " + value + ")")
+                            .exit()
+                    == 0;
+        } catch (BedException switchedOff) {
+            return false;
+        }
+    }
+
+    void awaitFencings(int count) {
+        await("fencing " + count)
+                .atMost(TestCluster.LIMIT)
+                .until(() -> fencings().size() >= count);
+    }
+}

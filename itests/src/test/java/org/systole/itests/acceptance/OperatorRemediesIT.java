@@ -1,0 +1,43 @@
+package org.systole.itests.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.TestCluster;
+import org.systole.testbed.Bed;
+
+/** Where only an operator can know that it is safe to continue, one command is enough. */
+@Tag("cluster")
+@Timeout(value = 6, unit = TimeUnit.MINUTES)
+class OperatorRemediesIT {
+    @Test
+    void aNodeThatWasConfirmedDownAfterASitePowerCutRejoinsByItself() throws Exception {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        try (TestCluster cluster = TestCluster.start("confirmed-peer", ClusterSpec.ofNodes(2), SystoleStack::new)) {
+            cluster.onEachNode(cluster::cutPower);
+            cluster.restorePower("node1");
+            await().atMost(TestCluster.LIMIT)
+                    .until(() -> cluster.run("node1", "systole status").text().contains("--confirm node2"));
+
+            assertThat(cluster.require("node1", "stonith_admin --release-brake --reason test 2>&1"))
+                    .contains("has quorum again");
+            cluster.require("node1", "stonith_admin --confirm node2");
+            cluster.awaitService("node1");
+            cluster.restorePower("node2");
+            cluster.awaitSettled();
+            assertThat(cluster.fencings()).isEmpty();
+            cluster.cutPower("node1");
+
+            cluster.awaitService("node2");
+            assertThat(cluster.require("node2", "ls /var/lib/systole/var")).contains("raft.outdated-");
+            assertThat(cluster.ranTwice()).isFalse();
+        }
+    }
+}
