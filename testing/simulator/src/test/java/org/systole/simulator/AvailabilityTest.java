@@ -38,9 +38,12 @@ class AvailabilityTest {
         return simulation.played();
     }
 
-    /** A switch returns just before a pair's delay ends; a promotion is planned before its node's reprobe. */
+    /**
+     * A switch returns just before a pair's delay ends; a promotion is planned before its node's reprobe; a node is drained
+     * just after it was ordered to fence.
+     */
     @ParameterizedTest
-    @ValueSource(longs = {100_744, 200_117})
+    @ValueSource(longs = {100_744, 200_117, 300_914})
     void alsoWithRareTimings(long seed) {
         assertThat(simulate(seed)).isNotEmpty();
     }

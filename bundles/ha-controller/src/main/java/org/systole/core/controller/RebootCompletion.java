@@ -41,7 +41,7 @@ final class RebootCompletion {
     static boolean mustStayMember(Knowledge known, NodeId node) {
         return (TwoNodeMode.isActive(known.state) && isPeerDue(known, node))
                 || known.state.fencings().values().stream()
-                        .anyMatch(attempt -> attempt.executor().equals(node) && switchesOnAgain(attempt));
+                        .anyMatch(attempt -> attempt.executor().equals(node) && attempt.switchesOnAgain());
     }
 
     private static boolean isPeerDue(Knowledge known, NodeId node) {
@@ -53,10 +53,6 @@ final class RebootCompletion {
                         .demand(peer.node())
                         .filter(demand -> demand.cuts() && (known.at() - demand.since()) * 1000 < LONGEST_WAIT_MILLIS)
                         .isPresent();
-    }
-
-    private static boolean switchesOnAgain(Fencing attempt) {
-        return attempt.how().equals("reboot") && !attempt.devices().contains(NodeRecord.WATCHDOG_DEVICE);
     }
 
     /** From now on the peer may be off, and only the fencing that follows the takeover switches it on again. */
@@ -75,7 +71,7 @@ final class RebootCompletion {
     }
 
     void execute(Fencing attempt) {
-        if (switchesOnAgain(attempt)) {
+        if (attempt.switchesOnAgain()) {
             unfinished.add(attempt.id());
         }
         known.effect(new Effect.Fence(
@@ -118,7 +114,7 @@ final class RebootCompletion {
         Stream<Fencing> confirmed = known.state.fencingHistory().stream()
                 .filter(attempt -> attempt.ended() > since && attempt.outcome() == Fencing.Outcome.CONFIRMED);
         return Stream.concat(known.state.fencings().values().stream(), confirmed)
-                .filter(attempt -> switchesOnAgain(attempt)
+                .filter(attempt -> attempt.switchesOnAgain()
                         && !known.state.node(attempt.target()).online())
                 .map(attempt -> known.state.node(attempt.executor()))
                 .filter(executor ->

@@ -134,6 +134,11 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
 
     @Override
     public Applied drained(Entry.Drained entry) {
+        if (state.level() >= LogLevel.DRAIN_AFTER_REBOOT
+                && state.fencings().values().stream()
+                        .anyMatch(attempt -> attempt.executor().equals(entry.node()) && attempt.switchesOnAgain())) {
+            return refused(entry.node() + " must first finish the reboot of another node");
+        }
         return stale(entry.term()).orElseGet(() -> {
             NodeRecord node = state.node(entry.node());
             if (!node.isLiving(entry.incarnation()) || !node.draining() || !node.idle()) {

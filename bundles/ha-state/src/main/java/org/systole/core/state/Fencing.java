@@ -87,4 +87,9 @@ public record Fencing(IntentId id, FencingOrder order, Outcome outcome, String s
     Fencing ended(Outcome now, String what, long when) {
         return new Fencing(id, order, now, what, when);
     }
+
+    /** Whether its executor must stay to switch the target on afterwards. */
+    public boolean switchesOnAgain() {
+        return how().equals("reboot") && !devices().contains(NodeRecord.WATCHDOG_DEVICE);
+    }
 }

@@ -129,6 +129,9 @@ public final class LogLevel {
     /** One of two nodes replaces its own log when its peer has continued without it. */
     public static final int OUTDATED_LOGS = 5;
 
+    /** A node is not recorded as drained while it reboots another. */
+    public static final int DRAIN_AFTER_REBOOT = 5;
+
     /** What this version knows. */
     public static final int NEWEST = 5;
 
