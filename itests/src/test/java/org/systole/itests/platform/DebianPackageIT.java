@@ -40,7 +40,7 @@ class DebianPackageIT {
                 "--root=" + work.resolve("root"),
                 "--force-script-chrootless",
                 "--force-depends",
-                "--force-not-root"));
+                "--force-not-root,bad-path"));
         all.addAll(List.of(words));
         return run(all.toArray(String[]::new));
     }
