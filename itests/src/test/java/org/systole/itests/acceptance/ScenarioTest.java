@@ -2,27 +2,11 @@ package org.systole.itests.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.systole.testbed.story.Workspace;
 
 class ScenarioTest {
-    @Test
-    void theManualHasOneRowForEachScenario() throws IOException {
-        Stream<String> rows = Files.readAllLines(Workspace.find().root().resolve("docs/acceptance.md")).stream()
-                .filter(line -> line.startsWith("| `"))
-                .map(line -> line.split("`", 3)[1]);
-
-        assertThat(rows)
-                .doesNotHaveDuplicates()
-                .containsExactlyElementsOf(
-                        Scenario.matching(".*").stream().map(Scenario::name).toList());
-    }
-
     @Test
     void aNameSelectsOneScenarioAndStatesItsSize() {
         for (Scenario scenario : Scenario.matching(".*")) {

@@ -106,7 +106,7 @@ final class AvailabilitySimulation {
             case DAEMON_CRASH -> active && (fenceable || !site.onFail().equals("fence"));
             case FAILED_STOP, FAILED_STOP_IN_SHUTDOWN_OF_ALL -> active && fenceable;
             case JOIN -> devices && nodes < simulation.machines().size();
-            case REMOVE -> devices && nodes > 1 && !site.has(Site.Feature.WITNESS);
+            case REMOVE -> devices && nodes > 1 && !site.has(Site.Feature.WITNESS) && !site.needsDelayOf(node);
         };
     }
 

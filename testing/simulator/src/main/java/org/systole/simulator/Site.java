@@ -74,6 +74,11 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onF
         return seed % 2 == 0 ? 30 : 0;
     }
 
+    /** Two nodes with a slow device and no delay can switch each other off. */
+    boolean needsDelayOf(NodeId node) {
+        return has(Feature.SLOW_DEVICE) && node.equals(PROTECTED);
+    }
+
     long delaySeconds(NodeId target) {
         return has(Feature.DEVICE_DELAY) && target.equals(PROTECTED) ? 20 : 0;
     }
