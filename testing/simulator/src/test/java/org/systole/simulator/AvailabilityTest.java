@@ -39,8 +39,8 @@ class AvailabilityTest {
     }
 
     /**
-     * A switch returns just before a pair's delay ends; a promotion is planned before its node's reprobe; a node is drained
-     * just after it was ordered to fence.
+     * A switch returns just before a pair's delay ends; a promotion is planned before its node's reprobe; a node is
+     * drained just after it was ordered to fence.
      */
     @ParameterizedTest
     @ValueSource(longs = {100_744, 200_117, 300_914})

@@ -13,7 +13,7 @@ import org.systole.core.model.Incarnation;
 public record Reprobe(NodeId node, Incarnation incarnation, long index) {
     private static final String REQUEST = "#reprobe";
 
-    /** The index of the entry with which the latest request took effect. Earlier versions only store {@link #REQUEST}. */
+    /** The log index at which the latest request took effect. Earlier versions only store {@link #REQUEST}. */
     private static final String APPLIED = "#reprobed";
 
     public Entry entry(long at) {
