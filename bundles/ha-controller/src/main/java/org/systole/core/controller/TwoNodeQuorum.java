@@ -10,7 +10,6 @@ import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
-import org.systole.core.state.VoterSelection;
 
 /** Lets one of two nodes continue alone, and says why it does not; see decision 0039. */
 final class TwoNodeQuorum {
@@ -118,11 +117,10 @@ final class TwoNodeQuorum {
                         || fencing.obstacle(known.me()).isEmpty());
     }
 
-    /** An explicit {@code two-node=false}, or a tie breaker, is the operator's decision. */
+    /** An explicit {@code two-node=false} is the operator's decision. */
     Optional<String> missingOption() {
         boolean missing = known.state.nodes().size() == 2
-                && known.state.options().get("two-node", "").isEmpty()
-                && !VoterSelection.breaksTies(known.state);
+                && known.state.options().get("two-node", "").isEmpty();
         return missing ? Optional.of(NO_FAILOVER) : Optional.empty();
     }
 

@@ -28,7 +28,7 @@ public final class VoterSelection {
                 && (state.options().autoTieBreaker() || state.options().lastManStanding());
     }
 
-    public static boolean breaksTies(ClusterState state) {
+    static boolean breaksTies(ClusterState state) {
         return isPossible(state) && state.options().autoTieBreaker();
     }
 
