@@ -95,7 +95,9 @@ class AccessIT {
         may(lamps, "ana", "cibadmin", "-C", "-o", "resources", "-X", primitive("lamp", "red"));
         may(lamps, "ana", "crm_resource", "-r", "lamp", "--move", "-N", "node1", "--force");
         lamps.awaitLit("node1:lamp.red");
-        assertThat(may(lamps, "ana", "crm_mon", "-1")).contains("Started node1");
+        // The agent acts before its result is recorded.
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(may(lamps, "ana", "crm_mon", "-1"))
+                .contains("Started node1"));
 
         mayNot(NO_PERMISSION, lamps, "eve", "crm_mon", "-1");
         mayNot(NO_PERMISSION, lamps, "eve", "cibadmin", "-D", "-X", "<primitive id='lamp'/>");
