@@ -7,7 +7,8 @@ import time
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 from rivals import CHOSEN, EMPTY, NODES, compared, configure, running, switch  # noqa: E402
 
-IDLE = 20
+IDLE = 30
+WARMUP = int(os.environ.get("WARMUP", "0"))
 
 
 def seconds(nodes):
@@ -20,7 +21,8 @@ def measure(cluster, count):
         found["processor time for that, s"] = before = seconds(nodes)
         found["all resources started after, s"] = configure(cluster, nodes, count)
         found["processor time for these, s"] = seconds(nodes) - before
-        time.sleep(max(15, 1.5 * len(nodes)))  # the first monitors, and what a node opens once it is calm
+        # The first monitors, and what a node opens once it is calm. Only Systole has a JIT compiler to warm up.
+        time.sleep(max(15, 1.5 * len(nodes), WARMUP if cluster.name.lower() == "systole" else 0))
         before, begun = seconds(nodes), time.monotonic()
         time.sleep(IDLE)
         found["an idle node, % of a core"] = 100 * (seconds(nodes) - before) / (time.monotonic() - begun) / len(nodes)

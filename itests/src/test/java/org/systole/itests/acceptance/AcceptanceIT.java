@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,19 +30,9 @@ class AcceptanceIT {
 
         assertThat(outcome).matches(Outcome::recoveredSafely);
         assertThat(outcome.fencings()).isSubsetOf(scenario.mayFence());
-    }
-
-    @Test
-    void aSwitchRebootWithinTheGracePeriodInterruptsNoClient() throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        Scenario scenario = Scenario.matching("3-switch-reboot").get(0);
-        scenario.spec().option("no-quorum-grace", "30s");
-
-        Outcome outcome = scenario.run("grace", SystoleStack::new);
-
-        assertThat(outcome).matches(Outcome::recoveredSafely);
-        // A stop would last for most of the switch's outage; the host's load can cause shorter gaps.
-        assertThat(outcome.outage()).isLessThan(Duration.ofSeconds(5));
-        assertThat(outcome.fencings()).isEmpty();
+        if (NetworkScenarios.uninterrupted().map(Scenario::name).anyMatch(scenario.name()::equals)) {
+            // The host's load can cause shorter gaps than a stop and a start.
+            assertThat(outcome.outage()).isLessThan(Duration.ofSeconds(2));
+        }
     }
 }

@@ -13,7 +13,7 @@ import org.systole.testbed.Programs;
 /** The faults that scenarios are made of, and the start of their measurement. */
 final class Incident {
     final TestCluster cluster;
-    private final LinkCuts links;
+    final LinkCuts links;
     private long start;
     private int earlierFencings;
 

@@ -29,7 +29,8 @@ record Scenario(String name, ClusterSpec spec, Set<String> mayFence, Steps steps
 
     /** The scenarios whose whole names match the regular expression. */
     static List<Scenario> matching(String pattern) {
-        return Stream.concat(TwoNodeScenarios.all(), ThreeNodeScenarios.all())
+        return Stream.of(TwoNodeScenarios.all(), ThreeNodeScenarios.all(), NetworkScenarios.all())
+                .flatMap(Function.identity())
                 .filter(scenario -> scenario.name().matches(pattern))
                 .toList();
     }

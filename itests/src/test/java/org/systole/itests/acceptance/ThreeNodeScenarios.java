@@ -57,24 +57,17 @@ final class ThreeNodeScenarios {
     }
 
     private static Stream<Scenario> sharedFaults() {
-        return Stream.of(
-                new Scenario("3-switch-reboot", ClusterSpec.ofNodes(3).withDatabase(), Set.of(), incident -> {
-                    incident.cutAllLinks();
-                    incident.lastFor(20);
-                    incident.restoreLinks();
+        return Stream.of(new Scenario(
+                "3-disks-full-and-cleaned",
+                ClusterSpec.ofNodes(3).withSmallDisks(),
+                Set.of("node1", "node2", "node3"),
+                incident -> {
+                    incident.cluster.onEachNode(incident::fillDisk);
+                    incident.changeConfiguration();
+                    incident.lastFor(10);
+                    incident.cluster.onEachNode(incident::cleanDisk);
                     incident.cluster.awaitSettled();
-                }),
-                new Scenario(
-                        "3-disks-full-and-cleaned",
-                        ClusterSpec.ofNodes(3).withSmallDisks(),
-                        Set.of("node1", "node2", "node3"),
-                        incident -> {
-                            incident.cluster.onEachNode(incident::fillDisk);
-                            incident.changeConfiguration();
-                            incident.lastFor(10);
-                            incident.cluster.onEachNode(incident::cleanDisk);
-                            incident.cluster.awaitSettled();
-                        }));
+                }));
     }
 
     /** The third failed stop trips Systole's circuit breaker. That must not block an unrelated service. */

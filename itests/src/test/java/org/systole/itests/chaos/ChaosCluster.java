@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.awaitility.core.ThrowingRunnable;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
-import org.systole.itests.chaos.ChaosSettings.Network;
 import org.systole.itests.fixture.BackgroundTasks;
 import org.systole.itests.fixture.NodeMachine;
 import org.systole.itests.fixture.SbdDisks;
@@ -71,12 +70,11 @@ final class ChaosCluster implements AutoCloseable {
         for (String node : bed.nodes()) {
             Path cib = bed.inside(node, "/var/lib/systole/cib.xml");
             Files.writeString(cib, configuration(Files.readString(cib)));
-            if (settings.network() == Network.UCAST) {
-                useUnicast(bed.inside(node, "/var/lib/systole/ha.cf"));
-            }
+            settings.network().configure(bed, node);
             flag.deploy(node);
             NodeClocks.setOffset(bed, node, 0);
-            machines.put(node, new NodeMachine(bed, node, new SystoleStack(bed, NodeClocks.ENVIRONMENT), disks));
+            machines.put(
+                    node, new NodeMachine(bed, node, new SystoleStack(bed, NodeClocks.ENVIRONMENT), new BootHooks()));
         }
         machines.values().forEach(machine -> tasks.repeat(POLL, machine::initialize));
         tasks.repeat(POLL, this::thawSwitchedOff);
@@ -102,10 +100,17 @@ final class ChaosCluster implements AutoCloseable {
         return "<nvpair id=\"%1$s\" name=\"%1$s\" value=\"%2$s\"/>".formatted(name, value);
     }
 
-    private void useUnicast(Path haCf) throws IOException {
-        StringBuilder text = new StringBuilder(Files.readString(haCf).replaceAll("(?m)^mcast .*\n", ""));
-        bed.nodes().forEach(node -> text.append("ucast eth0 " + bed.addresses().node(bed.number(node)) + "\n"));
-        Files.writeString(haCf, text);
+    private final class BootHooks implements NodeMachine.Hooks {
+        @Override
+        public void afterBoot(String node, long pid1) throws IOException {
+            disks.afterBoot(node, pid1);
+            settings.network().afterBoot(bed, node, pid1);
+        }
+
+        @Override
+        public void beforePowerCut(String node) {
+            disks.beforePowerCut(node);
+        }
     }
 
     /** The kernel cannot kill a process that waits for a frozen file system, so the outlet would never report off. */

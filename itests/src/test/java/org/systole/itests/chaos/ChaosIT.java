@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.ChaosSettings.Network;
+import org.systole.itests.fixture.NetworkLayout;
 import org.systole.testbed.Bed;
 
 /** Random faults on real nodes, judged from outside. {@code benchmarks/chaos} runs it for longer. */
@@ -34,11 +36,20 @@ class ChaosIT {
     }
 
     static List<ChaosSettings> clusters() {
+        AtomicLong choice = new AtomicLong(SEED);
         return words("chaos.nodes", "3")
-                .flatMap(nodes -> words("chaos.fencing", "power").flatMap(fencing -> words("chaos.network", "mcast")
+                .flatMap(nodes -> words("chaos.fencing", "power").flatMap(fencing -> words("chaos.network", "any")
                         .map(network -> new ChaosSettings(
-                                Integer.parseInt(nodes), Fencing.valueOf(fencing), Network.valueOf(network)))))
+                                Integer.parseInt(nodes),
+                                Fencing.valueOf(fencing),
+                                layout(network, choice.getAndAdd(3))))))
                 .toList();
+    }
+
+    /** The three lowest bits choose, so that eight clusters or eight consecutive seeds cover every layout. */
+    private static NetworkLayout layout(String transport, long choice) {
+        boolean multicast = transport.equals("ANY") ? (choice & 1) != 0 : Network.valueOf(transport) == Network.MCAST;
+        return new NetworkLayout(multicast, (choice & 2) == 0 ? 1 : 2, (choice & 4) != 0);
     }
 
     private static Set<FaultKind> faults() {

@@ -1,9 +1,14 @@
 package org.systole.itests.chaos;
 
 import java.util.Locale;
+import org.systole.itests.fixture.NetworkLayout;
 
 /** The shape of one cluster. */
-record ChaosSettings(int nodes, Fencing fencing, Network network) {
+record ChaosSettings(int nodes, Fencing fencing, NetworkLayout network) {
+    ChaosSettings(int nodes, Fencing fencing, Network transport) {
+        this(nodes, fencing, new NetworkLayout(transport == Network.MCAST, 1, false));
+    }
+
     /** The only kind of fencing that the cluster has. */
     enum Fencing {
         POWER,

@@ -35,7 +35,7 @@ final class FaultInjector {
     FaultInjector(ChaosCluster cluster, long seed) {
         this.cluster = cluster;
         this.bed = cluster.bed();
-        this.network = new NetworkFaults(bed);
+        this.network = new NetworkFaults(cluster);
         this.random = new Random(seed);
         this.controllerKiller = new PlugInBuilder(bed.directory().resolve("killer")).controllerKiller();
     }
@@ -67,7 +67,7 @@ final class FaultInjector {
             }
             case DISK_HANG -> freeze(List.of(node));
             case DISK_STALL -> freeze(bed.nodes());
-            case ISOLATION, LARGE_PACKET_LOSS, LINK, ONE_WAY_LINK, BRIDGE, RING -> {
+            case ISOLATION, LARGE_PACKET_LOSS, LINK, ONE_WAY_LINK, BRIDGE, RING, DEGRADED_NETWORK -> {
                 network.add(fault);
                 yield () -> network.remove(fault);
             }

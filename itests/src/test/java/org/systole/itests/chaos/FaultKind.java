@@ -26,6 +26,8 @@ enum FaultKind {
     /** Each node reaches only its two neighbours. */
     RING(Scope.LINKS),
 
+    /** One of two networks fails for the node. With a single network, the switch drops packets above 1400 bytes. */
+    DEGRADED_NETWORK(Scope.HARMLESS),
     CLOCK_JUMP(Scope.HARMLESS),
     /** The disks of all nodes hang for five seconds. */
     DISK_STALL(Scope.HARMLESS),

@@ -2,6 +2,7 @@ package org.systole.itests.chaos;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.systole.itests.cluster.LinkCuts;
 import org.systole.testbed.Bed;
 
@@ -12,10 +13,13 @@ final class NetworkFaults {
 
     private final LinkCuts cuts;
     private final int nodes;
+    private final boolean redundant;
     private final List<Fault> active = new ArrayList<>();
     private boolean flappingLinkUp;
 
-    NetworkFaults(Bed bed) {
+    NetworkFaults(ChaosCluster cluster) {
+Bed bed = cluster.bed();
+this.redundant = cluster.settings().network().networks() > 1;
         this.cuts = new LinkCuts(bed);
         this.nodes = bed.nodes().size();
     }
@@ -41,5 +45,12 @@ final class NetworkFaults {
                 .anyMatch(fault -> fault.cuts(from, to, nodes)));
         cuts.largerThan(LARGEST_PACKET, (from, to) -> active.stream()
                 .anyMatch(fault -> fault.kind() == FaultKind.LARGE_PACKET_LOSS && fault.node() == to));
+        Optional<Fault> degraded = active.stream()
+                .filter(fault -> fault.kind() == FaultKind.DEGRADED_NETWORK)
+                .findFirst();
+        int node = degraded.map(Fault::node).orElse(0);
+        cuts.matching(
+                redundant ? LinkCuts.onNetwork(degraded.map(Fault::peer).orElse(0) % 2) : "meta length > 1400",
+                (from, to) -> from == node || to == node);
     }
 }

@@ -106,7 +106,7 @@ class SbdIT {
     @Test
     void ofTwoNodesOneSurvivesABrokenLinkAndItIsTheOneThatHasTheDisks() throws IOException {
         start("sbd-pair", 2);
-        NetworkFaults network = new NetworkFaults(cluster.bed());
+        NetworkFaults network = new NetworkFaults(cluster);
         Fault link = new Fault(FaultKind.LINK, 1, 2, Optional.empty());
         network.add(link);
         awaitFenced("node2");

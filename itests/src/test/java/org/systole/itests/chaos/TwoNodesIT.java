@@ -157,7 +157,7 @@ class TwoNodesIT {
         cluster.succeed("node1", "crm_resource -r server1 --meta -p priority -v 10");
         cluster.awaitHealthy();
 
-        new NetworkFaults(bed).add(new Fault(FaultKind.LINK, 1, 2, Optional.empty()));
+        new NetworkFaults(cluster).add(new Fault(FaultKind.LINK, 1, 2, Optional.empty()));
 
         cluster.awaitServedBy("node2");
         assertThat(cluster.fencings("node2")).isZero();
@@ -179,7 +179,7 @@ class TwoNodesIT {
 
     @Test
     void aBrokenLinkLeavesOneSurvivorAndNoFenceLoop() {
-        NetworkFaults network = new NetworkFaults(bed);
+        NetworkFaults network = new NetworkFaults(cluster);
         Fault link = new Fault(FaultKind.LINK, 1, 2, Optional.empty());
         for (int round = 1; round <= LINK_BREAKS; round++) {
             network.add(link);
@@ -254,7 +254,7 @@ class TwoNodesIT {
         cluster.awaitServedBy("node2");
         write("node2", "kept");
 
-        NetworkFaults network = new NetworkFaults(bed);
+        NetworkFaults network = new NetworkFaults(cluster);
         Fault link = new Fault(FaultKind.LINK, 1, 2, Optional.empty());
         story.power().order("dead");
         network.add(link);

@@ -2,6 +2,8 @@ package org.systole.itests.cluster;
 
 import java.time.Duration;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.systole.itests.fixture.NetworkLayout;
 import org.systole.testbed.Bed;
 
 /** The corosync.conf of a cluster that consists of all nodes of a test bed. */
@@ -10,9 +12,20 @@ public final class CorosyncConfiguration {
 
     /** Corosync declares a node lost when it is silent for the token timeout. */
     public static String of(Bed bed, Duration tokenTimeout) {
+        return of(bed, tokenTimeout, NetworkLayout.QUICK_START);
+    }
+
+    /** Corosync always uses unicast. */
+    public static String of(Bed bed, Duration tokenTimeout, NetworkLayout layout) {
         String nodes = bed.nodes().stream()
-                .map(node -> "node {%nname: %s%nring0_addr: %s%nnodeid: %d%n}%n"
-                        .formatted(node, bed.addresses().node(bed.number(node)), bed.number(node)))
+                .map(node -> "node {%nname: %s%n%snodeid: %d%n}%n"
+                        .formatted(
+                                node,
+                                IntStream.range(0, layout.networks())
+                                        .mapToObj(ring ->
+                                                "ring%d_addr: %s%n".formatted(ring, layout.address(bed, node, ring)))
+                                        .collect(Collectors.joining()),
+                                bed.number(node)))
                 .collect(Collectors.joining());
         return """
                 totem {

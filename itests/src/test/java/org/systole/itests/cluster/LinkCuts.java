@@ -35,6 +35,16 @@ public final class LinkCuts {
         replace("sizes", cut, "meta length > " + bytes);
     }
 
+    /** Independent of the other cuts, and only for packets that match this nftables expression. */
+    public void matching(String expression, BiPredicate<Integer, Integer> cut) {
+        replace("filtered", cut, expression);
+    }
+
+    /** The expression for the packets of network 0 or 1. */
+    public static String onNetwork(int network) {
+        return "iifname \"" + (network == 0 ? "p" : "m") + "*\"";
+    }
+
     private void replace(String chain, BiPredicate<Integer, Integer> cut, String condition) {
         StringBuilder rules = new StringBuilder(
                 """

@@ -73,9 +73,6 @@ public final class Detector {
     /** A network that does not reach a member, which another one reaches. */
     public record Loss(NodeId node, int network) {}
 
-    /** Where a node is reached while the first network does not reach it. */
-    public record Detour(int network, String address) {}
-
     /**
      * What follows.
      *
@@ -83,7 +80,6 @@ public final class Detector {
      * @param condemned whom a majority holds gone
      * @param looks what has to be seen now
      * @param losses networks that do not reach a member
-     * @param detours by the address on the first network
      * @param spared members that need not hear this node at present
      */
     public record Judgement(
@@ -91,7 +87,6 @@ public final class Detector {
             SortedSet<NodeId> condemned,
             List<Look> looks,
             List<Loss> losses,
-            SortedMap<String, Detour> detours,
             SortedSet<NodeId> spared) {}
 
     /** A heartbeat was heard on this network, from this address. */
@@ -155,7 +150,7 @@ public final class Detector {
         SortedSet<NodeId> spared = spare(members, lookouts, now);
         List<Look> looks = new ArrayList<>();
         List<Loss> losses = new ArrayList<>();
-        SortedMap<String, Detour> detours = new TreeMap<>();
+
         peers.forEach((node, peer) -> {
             peer.judge(now);
             for (int network = 0; network < settings.networks(); network++) {
@@ -167,15 +162,9 @@ public final class Detector {
                     losses.add(new Loss(node, network));
                 }
             }
-            if (peer.ways().get(0).isLost()) {
-                peer.reachedOver(now)
-                        .ifPresent(other -> detours.put(
-                                peer.home(),
-                                new Detour(other, peer.ways().get(other).address())));
-            }
         });
         gone = gone(members, now);
-        return new Judgement(gone, condemned(members, lookouts, now), looks, losses, detours, spared);
+        return new Judgement(gone, condemned(members, lookouts, now), looks, losses, spared);
     }
 
     /** Settles whose silence counts from now on, and answers who need not hear this node. */

@@ -1,7 +1,6 @@
 package org.systole.core.heartbeat;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -24,7 +23,7 @@ final class Peer {
 
     private long deadtime;
     private final List<Way> ways;
-    private String home = "";
+
     private long since = -1;
     private long backSince;
     private long awakeSince;
@@ -70,11 +69,6 @@ final class Peer {
         return ways;
     }
 
-    /** Its address on the first network. */
-    String home() {
-        return home;
-    }
-
     void heard(int network, String address, Beat beat, NodeId self, long listened) {
         long now = time(listened);
         if (silence(now) > deadtime) {
@@ -82,7 +76,7 @@ final class Peer {
             ways.forEach(Way::beginAnew);
         }
         backSince = silence(now) > Detector.SHORTEST ? now : backSince;
-        home = beat.home();
+
         gone = new TreeSet<>();
         beat.others().forEach((node, heard) -> {
             heardOthers.merge(node, listened - heard.age(), Math::max);
@@ -133,14 +127,5 @@ final class Peer {
         return telling.size() >= 2
                 && silence(now) > shortest
                 && telling.stream().allMatch(way -> way.isDead(shortest, now));
-    }
-
-    /** The first network that reaches it; empty when none does. */
-    Optional<Integer> reachedOver(long listened) {
-        long now = time(listened);
-        return IntStream.range(0, ways.size())
-                .filter(i -> !ways.get(i).isLost() && ways.get(i).silence(now) <= deadtime)
-                .boxed()
-                .findFirst();
     }
 }

@@ -166,6 +166,11 @@ public final class ClusterNode implements AutoCloseable {
         return now == null ? List.of() : now.narrowNetworks();
     }
 
+    /** Why the cluster still uses the old wire format, if an operator must act. */
+    public Optional<String> wireFormatProblem() {
+        return Optional.ofNullable(channel).flatMap(ClusterChannel::wireFormatProblem);
+    }
+
     /** The names of the members whose log has been blocked for several seconds, usually by a hanging disk. */
     public List<String> stalledMembers() {
         return replicated.stalledNames();

@@ -30,7 +30,6 @@ public final class Configure {
     private static final int CANNOT_READ = 66;
     private static final int CANNOT_WRITE = 73;
     private static final int BAD_SETTINGS = 78;
-    private static final int SHORT_KEY = 16;
 
     private final LocalNetwork network;
     private final InputStream in;
@@ -132,9 +131,6 @@ public final class Configure {
                         names,
                         List.of("500ms", "3", "30")),
                 "auth 1\n1 sha1 " + key + "\n");
-        if (key.length() < SHORT_KEY) {
-            note("the key has only " + key.length() + " characters; use at least 20 random ones: openssl rand -hex 20");
-        }
         if (!asked.key().equals("-") && !asked.key().startsWith("@")) {
             note("the key was passed as an argument, which all users of this machine can read; use @FILE or - instead");
         }
@@ -176,6 +172,13 @@ public final class Configure {
             throw new Stop(
                     USAGE,
                     "the key contains whitespace or non-ASCII characters; generate one with: openssl rand -hex 20");
+        }
+        if (key.length() < KeyRing.MIN_KEY_LENGTH) {
+            throw new Stop(
+                    USAGE,
+                    "the key has fewer than " + KeyRing.MIN_KEY_LENGTH
+                            + " characters and could be guessed; generate one with: openssl rand -hex 20. For a node of an"
+                            + " existing cluster, copy ha.cf and authkeys instead");
         }
         return key;
     }
@@ -300,7 +303,7 @@ public final class Configure {
         }
         try {
             HaCf haCf = HaCf.parse(old.resolve("ha.cf").toString(), SettingsFiles.lines(old.resolve("ha.cf")));
-            AuthKeys.read(old.resolve("authkeys"));
+            AuthKeys.read(old.resolve("authkeys")).shortKeyWarning().ifPresent(this::note);
             String keys = AuthKeys.text(old.resolve("authkeys"));
             List<String> names = haCf.nodes().stream().map(Object::toString).toList();
             List<String> times = Stream.of(haCf.keepalive(), haCf.deadtime(), haCf.initdead())

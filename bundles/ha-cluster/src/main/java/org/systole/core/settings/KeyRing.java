@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import javax.crypto.Mac;
@@ -16,6 +17,9 @@ import javax.crypto.spec.SecretKeySpec;
  * KeyRotation} sees to the order.
  */
 public final class KeyRing {
+    /** A shorter key could be guessed from a captured packet. */
+    static final int MIN_KEY_LENGTH = 16;
+
     private static final int FINGERPRINT = 8;
 
     private final int active;
@@ -49,6 +53,15 @@ public final class KeyRing {
     /** The numbers and seeds; do not print. */
     public SortedMap<Integer, byte[]> keys() {
         return keys;
+    }
+
+    /** A warning if one of the keys is too short. It shows neither the key nor its length. */
+    public Optional<String> shortKeyWarning() {
+        return keys.entrySet().stream()
+                .filter(key -> key.getValue().length < MIN_KEY_LENGTH)
+                .findFirst()
+                .map(key -> "key " + key.getKey() + " in authkeys has fewer than " + MIN_KEY_LENGTH
+                        + " characters and could be guessed; rotate the cluster key, see docs/platform.md");
     }
 
     /** These keys and those of another ring, sending with the active one of the other; of equal numbers these count. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 
@@ -102,9 +103,23 @@ public record NodeSettings(
         return nodes.size() / 2 + 1;
     }
 
+    /** All networks, in the order of {@code ha.cf}. */
+    public List<Transport> allNetworks() {
+        return Stream.concat(Stream.of(transport), networks.further().stream()).toList();
+    }
+
+    /** The index of the first network on which this node had an address when it started. */
+    public int primaryNetwork() {
+        List<Transport> all = allNetworks();
+        return IntStream.range(0, all.size())
+                .filter(network -> !all.get(network).bindAddress().isBlank())
+                .findFirst()
+                .orElse(0);
+    }
+
     /** What messages call each network, in the order of {@code ha.cf}. */
     public List<String> networkNames() {
-        return Stream.concat(Stream.of(transport), networks.further().stream())
+        return allNetworks().stream()
                 .map(network -> network instanceof Transport.Multicast multicast
                         ? multicast.device()
                         : "the network of "

@@ -63,11 +63,10 @@ public final class SettingsFiles {
                     + " systole replace OLD " + name + " on another node");
         }
         List<String> notes = new ArrayList<>(haCf.notes());
-        Transport transport = transport(path, haCf, name, notes);
+        List<Transport> all = transports(path, haCf, name, notes);
         NodeSettings settings = new NodeSettings(
-                name, haCf.nodes(), base, haCf.keepalive(), haCf.deadtime(), haCf.initdead(), transport, keys);
-        settings = settings.with(new NodeSettings.Networks(
-                haCf.media().stream().skip(1).map(SettingsFiles::further).toList(), haCf.physical()));
+                name, haCf.nodes(), base, haCf.keepalive(), haCf.deadtime(), haCf.initdead(), all.get(0), keys);
+        settings = settings.with(new NodeSettings.Networks(all.subList(1, all.size()), haCf.physical()));
         if (haCf.watchdog().isPresent()) {
             HaCf.Watchdog dog = haCf.watchdog().get();
             settings = settings.with(WatchdogSettings.of(path + ": ", Path.of(dog.device()), dog.timeout()));
@@ -88,12 +87,38 @@ public final class SettingsFiles {
         }
     }
 
-    private Transport transport(Path path, HaCf haCf, NodeId self, List<String> notes) throws BadSettings {
-        if (haCf.medium() instanceof Medium.Multicast medium) {
+    /** Only the first network that is available gets its local address now. */
+    private List<Transport> transports(Path path, HaCf haCf, NodeId self, List<String> notes) throws BadSettings {
+        List<Transport> all = new ArrayList<>(
+                haCf.media().stream().map(SettingsFiles::further).toList());
+        List<BadSettings> failures = new ArrayList<>();
+        for (int index = 0; index < all.size(); index++) {
+            Medium medium = haCf.media().get(index);
+            try {
+                all.set(index, transport(path, haCf, medium, self, notes));
+                failures.forEach(
+                        failure -> notes.add(failure.getMessage() + ". The node starts with " + medium.device()));
+                return all;
+            } catch (BadSettings e) {
+                failures.add(e);
+                // Without its own ucast line, the node could not recognize its address when that appears.
+                if (!e.isTemporary()
+                        || (medium instanceof Medium.Unicast unicast
+                                && unicast.addresses().size() < haCf.nodes().size())) {
+                    break;
+                }
+            }
+        }
+        throw failures.get(0);
+    }
+
+    private Transport transport(Path path, HaCf haCf, Medium configured, NodeId self, List<String> notes)
+            throws BadSettings {
+        if (configured instanceof Medium.Multicast medium) {
             String address = addressOf(path, medium.device(), medium.group(), self);
             return new Transport.Multicast(medium.device(), address, medium.group(), medium.port(), medium.ttl());
         }
-        Medium.Unicast medium = (Medium.Unicast) haCf.medium();
+        Medium.Unicast medium = (Medium.Unicast) configured;
         List<String> peers = new ArrayList<>(medium.addresses());
         // Every loopback address is local, so nodes on one machine take theirs in the order of the node list.
         if (peers.size() == haCf.nodes().size() && peers.stream().allMatch(peer -> peer.startsWith("127."))) {

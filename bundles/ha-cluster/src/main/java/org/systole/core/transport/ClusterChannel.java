@@ -2,16 +2,19 @@ package org.systole.core.transport;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -27,10 +30,13 @@ import org.jgroups.stack.ProtocolStack;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
+import org.systole.core.heartbeat.Beat;
 import org.systole.core.heartbeat.Detector.Judgement;
 import org.systole.core.settings.Addresses;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
+import org.systole.core.thread.EssentialThread;
+import org.systole.core.thread.ExecutorShutdown;
 
 /**
  * The one JGroups channel of a node. A channel lives for one stay in the cluster: who left opens a new one, with a new
@@ -38,14 +44,18 @@ import org.systole.core.settings.NodeSettings;
  */
 public final class ClusterChannel implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ClusterChannel.class);
-    private static final String CLUSTER = "systole";
+    static final String CLUSTER = "systole";
 
     private final JChannel channel;
     private final StackDesign design;
-    private final Seal seal;
+    private final SealedBox box;
+    private final ClusterTransport transport;
+    private final FormatSwitch formats;
+    private final ScheduledThreadPoolExecutor epochWriter = new ScheduledThreadPoolExecutor(
+            1, EssentialThread.factory("systole-epochs"), new ThreadPoolExecutor.DiscardPolicy());
     private final SealReports reports;
     private final InetAddress bind;
-    private final Detours detours;
+
     private final Heartbeats heartbeats;
     private final LostNetworks lost;
     private final List<Consumer<View>> viewListeners = new CopyOnWriteArrayList<>();
@@ -74,19 +84,16 @@ public final class ClusterChannel implements AutoCloseable {
         this.design = new StackDesign(settings);
         this.bind = design.bind();
         this.reports = new SealReports(refusals, System::nanoTime);
-        SealMemory memory = new SealFile(settings.base().resolve("var").resolve("seal-epochs"));
+        SealFile memory = new SealFile(settings.base().resolve("var").resolve("seal-epochs"), epochWriter);
         String label = self.node() + "@" + Addresses.text(bind);
-        boolean several = !settings.networks().further().isEmpty();
-        this.seal = new Seal(
-                new SealedBox(
-                        settings.keys(), CLUSTER, label, self.incarnation().uuid(), memory),
-                reports,
-                () -> several || design.detours().twice() || design.relay().wasUsed());
-        this.detours = design.detours();
+        this.box = new SealedBox(
+                settings.keys(), CLUSTER, label, self.incarnation().uuid(), memory);
+        this.formats = new FormatSwitch(settings, memory);
+        this.transport = new ClusterTransport(settings, box, reports, formats);
         this.lost = new LostNetworks(settings);
         this.heartbeats = heartbeats(settings, label, self, memory, design);
         try {
-            this.channel = new JChannel(design.protocols(seal, admission, above));
+            this.channel = new JChannel(design.protocols(transport, admission, above));
         } catch (Exception e) {
             throw new IOException("cannot create the cluster channel: " + e.getMessage(), e);
         }
@@ -95,11 +102,12 @@ public final class ClusterChannel implements AutoCloseable {
         channel.setReceiver(new Receiver() {
             @Override
             public void viewAccepted(View view) {
-                if (seal.isMuted()) {
+                if (transport.isMuted()) {
                     return; // it was held up, and is out of date
                 }
                 Set<NodeId> members = names(view.getMembers());
                 heartbeats.members(members);
+                formats.members(members);
                 design.relay().members(members);
                 viewListeners.forEach(listener -> listener.accept(view));
             }
@@ -116,29 +124,22 @@ public final class ClusterChannel implements AutoCloseable {
             NodeSettings settings, String label, MemberAddress self, SealMemory memory, StackDesign design)
             throws IOException {
         SealMemory brief = new SealRecollection(memory.nextOwnEpoch());
-        SealedBox box = new SealedBox(
+        SealedBox heartbeatBox = new SealedBox(
                 settings.keys(),
                 CLUSTER + " heartbeat",
                 label,
                 self.incarnation().uuid(),
                 brief);
         return new Heartbeats(
-                settings,
-                Addresses.text(bind),
-                box,
-                reports,
-                new Follower(design.condemnation(), settings.transport() instanceof NodeSettings.Transport.Unicast));
+                settings, Addresses.text(bind), heartbeatBox, reports, formats, new Follower(design.condemnation()));
     }
 
     /** Carries out what follows from heartbeats. */
     private final class Follower implements Heartbeats.Follower {
         private final Condemnation condemnation;
-        private final boolean connections;
 
-        /** @param connections whether the first network carries connections instead of datagrams */
-        Follower(Condemnation condemnation, boolean connections) {
+        Follower(Condemnation condemnation) {
             this.condemnation = condemnation;
-            this.connections = connections;
         }
 
         @Override
@@ -148,32 +149,35 @@ public final class ClusterChannel implements AutoCloseable {
 
         @Override
         public void judged(Judgement judgement) {
-            detours.use(judgement.detours());
+
             lost.judged(judgement.losses());
         }
 
         @Override
         public void sized(int network, boolean narrow, SortedMap<NodeId, Integer> lostPackets) {
-            detours.narrow(network, narrow);
+            transport.dropsLargePackets(network, narrow);
             lost.sized(network, lostPackets);
         }
 
         @Override
-        public void opened(int network, InetSocketAddress own) {
-            if (network > 0 || connections) {
-                detours.listen(network, own);
-            }
+        public void opened(int network, InetAddress own) {
+            transport.opened(network, own);
+        }
+
+        @Override
+        public void heard(Beat beat, int network, InetAddress source) throws UnknownHostException {
+            transport.heard(beat.from(), InetAddress.getByName(beat.home()), network, source);
         }
     }
 
     /**
-     * Has everything pass this protocol, between the seal and discovery; before {@link #connect}.
+     * Has everything pass this protocol, between the transport and discovery; before {@link #connect}.
      *
      * @param foreign whether the protocol would drop a message; applied to those that were relayed
      */
     public void screen(Protocol border, Predicate<Message> foreign) {
         design.relay().dropIf(foreign);
-        channel.getProtocolStack().insertProtocolInStack(border, seal, ProtocolStack.Position.ABOVE);
+        channel.getProtocolStack().insertProtocolInStack(border, transport, ProtocolStack.Position.ABOVE);
     }
 
     /**
@@ -227,6 +231,11 @@ public final class ClusterChannel implements AutoCloseable {
         return lost.narrow();
     }
 
+    /** Why the cluster still uses the old wire format, if an operator must act. */
+    public Optional<String> wireFormatProblem() {
+        return formats.problem();
+    }
+
     /** How many messages were dropped because they did not open. */
     public long refusedMessages() {
         return reports.total();
@@ -235,6 +244,7 @@ public final class ClusterChannel implements AutoCloseable {
     /** From now on the cluster has these nodes. */
     public void nodes(Collection<NodeId> now) {
         heartbeats.nodes(now);
+        formats.nodes(now);
         design.relay().nodes(now);
         design.nodes(now.size());
     }
@@ -247,7 +257,7 @@ public final class ClusterChannel implements AutoCloseable {
 
     /** Uses these keys from now on. */
     public void use(KeyRing keys) {
-        seal.use(keys);
+        box.use(keys);
         heartbeats.use(keys);
     }
 
@@ -277,14 +287,14 @@ public final class ClusterChannel implements AutoCloseable {
 
     /** Permanently stops sending and receiving, without waiting for any lock. The channel must still be closed. */
     public void mute() {
-        seal.mute();
+        transport.mute();
     }
 
     @Override
     public void close() {
         heartbeats.close(); // first, because leaving may take a while
         channel.close();
-        detours.close();
+        ExecutorShutdown.finishDueTasks(epochWriter);
     }
 
     private String reason(Exception e) {

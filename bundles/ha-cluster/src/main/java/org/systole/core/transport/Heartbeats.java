@@ -1,7 +1,9 @@
 package org.systole.core.transport;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
@@ -34,8 +36,8 @@ import org.systole.core.thread.EssentialThread;
 
 /**
  * Says on every network several times a second that this node lives, and hears the others. One thread does nothing else
- * and waits for nobody. With a single network the group communication hears as much, so there it only says twice a
- * second how large packets may be.
+ * and waits for nobody. With a single network the group communication hears as much, so there it only tests how
+ * large packets may be.
  */
 final class Heartbeats implements AutoCloseable {
     static final Logger log = LoggerFactory.getLogger(Heartbeats.class);
@@ -43,7 +45,9 @@ final class Heartbeats implements AutoCloseable {
     private static final long BEAT_MILLIS = 100;
     private static final long LOOK_MILLIS = 50;
     private static final long SLOW_BEAT_MILLIS = 500;
-    private static final long SLOW_LOOK_MILLIS = 200;
+
+    /** Wire format 2 sends no large packets, so a wrong MTU is only reported, and that can wait. */
+    private static final int DIAGNOSIS_SLOWDOWN = 5;
 
     private static final long OPEN_AGAIN_MILLIS = 10_000;
     private static final long TRY_AGAIN_MILLIS = 1000;
@@ -52,7 +56,9 @@ final class Heartbeats implements AutoCloseable {
     private final List<Transport> networks = new ArrayList<>();
 
     /** In a large cluster with one network, all about the size of packets takes so many times as long. */
-    private final int slower;
+    private final int crowd;
+
+    private final FormatSwitch formats;
 
     private final Detector detector;
     private final SealedBox box;
@@ -71,8 +77,8 @@ final class Heartbeats implements AutoCloseable {
     private final AtomicReference<Long> deadtime = new AtomicReference<>();
     private volatile boolean closed;
     private long listened;
-    private Judgement last =
-            new Judgement(new TreeSet<>(), new TreeSet<>(), List.of(), List.of(), new TreeMap<>(), new TreeSet<>());
+    private int slower = 1;
+    private Judgement last = new Judgement(new TreeSet<>(), new TreeSet<>(), List.of(), List.of(), new TreeSet<>());
 
     /** Acts on what is heard; called on the heartbeat thread and must only queue. */
     interface Follower {
@@ -90,14 +96,22 @@ final class Heartbeats implements AutoCloseable {
         void sized(int network, boolean narrow, SortedMap<NodeId, Integer> lost);
 
         /** This node has this address on a network from now on. */
-        void opened(int network, InetSocketAddress own);
+        void opened(int network, InetAddress own);
+
+        /** An authenticated heartbeat has come from this address. */
+        void heard(Beat beat, int network, InetAddress source) throws UnknownHostException;
     }
 
-    /** @param home this node's address on the first network */
-    Heartbeats(NodeSettings settings, String home, SealedBox box, SealReports reports, Follower follower)
+    /** @param home this node's primary address */
+    Heartbeats(
+            NodeSettings settings,
+            String home,
+            SealedBox box,
+            SealReports reports,
+            FormatSwitch formats,
+            Follower follower)
             throws IOException {
-        networks.add(settings.transport());
-        networks.addAll(settings.networks().further());
+        networks.addAll(settings.allNetworks());
         this.detector = new Detector(new Detector.Settings(
                 settings.self(),
                 home,
@@ -105,7 +119,8 @@ final class Heartbeats implements AutoCloseable {
                 settings.networks().physical(),
                 networks.size(),
                 settings.deadtime().toMillis()));
-        this.slower = several() ? 1 : (int) Timings.crowd(settings.nodes().size());
+        this.formats = formats;
+        this.crowd = several() ? 1 : (int) Timings.crowd(settings.nodes().size());
         this.box = box;
         this.reports = reports;
         this.follower = follower;
@@ -144,18 +159,20 @@ final class Heartbeats implements AutoCloseable {
     }
 
     private void run() {
-        Attention attention = new Attention(millis());
+        long start = millis();
+        Attention attention = new Attention(start);
         long next = 0;
         try {
             while (!closed) {
-                selector.select(several() ? LOOK_MILLIS : SLOW_LOOK_MILLIS);
+                long untilBeat = Math.max(1, next - listened);
+                selector.select(several() ? Math.min(LOOK_MILLIS, untilBeat) : untilBeat);
                 selector.selectedKeys().forEach(this::read);
                 selector.selectedKeys().clear();
                 for (KernelLooks.Ended ended = looks.next(); ended != null; ended = looks.next()) {
                     detector.looked(ended.look(), ended.answered());
                 }
                 boolean slept = attention.slept(millis());
-                listened = attention.listened();
+                listened = several() ? attention.listened() : millis() - start;
                 if (slept) {
                     detector.woke(listened);
                 }
@@ -180,6 +197,11 @@ final class Heartbeats implements AutoCloseable {
     }
 
     private void size() {
+        int wanted = several() || formats.format() == WireFormat.LEGACY ? crowd : Math.max(crowd, DIAGNOSIS_SLOWDOWN);
+        if (wanted != slower) {
+            slower = wanted;
+            sizes.replaceAll(outdated -> new PacketSizes());
+        }
         for (int network = 0; network < sizes.size(); network++) {
             PacketSizes one = sizes.get(network);
             one.forget(detector::rests);
@@ -202,7 +224,7 @@ final class Heartbeats implements AutoCloseable {
         try {
             for (InetSocketAddress from = receive(key); from != null; from = receive(key)) {
                 if (!from.getAddress().equals(end.own())) {
-                    take(network, from.getAddress().getHostAddress());
+                    take(network, end, from.getAddress());
                 }
             }
         } catch (IOException e) {
@@ -215,18 +237,23 @@ final class Heartbeats implements AutoCloseable {
         return key.isValid() ? (InetSocketAddress) ((DatagramChannel) key.channel()).receive(buffer) : null;
     }
 
-    private void take(int network, String from) {
+    private void take(int network, NetworkEnd end, InetAddress source) throws UnknownHostException {
+        String from = source.getHostAddress();
         SealedBox.Opened opened = box.open(buffer.array(), 0, buffer.position());
         if (opened instanceof SealedBox.Opened.Refused refused) {
             reports.refused(refused, () -> from, box::keyNumbers);
             return;
         }
         heard.set(network, listened);
-        byte[] plain = ((SealedBox.Opened.Message) opened).bytes();
-        Beat.parse(plain).ifPresent(beat -> {
-            detector.heard(network, from, beat, listened);
-            sizes.get(network).heard(beat.from(), plain, listened / slower);
-        });
+        SealedBox.Opened.Message message = (SealedBox.Opened.Message) opened;
+        message.outdatedSender().ifPresent(formats::heardOutdated);
+        Optional<Beat> beat = Beat.parse(message.bytes());
+        if (beat.isPresent()) {
+            detector.heard(network, from, beat.get(), listened);
+            sizes.get(network).heard(beat.get().from(), message.bytes(), listened / slower);
+            end.addTarget(source);
+            follower.heard(beat.get(), network, source);
+        }
     }
 
     /** Whether the others should know at once. */
@@ -244,7 +271,7 @@ final class Heartbeats implements AutoCloseable {
             }
             follower.condemn(node);
         }
-        if (!now.losses().equals(last.losses()) || !now.detours().equals(last.detours())) {
+        if (!now.losses().equals(last.losses())) {
             follower.judged(now);
         }
         boolean news = !now.gone().equals(last.gone())
@@ -260,11 +287,12 @@ final class Heartbeats implements AutoCloseable {
             }
             Optional<NetworkEnd> end = ends.get(network);
             if (end.isPresent()) {
-                int packet = end.get().packet();
-                int room = packet - end.get().headers() - box.overhead();
+                int packet = end.get().packet(listened);
+                WireFormat format = formats.format();
+                int room = packet - end.get().headers() - box.overhead(format);
                 byte[] plain = sizes.get(network)
                         .complete(detector.beat(network, listened).encode(), packet, room, listened / slower);
-                end.get().send(box.seal(plain, 0, plain.length), detector.addresses(last.spared(), network));
+                end.get().send(box.seal(format, plain, 0, plain.length), detector.addresses(last.spared(), network));
             }
         }
     }
@@ -280,9 +308,7 @@ final class Heartbeats implements AutoCloseable {
             ends.set(network, Optional.empty());
             NetworkEnd end = NetworkEnd.open(networks.get(network), LocalNetwork.system(), selector);
             ends.set(network, Optional.of(end));
-            follower.opened(
-                    network,
-                    new InetSocketAddress(end.own(), networks.get(network).port()));
+            follower.opened(network, end.own());
         } catch (IOException | IllegalStateException e) {
             heard.set(network, listened - OPEN_AGAIN_MILLIS + TRY_AGAIN_MILLIS);
             log.debug("no heartbeats on {}: {}", networks.get(network), e.toString());

@@ -2,7 +2,7 @@ package org.systole.core.transport;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.jgroups.blocks.cs.NioServer;
+import org.jgroups.blocks.cs.TcpServer;
 import org.jgroups.logging.CustomLogFactory;
 import org.jgroups.logging.Log;
 import org.jgroups.logging.LogFactory;
@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * such, everything below only when the logger of the class asks for it.
  */
 public final class JGroupsLogs implements CustomLogFactory {
-    /** Who is about to join or has just left is heard of, and the kernel's buffers are as large as they are. */
-    private static final Pattern EXPECTED = Pattern.compile("JGRP0000(11|12|15)\\b");
+    /** Who is about to join or has just left is heard of, or its address is unknown. */
+    private static final Pattern EXPECTED = Pattern.compile("JGRP0000(11|12|32)\\b");
 
     private static final JGroupsLogs FACTORY = new JGroupsLogs();
 
@@ -31,9 +31,7 @@ public final class JGroupsLogs implements CustomLogFactory {
     public Log getLog(Class<?> type) {
         // Connections that break when a node dies are no news: what matters is the view that follows.
         // The configurator misses IPv4 addresses where nobody asks for one.
-        return new Slf4jLog(
-                LoggerFactory.getLogger(type),
-                type == QueueingTcp.class || NioServer.class.isAssignableFrom(type) || type == Configurator.class);
+        return new Slf4jLog(LoggerFactory.getLogger(type), type == TcpServer.class || type == Configurator.class);
     }
 
     @Override

@@ -19,4 +19,10 @@ final class KnownHosts extends TCPPING {
         all.addAll(dynamic_hosts);
         return all;
     }
+
+    void add(PhysicalAddress host) {
+        if (!initial_hosts.contains(host)) {
+            dynamic_hosts.addIfAbsent(host);
+        }
+    }
 }

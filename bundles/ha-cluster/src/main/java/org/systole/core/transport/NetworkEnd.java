@@ -25,11 +25,15 @@ final class NetworkEnd implements Closeable {
     private static final int LARGEST_PACKET = 9000;
     private static final int IPV4_HEADERS = 28;
     private static final int IPV6_HEADERS = 48;
+    private static final int MAX_TARGETS = 256;
+    private static final long MTU_VALID_MILLIS = 2000;
 
     private final Transport network;
     private final InetAddress own;
     private final List<DatagramChannel> channels = new ArrayList<>();
     private final List<InetSocketAddress> targets = new ArrayList<>();
+    private int mtu;
+    private long mtuValidUntil;
 
     private NetworkEnd(Transport network, InetAddress own) {
         this.network = network;
@@ -109,7 +113,24 @@ final class NetworkEnd implements Closeable {
     }
 
     /** How large a packet the device passes, as far as anybody uses that; 0 if the device does not say. */
-    int packet() {
+    int packet(long nowMillis) {
+        if (nowMillis >= mtuValidUntil) {
+            mtu = readMtu();
+            mtuValidUntil = nowMillis + MTU_VALID_MILLIS;
+        }
+        return mtu;
+    }
+
+    /** A node that was added after this one started is not in its settings. */
+    void addTarget(InetAddress peer) {
+        InetSocketAddress target = new InetSocketAddress(peer, port(network));
+        if (network instanceof Transport.Unicast && targets.size() < MAX_TARGETS && !targets.contains(target)) {
+            targets.add(target);
+        }
+    }
+
+    /** This lists all addresses of the machine. */
+    private int readMtu() {
         try {
             NetworkInterface device = NetworkInterface.getByInetAddress(own);
             return device == null ? 0 : Math.min(LARGEST_PACKET, device.getMTU());

@@ -4,17 +4,17 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.Version;
 import org.jgroups.conf.ClassConfigurator;
-import org.jgroups.protocols.FD_SOCK2.FdHeader;
 import org.jgroups.protocols.TP;
 import org.jgroups.protocols.TpHeader;
 import org.jgroups.util.ExtendedUUID;
 
 /**
- * Walks over the unencrypted framing that JGroups puts around messages. It accepts only what a node sends, and creates
+ * Walks over the unencrypted framing of wire format 1. It accepts only what a node sends, and creates
  * no object whose type or size the sender chooses. JGroups' own parser does both, so it must not see these bytes first.
  */
 final class PacketFraming {
@@ -26,7 +26,6 @@ final class PacketFraming {
     private static final int IPV6_BYTES = 16;
     private static final short MEMBER_ADDRESS = ClassConfigurator.getMagicNumber(ExtendedUUID.class);
     private static final short TRANSPORT_HEADER = ClassConfigurator.getMagicNumber(TpHeader.class);
-    private static final short HANDSHAKE_HEADER = ClassConfigurator.getMagicNumber(FdHeader.class);
 
     private final ByteBuffer in;
 
@@ -43,14 +42,16 @@ final class PacketFraming {
         }
     }
 
-    /** Whether the frame is one of the two with which {@link ConnectionWatch} opens a connection. */
-    static boolean isHandshake(byte[] frame) {
-        try {
-            new PacketFraming(frame, 0, frame.length).handshake();
-            return true;
-        } catch (BufferUnderflowException | IllegalArgumentException e) {
-            return false;
+    /** Finds the last encrypted message by its length prefix and magic bytes, without reading the framing. */
+    static Optional<ByteBuffer> lastPayload(byte[] packet) {
+        ByteBuffer in = ByteBuffer.wrap(packet);
+        for (int start = Integer.BYTES; start < packet.length; start++) {
+            int length = packet.length - start;
+            if (in.getInt(start - Integer.BYTES) == length && WireFormat.LEGACY.matches(packet, start, length)) {
+                return Optional.of(in.slice(start, length));
+            }
         }
+        return Optional.empty();
     }
 
     private List<ByteBuffer> packet() {
@@ -72,7 +73,7 @@ final class PacketFraming {
 
     private ByteBuffer message() {
         require(in.getShort() == Message.BYTES_MSG);
-        if (skipToHeader(TRANSPORT_HEADER)) {
+        if (skipToHeader()) {
             skip(in.getShort()); // the cluster's name
             require(in.get() == 0);
         }
@@ -81,20 +82,8 @@ final class PacketFraming {
         return in.slice(in.position() - length, length);
     }
 
-    private void handshake() {
-        require(skipToHeader(HANDSHAKE_HEADER));
-        byte type = in.get();
-        require(type == FdHeader.CONNECT || type == FdHeader.CONNECT_RSP);
-        require(in.getInt() == 0); // no suspects
-        if (in.get() == 1) {
-            skip(in.getShort()); // the cluster's name
-        }
-        skipAddress();
-        require(!in.hasRemaining());
-    }
-
     /** Returns false if the message has no header. */
-    private boolean skipToHeader(short type) {
+    private boolean skipToHeader() {
         int present = in.get();
         skip(Short.BYTES); // flags
         if ((present & HAS_DESTINATION) != 0) {
@@ -106,7 +95,7 @@ final class PacketFraming {
         int headers = in.getShort();
         if (headers != 0) {
             skip(Short.BYTES); // the protocol's ID
-            require(headers == 1 && in.getShort() == type);
+            require(headers == 1 && in.getShort() == TRANSPORT_HEADER);
         }
         return headers != 0;
     }

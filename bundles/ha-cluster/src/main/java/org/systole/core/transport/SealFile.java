@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.support.AtomicFile;
@@ -21,20 +22,46 @@ final class SealFile implements SealMemory {
     private static final Logger log = LoggerFactory.getLogger(SealFile.class);
     private static final String OWN = "own";
 
+    /** Equals the own epoch while the node sends in format 2. An earlier release advances only that epoch. */
+    private static final String CURRENT_FORMAT = "wire-format-2";
+
     private final Path file;
     private final Map<String, Long> epochs = new TreeMap<>();
+    private final Executor writer;
+    private final Object writing = new Object();
     private boolean reported;
 
     SealFile(Path file) {
+        this(file, Runnable::run);
+    }
+
+    /** The executor writes what is learned from the network, so that a hanging disk does not stop reception. */
+    SealFile(Path file, Executor writer) {
         this.file = file;
+        this.writer = writer;
         load();
     }
 
     @Override
-    public synchronized long nextOwnEpoch() {
-        long epoch = Math.max(System.currentTimeMillis(), newestEpoch(OWN) + 1);
-        rememberEpoch(OWN, epoch);
+    public long nextOwnEpoch() {
+        long epoch;
+        synchronized (this) {
+            epoch = Math.max(System.currentTimeMillis(), newestEpoch(OWN) + 1);
+            if (wireFormat() == WireFormat.CURRENT) {
+                epochs.put(CURRENT_FORMAT, epoch);
+            }
+            epochs.put(OWN, epoch);
+        }
+        write();
         return epoch;
+    }
+
+    synchronized WireFormat wireFormat() {
+        return epochs.getOrDefault(CURRENT_FORMAT, 0L) == newestEpoch(OWN) ? WireFormat.CURRENT : WireFormat.LEGACY;
+    }
+
+    void storeWireFormat(WireFormat format) {
+        rememberEpoch(CURRENT_FORMAT, format == WireFormat.CURRENT ? newestEpoch(OWN) : 0);
     }
 
     @Override
@@ -43,17 +70,29 @@ final class SealFile implements SealMemory {
     }
 
     @Override
-    public synchronized void rememberEpoch(String sender, long epoch) {
-        epochs.put(sender, epoch);
+    public void rememberEpoch(String sender, long epoch) {
+        synchronized (this) {
+            epochs.put(sender, epoch);
+        }
+        writer.execute(this::write);
+    }
+
+    private synchronized byte[] content() {
         StringBuilder text = new StringBuilder();
         epochs.forEach(
                 (key, value) -> text.append(key).append(' ').append(value).append('\n'));
+        return text.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void write() {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        try {
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            AtomicFile.write(file, temporary, text.toString().getBytes(StandardCharsets.UTF_8), Durability.NONE);
-        } catch (IOException e) {
-            report("cannot be written", e);
+        synchronized (writing) {
+            try {
+                Files.createDirectories(file.toAbsolutePath().getParent());
+                AtomicFile.write(file, temporary, content(), Durability.NONE);
+            } catch (IOException e) {
+                report("cannot be written", e);
+            }
         }
     }
 

@@ -14,8 +14,7 @@ import org.systole.core.settings.KeyRing;
 
 /**
  * Derives the keys that messages are sealed with from the seeds of a key ring: HKDF with HMAC-SHA256 (RFC 5869). Each
- * sender and each of its lives has keys of its own, so that a counter suffices as nonce and no two senders ever share
- * one.
+ * sender and each of its lives has keys of its own, so that no two senders ever share a nonce.
  */
 final class SealKeys {
     private static final byte[] SALT = "systole seal 1".getBytes(StandardCharsets.UTF_8);
@@ -56,7 +55,9 @@ final class SealKeys {
         if (known != null) {
             return Optional.of(known);
         }
-        return Optional.of(new LifeKey(hmac(pseudorandom, cluster, new byte[] {0}, life, new byte[] {1})));
+        byte[] first = hmac(pseudorandom, cluster, new byte[] {0}, life, new byte[] {1});
+        return Optional.of(
+                new LifeKey(first, hmac(pseudorandom, first, cluster, new byte[] {0}, life, new byte[] {2})));
     }
 
     /**

@@ -14,12 +14,14 @@ import javax.crypto.Cipher;
 import org.systole.core.settings.KeyRing;
 
 /**
- * Seals and opens bytes with AES-256-GCM. In clear, but authenticated, stand: three bytes of format, the key's number,
- * the sender's label, and the sender's life (who, epoch, random salt) and counter. The nonce is the counter, which is
- * safe because every life has a key of its own ({@link SealKeys}).
+ * Encrypts and decrypts with AES-256-GCM. The header is authenticated but not encrypted: the format's magic bytes, the
+ * key's number, the sender's label, its incarnation (identity, epoch, random salt), a counter, and in format 2 the
+ * nonce. Every incarnation has its own key ({@link SealKeys}).
  */
 final class SealedBox {
-    private static final byte[] MAGIC = {'S', 'Y', 1};
+    /** Earlier releases count from 0, which identifies their messages. */
+    private static final long FIRST_COUNTER = 1L << 62;
+
     private static final int SENDER = 16;
     private static final int LIFE = SENDER + Long.BYTES + 8;
     private static final int TAG_BITS = LifeKey.TAG_BITS;
@@ -27,7 +29,7 @@ final class SealedBox {
 
     private final byte[] label;
     private final byte[] life;
-    private final AtomicLong counter = new AtomicLong();
+    private final AtomicLong counter = new AtomicLong(FIRST_COUNTER);
     private final ReplayGuard guard;
     private final String cluster;
     private volatile SealKeys keys;
@@ -53,7 +55,13 @@ final class SealedBox {
 
     /** What came of an attempt to open. */
     sealed interface Opened {
-        record Message(byte[] bytes) implements Opened {}
+        /**
+         * An authenticated message.
+         *
+         * @param origin identifies the sender's incarnation
+         * @param outdatedSender the sender's name, if its release supports only format 1
+         */
+        record Message(byte[] bytes, ByteBuffer origin, Optional<String> outdatedSender) implements Opened {}
 
         /**
          * @param sender what the sender says of itself, unproven and cleaned for printing; empty when it says nothing
@@ -82,21 +90,26 @@ final class SealedBox {
     }
 
     /** By how many bytes sealing makes a message longer. */
-    int overhead() {
-        return MAGIC.length + 2 + label.length + LIFE + Long.BYTES + TAG_BITS / 8;
+    int overhead(WireFormat format) {
+        return Header.fixedLength(format) + label.length + TAG_BITS / 8;
     }
 
-    byte[] seal(byte[] plain, int offset, int length) {
+    byte[] seal(WireFormat format, byte[] plain, int offset, int length) {
         SealKeys now = keys;
         long number = counter.getAndIncrement();
         LifeKey key = now.key(now.active(), life).orElseThrow();
         now.keep(now.active(), life, key);
-        int header = MAGIC.length + 2 + label.length + LIFE + Long.BYTES;
-        ByteBuffer box = ByteBuffer.allocate(header + length + TAG_BITS / 8);
-        box.put(MAGIC).put((byte) now.active()).put((byte) label.length).put(label);
+        ByteBuffer box = ByteBuffer.allocate(overhead(format) + length);
+        box.put(format.magic())
+                .put((byte) now.active())
+                .put((byte) label.length)
+                .put(label);
         box.put(life).putLong(number);
         try {
-            Cipher cipher = key.lend(Cipher.ENCRYPT_MODE, number);
+            byte[] nonce =
+                    format == WireFormat.LEGACY ? LifeKey.nonce(number) : key.nonce(number, plain, offset, length);
+            int header = box.put(nonce, 0, format.nonceBytes()).position();
+            Cipher cipher = key.lend(Cipher.ENCRYPT_MODE, nonce);
             cipher.updateAAD(box.array(), 0, header);
             cipher.doFinal(plain, offset, length, box.array(), header);
             key.takeBack(cipher);
@@ -119,7 +132,7 @@ final class SealedBox {
         }
         byte[] plain;
         try {
-            Cipher cipher = key.get().lend(Cipher.DECRYPT_MODE, header.counter);
+            Cipher cipher = key.get().lend(Cipher.DECRYPT_MODE, header.nonce);
             cipher.updateAAD(bytes, offset, header.length);
             plain = cipher.doFinal(bytes, offset + header.length, length - header.length);
             key.get().takeBack(cipher);
@@ -132,7 +145,10 @@ final class SealedBox {
         if (!guard.isNew(header.sender(), header.epoch(), header.life, header.counter)) {
             return new Opened.Refused(header.printable(), Reason.REPLAY, header.key);
         }
-        return new Opened.Message(plain);
+        return new Opened.Message(
+                plain,
+                ByteBuffer.wrap(header.life),
+                header.counter < FIRST_COUNTER ? Optional.of(header.nodeName()) : Optional.empty());
     }
 
     private static byte[] digest(String text) {
@@ -143,14 +159,19 @@ final class SealedBox {
         }
     }
 
-    private record Header(int key, byte[] label, byte[] life, long counter, int length) {
+    private record Header(int key, byte[] label, byte[] life, long counter, byte[] nonce, int length) {
+        static int fixedLength(WireFormat format) {
+            return format.magic().length + 2 + LIFE + Long.BYTES + format.nonceBytes();
+        }
+
         static Optional<Header> parse(byte[] bytes, int offset, int length) {
-            int fixed = MAGIC.length + 2 + LIFE + Long.BYTES;
-            if (length < fixed + TAG_BITS / 8
-                    || !Arrays.equals(bytes, offset, offset + MAGIC.length, MAGIC, 0, MAGIC.length)) {
+            WireFormat format =
+                    WireFormat.LEGACY.matches(bytes, offset, length) ? WireFormat.LEGACY : WireFormat.CURRENT;
+            int fixed = fixedLength(format);
+            if (length < fixed + TAG_BITS / 8 || !format.matches(bytes, offset, length)) {
                 return Optional.empty();
             }
-            ByteBuffer box = ByteBuffer.wrap(bytes, offset + MAGIC.length, length - MAGIC.length);
+            ByteBuffer box = ByteBuffer.wrap(bytes, offset, length).position(offset + format.magic().length);
             int key = box.get() & 0xff;
             int labelled = box.get() & 0xff;
             if (length < fixed + labelled + TAG_BITS / 8) {
@@ -159,7 +180,14 @@ final class SealedBox {
             byte[] label = new byte[labelled];
             byte[] life = new byte[LIFE];
             box.get(label).get(life);
-            return Optional.of(new Header(key, label, life, box.getLong(), fixed + labelled));
+            long counter = box.getLong();
+            byte[] nonce = LifeKey.nonce(counter);
+            box.get(nonce, 0, format.nonceBytes());
+            return Optional.of(new Header(key, label, life, counter, nonce, fixed + labelled));
+        }
+
+        String nodeName() {
+            return new String(label, StandardCharsets.UTF_8).split("@", 2)[0];
         }
 
         String sender() {

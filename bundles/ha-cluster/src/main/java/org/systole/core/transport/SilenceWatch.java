@@ -44,11 +44,13 @@ final class SilenceWatch extends FD_ALL3 {
     private volatile List<Address> lookouts = List.of();
 
     private volatile Consumer<List<Address>> doubts = silent -> {};
+    private volatile long deadtimeNanos;
 
     SilenceWatch(Timings timings) {
         setId(ClassConfigurator.getProtocolId(FD_ALL3.class)); // the same messages
         setTimeout(timings.silence());
         setInterval(timings.heartbeat());
+        deadtimeNanos = TimeUnit.MILLISECONDS.toNanos(timings.deadtime());
     }
 
     /** From now on; every member begins as if it had just been heard. */
@@ -59,6 +61,7 @@ final class SilenceWatch extends FD_ALL3 {
         stopHeartbeatSender();
         setTimeout(timings.silence());
         setInterval(timings.heartbeat());
+        deadtimeNanos = TimeUnit.MILLISECONDS.toNanos(timings.deadtime());
         heardAt.replaceAll((member, at) -> System.nanoTime());
         timestamps.replaceAll((member, heard) -> new Bitmap(num_bits).set());
         if (says) {
@@ -72,6 +75,12 @@ final class SilenceWatch extends FD_ALL3 {
     /** Tells with each keepalive who is silent, on every member and whatever becomes of the view. */
     void onDoubt(Consumer<List<Address>> listener) {
         doubts = listener;
+    }
+
+    /** How much is left of the {@code deadtime} of a member that is suspected for its silence; otherwise 0. */
+    synchronized long nanosUntilDeadtime(Address member) {
+        Long last = heardAt.get(member);
+        return last != null && suspected_mbrs.contains(member) ? last + deadtimeNanos - System.nanoTime() : 0;
     }
 
     /** The members that count as silent whatever they send. */
@@ -171,11 +180,11 @@ final class SilenceWatch extends FD_ALL3 {
 
     private void speak() {
         List<Address> relied = lookouts;
-        boolean saidToAll = mcast_sent.getAndSet(false); // any message shows that this node lives
+
         boolean toAll = relied.isEmpty() || sinceLookout.getAndUpdate(n -> Math.min(MISSED, n + 1)) == MISSED;
-        if (!saidToAll && toAll) {
+        if (toAll) {
             keepalive(null);
-        } else if (!saidToAll) {
+        } else {
             relied.forEach(this::keepalive);
             callers.keySet().forEach(this::keepalive);
         }

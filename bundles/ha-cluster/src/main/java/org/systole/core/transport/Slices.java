@@ -46,19 +46,25 @@ final class Slices {
         }
     }
 
-    /** A datagram as it can be sent; itself if it is small. */
+    /** Slices of the largest size. */
     List<byte[]> cut(byte[] data, int offset, int length) {
-        int count = (length + LENGTH - 1) / LENGTH;
+        return cut(data, offset, length, HEADER + LENGTH);
+    }
+
+    /** Slices of at most this many bytes, including their header. */
+    List<byte[]> cut(byte[] data, int offset, int length, int maxBytes) {
+        int content = maxBytes - HEADER;
+        int count = (length + content - 1) / content;
         int number = numbers.incrementAndGet();
         List<byte[]> slices = new ArrayList<>();
         for (int place = 0; place < count; place++) {
-            int size = Math.min(LENGTH, length - place * LENGTH);
+            int size = Math.min(content, length - place * content);
             slices.add(ByteBuffer.allocate(HEADER + size)
                     .put(FORMAT)
                     .putInt(number)
                     .put((byte) place)
                     .put((byte) count)
-                    .put(data, offset + place * LENGTH, size)
+                    .put(data, offset + place * content, size)
                     .array());
         }
         return slices;

@@ -46,7 +46,7 @@ final class StackDesign {
     private final GuardedGms gms;
     private final SuspectVerification doubts = new SuspectVerification(System::nanoTime);
     private final InetAddress bind;
-    private final Detours detours = new Detours();
+
     private final Condemnation condemnation;
 
     StackDesign(NodeSettings settings) throws IOException {
@@ -61,6 +61,7 @@ final class StackDesign {
         merging.onAlone(silence.departed()::onAlone);
         merging.onSameView(silence.departed()::onSameView);
         doubts.ignoreResponsesOf(silence.departed()::contains);
+        doubts.waitAtLeast(silence::nanosUntilDeadtime);
         waitForMerges(timings);
     }
 
@@ -97,11 +98,6 @@ final class StackDesign {
         return bind;
     }
 
-    /** Ways around the first network, which the transport takes. */
-    Detours detours() {
-        return detours;
-    }
-
     /** Routes around broken links between two nodes. */
     Relay relay() {
         return relay;
@@ -116,23 +112,21 @@ final class StackDesign {
      * @param admission stands below the view protocol and may refuse those who want to join
      * @param above what stands on top: the replicated log
      */
-    List<Protocol> protocols(Seal seal, Protocol admission, List<Protocol> above) throws IOException {
+    List<Protocol> protocols(ClusterTransport transport, Protocol admission, List<Protocol> above) throws IOException {
         List<Protocol> stack = new ArrayList<>();
         boolean multicast = settings.transport() instanceof Transport.Multicast;
-        stack.add(transport(seal));
-        stack.add(seal);
+        stack.add(configure(transport));
         stack.add(relay);
-        stack.add(discovery());
+        stack.add(discovery(transport));
         stack.add(merging);
-        stack.add(new ConnectionWatch(detours, relay::isRelayed)
-                .onMalformed(seal::refuseMalformed)
+        stack.add(new ConnectionWatch(relay::isRelayed, transport::acceptsHandshake)
                 .setBindAddress(bind)
                 .setOffset(Ports.BESIDE));
         stack.add(silence);
         stack.add(doubts.setTimeout(timings.verify()));
         stack.add(condemnation);
         stack.add(new MergeGuard());
-        // TCP seldom loses anything, and what is sent again to many busy members only makes them busier.
+        // A retransmission to each of many busy members only makes them busier.
         long again = Math.round(SEND_AGAIN_MILLIS
                 * (multicast ? 1 : Timings.crowd(settings.nodes().size())));
         stack.add(new LimitedMulticastRetransmission().setXmitInterval(again));
@@ -160,7 +154,7 @@ final class StackDesign {
                 .logViewWarnings(false);
     }
 
-    private Protocol discovery() throws IOException {
+    private Protocol discovery(ClusterTransport transport) throws IOException {
         boolean large = Lookouts.isLarge(settings.nodes().size());
         int asks = large ? ASKS_OF_MANY : ASKS;
         if (settings.transport() instanceof Transport.Unicast unicast) {
@@ -170,6 +164,7 @@ final class StackDesign {
             }
             KnownHosts hosts = new KnownHosts();
             merging.among(hosts::all);
+            transport.use(hosts);
             // Who joins has asked everybody. Telling each member of each once more takes a message for each pair.
             return hosts.initialHosts(peers)
                     .portRange(0)
@@ -179,25 +174,9 @@ final class StackDesign {
         return new PING().numDiscoveryRuns(asks);
     }
 
-    private TP transport(Seal seal) throws IOException {
-        TP transport;
-        if (settings.transport() instanceof Transport.Multicast multicast) {
-            transport = new DetouringUdp(detours, seal::open)
-                    .setMcastGroupAddr(InetAddress.getByName(multicast.group()))
-                    .setIpTTL(multicast.ttl())
-                    .setMulticastPort(multicast.port());
-            // One port for what goes to all and what goes to one, so that a firewall can let it pass.
-            transport.setBindPort(multicast.port()).setPortRange(Ports.NEIGHBOURS);
-        } else {
-            Transport.Unicast unicast = (Transport.Unicast) settings.transport();
-            transport = new QueueingTcp(detours, seal::open)
-                    .tcpNodelay(true) // else a message waits until the one before it is acknowledged
-                    .setSockConnTimeout(300)
-                    .setClientBindAddr(bind)
-                    .setBindPort(unicast.port());
-            transport.setPortRange(0);
-        }
-        detours.deliverTo(transport);
+    private TP configure(ClusterTransport transport) throws IOException {
+        transport.use(relay);
+        transport.setBindPort(settings.transport().port());
         transport.setBindAddress(bind);
         transport.setTimer(new ProtocolTimer(transport));
         transport.getThreadPool().setMinThreads(2).setMaxThreads(64).setKeepAliveTime(30_000);
@@ -210,7 +189,7 @@ final class StackDesign {
     }
 
     private static InetAddress bindAddress(NodeSettings settings) throws IOException {
-        Transport transport = settings.transport();
+        Transport transport = settings.allNetworks().get(settings.primaryNetwork());
         if (!transport.bindAddress().isBlank()) {
             return InetAddress.getByName(transport.bindAddress());
         }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.View;
@@ -30,6 +31,9 @@ final class SuspectVerification extends VERIFY_SUSPECT2 {
     /** So many timeouts last about as long as {@code deadtime}. */
     static final int MAX_RETRIES = 12;
 
+    /** A suspect is asked repeatedly, so that it is cleared as soon as its network returns. */
+    private static final int REQUESTS_PER_TIMEOUT = 10;
+
     private static final Logger logger = LoggerFactory.getLogger(SuspectVerification.class);
 
     private final LongSupplier nanoTime;
@@ -43,6 +47,8 @@ final class SuspectVerification extends VERIFY_SUSPECT2 {
 
     private long retriedAt;
     private Predicate<Address> departed = member -> false;
+    private volatile ToLongFunction<Address> minimumWait = member -> 0;
+    private boolean scheduled;
 
     SuspectVerification(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -55,16 +61,52 @@ final class SuspectVerification extends VERIFY_SUSPECT2 {
         departed = members;
     }
 
+    /** A suspect may respond within this many nanoseconds, even if the timeout is shorter. */
+    void waitAtLeast(ToLongFunction<Address> nanos) {
+        minimumWait = nanos;
+    }
+
+    /** The timer runs only while there is a suspect. */
+    @Override
+    public synchronized void start() {
+        running = true;
+    }
+
+    private synchronized void scheduleRun() {
+        if (running && !scheduled && !deadlines.isEmpty()) {
+            scheduled = true;
+            var unused = timer.schedule(this, requestIntervalNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private long requestIntervalNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(timeout) / REQUESTS_PER_TIMEOUT;
+    }
+
+    @Override
+    public Object up(Event event) {
+        if (event.getType() == Event.UNSUSPECT) { // a silent member was heard again
+            synchronized (this) {
+                deadlines.remove(event.<Address>getArg());
+                retries.remove(event.<Address>getArg());
+            }
+        }
+        return super.up(event);
+    }
+
     @Override
     protected void verifySuspect(Collection<Address> suspects) {
         if (!suspects.isEmpty()) {
-            super.verifySuspect(begin(suspects));
+            // One deadline, so that one view removes them all. It leaves time for a last request and its response.
+            long wait = suspects.stream().mapToLong(minimumWait).max().orElseThrow() + 2 * requestIntervalNanos();
+            super.verifySuspect(begin(suspects, Math.max(wait, TimeUnit.MILLISECONDS.toNanos(timeout))));
+            scheduleRun();
         }
     }
 
     /** Returns whom to ask. */
-    private synchronized Set<Address> begin(Collection<Address> suspects) {
-        long deadline = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(timeout);
+    private synchronized Set<Address> begin(Collection<Address> suspects, long waitNanos) {
+        long deadline = nanoTime.getAsLong() + waitNanos;
         Set<Address> recipients = new LinkedHashSet<>(suspects);
         for (Address suspect : suspects) {
             if (deadlines.putIfAbsent(suspect, deadline) == null) {
@@ -104,16 +146,18 @@ final class SuspectVerification extends VERIFY_SUSPECT2 {
     public void run() {
         super.verifySuspect(retry());
         List<Address> confirmed = removeConfirmed();
+        scheduleRun();
         if (!confirmed.isEmpty()) {
             up_prot.up(new Event(Event.SUSPECT, confirmed));
         }
     }
 
-    /** Returns whom to ask again. After a pause, the timer's missed ticks come at once, and count as one. */
+    /** Returns whom to ask again. A pause of this node counts as one retry. */
     private synchronized List<Address> retry() {
+        scheduled = false;
         long now = nanoTime.getAsLong();
-        if (retries.isEmpty() || now - retriedAt < TimeUnit.MILLISECONDS.toNanos(timeout) / 2) {
-            return List.of();
+        if (retries.isEmpty() || now - retriedAt < TimeUnit.MILLISECONDS.toNanos(timeout)) {
+            return List.copyOf(deadlines.keySet());
         }
         retriedAt = now;
         retries.replaceAll((suspect, count) -> count + 1);

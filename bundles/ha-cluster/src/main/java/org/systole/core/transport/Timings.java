@@ -30,6 +30,10 @@ record Timings(long heartbeat, long silence, long verify, long join, long viewAc
         return new Timings(heartbeat, silence, verify, 500, Math.round(500 * slowness));
     }
 
+    long deadtime() {
+        return silence + heartbeat / 2 + verify;
+    }
+
     /** How many times as large as the five nodes for which the times are made a cluster is; 1 for smaller ones. */
     static double crowd(int nodes) {
         return Math.max(1, nodes / 5.0);

@@ -23,7 +23,6 @@ class DetectorTest {
         assertThat(wires.condemned()).isEmpty();
         assertThat(wires.judged.values()).allSatisfy(j -> {
             assertThat(j.losses()).isEmpty();
-            assertThat(j.detours()).isEmpty();
         });
         return wires;
     }
@@ -118,7 +117,6 @@ class DetectorTest {
         assertThat(wires.condemned()).isEmpty();
         assertThat(wires.judged.get(N1).losses()).containsExactly(new Loss(N2, 1));
         assertThat(wires.judged.get(N2).losses()).containsExactly(new Loss(N1, 1), new Loss(N3, 1));
-        assertThat(wires.judged.get(N1).detours()).isEmpty();
 
         wires.cable(N2, 1, true, true, true);
         wires.run(6000);
@@ -145,9 +143,8 @@ class DetectorTest {
 
         wires.run(2000);
 
-        assertThat(wires.judged.get(N1).detours()).containsOnlyKeys("home-n2");
-        assertThat(wires.judged.get(N1).detours().get("home-n2")).isEqualTo(new Detector.Detour(1, "n2/1"));
-        assertThat(wires.judged.get(N2).detours()).containsOnlyKeys("home-n1", "home-n3");
+        assertThat(wires.judged.get(N1).losses()).containsExactly(new Loss(N2, 0));
+        assertThat(wires.judged.get(N2).losses()).containsExactly(new Loss(N1, 0), new Loss(N3, 0));
         assertThat(wires.judged.get(N3).losses()).containsExactly(new Loss(N2, 0));
     }
 
@@ -160,7 +157,7 @@ class DetectorTest {
         wires.names.forEach(name -> wires.detectors.get(name).deadtime(10_000));
         for (int look = 0; look < 20; look++) {
             wires.run(100);
-            assertThat(wires.judged.get(N1).detours()).containsOnlyKeys("home-n2");
+            assertThat(wires.judged.get(N1).losses()).containsExactly(new Loss(N2, 0));
             assertThat(wires.condemned()).isEmpty();
         }
     }

@@ -78,8 +78,8 @@ class RollCallTest {
 
         wires.run(2000);
         assertThat(wires.condemned()).isEmpty();
-        assertThat(wires.judged.get(N6).detours()).containsOnlyKeys("home-n7");
-        assertThat(wires.judged.get(N7).detours()).hasSize(8);
+        assertThat(wires.judged.get(N6).losses()).containsExactly(new Detector.Loss(N7, 0));
+        assertThat(wires.judged.get(N7).losses()).hasSize(8);
 
         wires.cable(N7, 0, true, true, true);
         wires.run(7000);

@@ -96,14 +96,19 @@ class ConfigureTest {
     }
 
     @Test
-    void warnsOfAKeyAmongTheArgumentsAndOfAShortOne() {
-        assertThat(configure(base.toString(), "239.192.0.1", "hunter2", "node1"))
-                .isZero();
+    void warnsOfAKeyAmongTheArguments() {
+        assertThat(configure(base.toString(), "239.192.0.1", KEY, "node1")).isZero();
 
-        assertThat(err)
-                .contains("has only 7 characters")
-                .contains("was passed as an argument")
-                .doesNotContain("hunter2");
+        assertThat(err).contains("was passed as an argument").doesNotContain(KEY);
+    }
+
+    @Test
+    void refusesAShortKey() {
+        assertThat(configure(base.toString(), "239.192.0.1", "hunter2", "node1"))
+                .isEqualTo(64);
+
+        assertThat(err).contains("fewer than 16 characters", "openssl").doesNotContain("hunter2");
+        assertThat(base.resolve("authkeys")).doesNotExist();
     }
 
     @Test

@@ -157,4 +157,17 @@ class SettingsFilesTest {
                         .bindAddress())
                 .isEqualTo("127.0.0.2");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mcast eth7 239.192.0.1 3335 1 0\nmcast eth0 239.192.0.1 3335 1 0",
+                "ucast eth7 10.7.0.1\nucast eth7 10.7.0.2\nucast eth0 10.0.0.1\nucast eth0 10.0.0.2"
+            })
+    void startsWithTheSecondNetworkIfTheFirstIsDown(String media) throws Exception {
+        NodeSettings settings = load("node a b\n" + media, MACHINE, "b");
+
+        assertThat(settings.allNetworks()).map(Transport::bindAddress).containsExactly("", "10.0.0.2");
+        assertThat(settings.primaryNetwork()).isOne();
+    }
 }

@@ -50,15 +50,10 @@ final class ClockStepChild {
                 Duration.ofSeconds(10),
                 new NodeSettings.Transport.Unicast("", List.of("127.0.0.1"), 694),
                 new KeyRing(1, new TreeMap<>(Map.of(1, "secret".getBytes(StandardCharsets.UTF_8)))));
-        Seal seal = new Seal(
-                new SealedBox(settings.keys(), "systole", "n1", "uuid", new SealFile(base.resolve("epochs"))),
-                new SealReports(line -> {}, System::nanoTime),
-                () -> false);
-        return new StackDesign(settings)
-                .protocols(seal, null, List.of()).stream()
-                        .filter(VERIFY_SUSPECT2.class::isInstance)
-                        .map(VERIFY_SUSPECT2.class::cast)
-                        .findFirst()
-                        .orElseThrow();
+        return TestChannels.stack(settings, null).stream()
+                .filter(VERIFY_SUSPECT2.class::isInstance)
+                .map(VERIFY_SUSPECT2.class::cast)
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.transport.TestChannels.End;
 
-/** Real channels over TCP on loopback: who gets into the view, and what both sides say of it. */
+/** Real channels on loopback: who gets into the view, and what both sides say of it. */
 @Timeout(180)
 class ClusterChannelTest {
     private static final Duration LONG = Duration.ofSeconds(60);

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Random;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
-import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
 import org.jgroups.ObjectMessage;
 import org.jgroups.protocols.FD_SOCK2.FdHeader;
@@ -41,8 +40,6 @@ class PacketFramingTest {
         assertThat(payloads(Packets.single(new ObjectMessage(null, "text")))).isEmpty();
         assertThat(payloads(Packets.single(new BytesMessage(null, PAYLOAD).putHeader((short) 1, new FdHeader()))))
                 .isEmpty();
-        assertThat(PacketFraming.isHandshake(Packets.handshake(new FdHeader(FdHeader.SUSPECT))))
-                .isFalse();
     }
 
     @Test
@@ -59,20 +56,5 @@ class PacketFramingTest {
             }
         }
         assertThat(accepted).isBetween(500, 2500);
-    }
-
-    @Test
-    void anAcceptedHandshakeHasNoOtherHeader() throws Exception {
-        Random random = new Random(2);
-        byte[] valid = Packets.handshake(new FdHeader(FdHeader.CONNECT).serverAddress(Packets.member()));
-        assertThat(PacketFraming.isHandshake(valid)).isTrue();
-        for (int round = 0; round < 5000; round++) {
-            byte[] frame = Packets.damaged(valid, random);
-            if (PacketFraming.isHandshake(frame)) {
-                Message message = new EmptyMessage();
-                message.readFrom(new ByteArrayDataInputStream(frame));
-                assertThat(message.getHeaders().values()).singleElement().isInstanceOf(FdHeader.class);
-            }
-        }
     }
 }

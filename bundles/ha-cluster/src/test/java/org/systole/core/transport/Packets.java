@@ -8,11 +8,7 @@ import java.util.List;
 import java.util.Random;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
-import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
-import org.jgroups.conf.ClassConfigurator;
-import org.jgroups.protocols.FD_SOCK2;
-import org.jgroups.protocols.FD_SOCK2.FdHeader;
 import org.jgroups.protocols.TpHeader;
 import org.jgroups.util.ByteArrayDataOutputStream;
 import org.jgroups.util.ExtendedUUID;
@@ -51,12 +47,6 @@ final class Packets {
     static byte[] list(Message... messages) {
         return bytes(out -> Util.writeMessageList(
                 messages[0].getDest(), messages[0].getSrc(), new byte[7], List.of(messages), out, false));
-    }
-
-    static byte[] handshake(FdHeader header) {
-        return bytes(
-                new EmptyMessage().setSrc(member()).putHeader(ClassConfigurator.getProtocolId(FD_SOCK2.class), header)
-                        ::writeTo);
     }
 
     /** Truncated, extended, with a huge length somewhere, with one changed byte, or random. */

@@ -51,7 +51,7 @@ class SealedBoxTest {
     }
 
     private static byte[] seal(SealedBox box) {
-        return box.seal(TEXT, 0, TEXT.length);
+        return box.seal(WireFormat.CURRENT, TEXT, 0, TEXT.length);
     }
 
     private Opened open(byte[] sealed) {
@@ -78,7 +78,7 @@ class SealedBoxTest {
 
     @Test
     void sealsAMessageWithoutContentAsWell() {
-        byte[] sealed = box("n1", new Memory(), ring(1, 1)).seal(new byte[0], 0, 0);
+        byte[] sealed = box("n1", new Memory(), ring(1, 1)).seal(WireFormat.CURRENT, new byte[0], 0, 0);
         assertThat(((Opened.Message) open(sealed)).bytes()).isEmpty();
         assertThat(reason(open(new byte[0]))).isEqualTo(Reason.NO_KEY);
     }

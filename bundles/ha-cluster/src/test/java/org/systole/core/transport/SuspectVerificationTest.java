@@ -157,4 +157,13 @@ class SuspectVerificationTest {
             assertThat(confirmedAfter(0)).isEmpty();
         }
     }
+
+    @Test
+    void aSilentMemberHasAllOfDeadtimeToBeHeardAgain() {
+        ((SuspectVerification) verification).waitAtLeast(member -> TimeUnit.MILLISECONDS.toNanos(500));
+        suspectBoth();
+        assertThat(confirmedAfter(525)).isEmpty();
+        verification.up(new Event(Event.UNSUSPECT, first));
+        assertThat(confirmedAfter(25)).containsExactly(second);
+    }
 }

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jgroups.stack.Protocol;
 import org.systole.api.model.NodeId;
 import org.systole.core.TestPorts;
 import org.systole.core.membership.JoinGuard;
@@ -27,7 +28,7 @@ final class TestChannels {
     private final boolean multicast;
     final int port = TestPorts.next();
 
-    /** Whether unicast channels also open their UDP ports, for which they need an explicit address. */
+    /** Whether unicast channels also open their heartbeat ports, for which they need an explicit address. */
     boolean udpPorts;
 
     TestChannels(Path base, boolean multicast) {
@@ -101,5 +102,21 @@ final class TestChannels {
         Map<String, Integer> views = new TreeMap<>();
         ends.forEach(end -> views.put(String.valueOf(end.channel().address()), end.members()));
         return views;
+    }
+
+    /** The protocols of a channel that is never connected. */
+    static List<Protocol> stack(NodeSettings settings, Protocol admission) throws IOException {
+        SealFile file = new SealFile(settings.base().resolve("epochs"));
+        ClusterTransport transport = new ClusterTransport(
+                settings,
+                new SealedBox(settings.keys(), "systole", "n1", "uuid", file),
+                new SealReports(line -> {}, System::nanoTime),
+                new FormatSwitch(settings, file));
+        return new StackDesign(settings).protocols(transport, admission, List.of());
+    }
+
+    /** The file in which a node stores its wire format. */
+    SealFile stored(int node) {
+        return new SealFile(base.resolve("n" + node + "/var/seal-epochs"));
     }
 }

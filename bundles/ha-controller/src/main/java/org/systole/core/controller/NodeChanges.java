@@ -36,8 +36,11 @@ final class NodeChanges {
             "a node runs an earlier version that does not support adding or removing nodes; update all"
                     + " nodes first";
 
+    private static final long RETRY_MILLIS = 100;
+
     private final Knowledge known;
     private long changesIn = -1;
+    private long retryAt = Long.MIN_VALUE;
 
     NodeChanges(Knowledge known) {
         this.known = known;
@@ -181,7 +184,10 @@ final class NodeChanges {
         Collection<NodeId> voters = TwoNodeMode.isActive(known.state) || VoterSelection.isActive(known.state)
                 ? known.voters()
                 : known.state.roll().voters();
-        if (!known.coordinating() || voters.isEmpty() || changesIn == known.leadership.term()) {
+        if (!known.coordinating()
+                || voters.isEmpty()
+                || changesIn == known.leadership.term()
+                || known.nowMillis < retryAt) {
             return;
         }
         TreeSet<NodeId> next = new TreeSet<>(voters);
@@ -209,6 +215,7 @@ final class NodeChanges {
         }
         count(next, said -> {
             if (said.how() != How.ACCEPTED) {
+                retryAt = known.nowMillis + RETRY_MILLIS;
                 known.info("SY-1017 cannot change the voters to " + next + " yet: " + said.text());
             }
         });

@@ -183,6 +183,11 @@ final class TwoNodeQuorum {
         if (!known.me().isLiving(known.incarnation) || known.me().draining()) {
             return Optional.empty();
         }
+        if (TwoNodeMode.wouldBeAwaitedAfterRestart(known.state, known.peer())) {
+            return Optional.of("if " + known.self() + " restarts while " + peer
+                    + " is shut down, its resources stay stopped until " + peer
+                    + " joins or you run: stonith_admin --fence " + peer);
+        }
         return (vote.mayTakeOver() ? fencing.obstacle(known.me()) : Optional.of("it is still waiting for its vote"))
                 .map(reason -> known.self() + " could not take over if " + peer + " failed: " + reason);
     }

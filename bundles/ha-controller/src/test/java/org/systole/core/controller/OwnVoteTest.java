@@ -109,6 +109,17 @@ class OwnVoteTest {
     }
 
     @Test
+    void theLastVoterWarnsThatItWouldWaitAfterARestart() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON)
+                .peerSets(NodeRecord.SHUTDOWN, "1")
+                .after(5)
+                .peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(NODE2)))
+                .after(5);
+
+        assertThat(node.problems()).contains("if node1 restarts while node2 is shut down");
+    }
+
+    @Test
     void afterACleanStopOfBothTheLastVoterFencesOnlyOnRequest() {
         OneOfTwo node = new OneOfTwo(NODE1, ON)
                 .peerSets(NodeRecord.SHUTDOWN, "1")

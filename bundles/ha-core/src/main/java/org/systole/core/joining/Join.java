@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.MulticastSocket;
@@ -118,8 +119,12 @@ public final class Join {
             hearTheCluster(settings);
             Doors doors = new Doors(own, welcome.attribute("ports", ""));
             Element files;
-            try {
-                talk.say(Element.of("ready", "addresses", String.join(" ", addresses(settings, own))));
+            List<String> addresses = addresses(settings, own);
+            try (DatagramSocket udp = settings.medium() instanceof HaCf.Medium.Unicast unicast
+                    ? UdpCheck.respond(addresses.get(0), unicast.port())
+                    : null) {
+                Element ready = Element.of("ready", "addresses", String.join(" ", addresses));
+                talk.say(udp == null ? ready : ready.with("udp-port", String.valueOf(udp.getLocalPort())));
                 files = answer(talk);
             } finally {
                 doors.close();

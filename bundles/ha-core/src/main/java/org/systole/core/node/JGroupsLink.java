@@ -128,6 +128,8 @@ final class JGroupsLink implements ClusterLink {
                         node.lostNetworks().stream().map(LostNetwork::sentence),
                         node.brokenLinks().stream().map(BrokenLink::message),
                         node.narrowNetworks().stream(),
+                        node.wireFormatProblem().stream(),
+                        keys.shortKeyWarning().stream(),
                         keys.problems().stream())
                 .flatMap(all -> all)
                 .toList();

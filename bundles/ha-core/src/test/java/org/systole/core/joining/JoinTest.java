@@ -177,6 +177,18 @@ class JoinTest implements Reception.Household {
     }
 
     @Test
+    void aBlockedUdpPortIsNamed() throws IOException {
+        try (ServerSocket tcp = atTheNodesPort();
+                SealedTalk talk = talk()) {
+            talk.say(hello(0));
+            talk.hear();
+            talk.say(Element.of("ready", "addresses", "127.0.0.1", "udp-port", String.valueOf(tcp.getLocalPort())));
+            assertThat(talk.hear().attribute("text", "")).startsWith("UDP port " + port + " of 127.0.0.1 cannot");
+        }
+        assertThat(added).isEmpty();
+    }
+
+    @Test
     void aWayThatLosesLargeMessagesIsNamed() throws Exception {
         try (ServerSocket narrow = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             Token token = Token.at("127.0.0.1", narrow.getLocalPort());

@@ -81,6 +81,14 @@ public final class TwoNodeMode {
         return node.life() == Life.UNSEEN && node.why().equals(NodeRecord.DRAINED);
     }
 
+    /** Whether {@link #isAwaitedAfterCleanStop} will hold for this node if its peer restarts cleanly now. */
+    public static boolean wouldBeAwaitedAfterRestart(ClusterState state, NodeRecord node) {
+        return state.level() >= LogLevel.WAIT_AFTER_CLEAN_STOP
+                && state.fencingEnabled()
+                && node.life() == Life.DOWN
+                && node.why().equals(NodeRecord.DRAINED);
+    }
+
     /** Whether {@link #afterStartOf} applies to this unseen node, which is fenced even without startup fencing. */
     static boolean isAwaitedByLastVoter(ClusterState state, NodeRecord unseen) {
         return isPossible(state)

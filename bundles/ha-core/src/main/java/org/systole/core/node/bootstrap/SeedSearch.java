@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
-import org.systole.cib.load.TwoNodeDefault;
+import org.systole.cib.load.InitialOptions;
 import org.systole.core.controller.Event;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.snapshot.NodeSnapshot;
@@ -73,7 +73,7 @@ public final class SeedSearch {
                 best = Seeds.better(best, one.array());
             }
             tell.accept(new Event.SeedFound(
-                    TwoNodeDefault.apply(best, settings.nodes().size()),
+                    InitialOptions.apply(best, settings.nodes().size()),
                     UUID.randomUUID().toString()));
         });
     }

@@ -2,6 +2,7 @@ package org.systole.core.node.bootstrap;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -16,20 +17,27 @@ public final class TakenPort {
 
     /** @throws IOException if the port is taken; the message says what to do. Multicast shares its port. */
     public static void refuse(Transport transport) throws IOException {
-        if (!(transport instanceof Transport.Unicast unicast)) {
+        if (!(transport instanceof Transport.Unicast) || transport.bindAddress().isBlank()) {
             return;
         }
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(InetAddress.getByName(unicast.bindAddress()), unicast.port()));
-        } catch (BindException e) {
-            if (String.valueOf(e.getMessage()).contains("in use")) {
-                throw new IOException(
-                        "TCP port " + unicast.port() + " of " + unicast.bindAddress()
-                                + " is in use by another program, so no node could reach this one; find the program with: ss"
-                                + " -ltnp 'sport = :" + unicast.port()
-                                + "', or choose another udpport in ha.cf, the same on every node",
-                        e);
+        InetSocketAddress address =
+                new InetSocketAddress(InetAddress.getByName(transport.bindAddress()), transport.port());
+        try (ServerSocket tcp = new ServerSocket();
+                DatagramSocket udp = new DatagramSocket(null)) {
+            try {
+                tcp.setReuseAddress(true);
+                tcp.bind(address);
+                udp.bind(address);
+            } catch (BindException e) {
+                if (String.valueOf(e.getMessage()).contains("in use")) {
+                    throw new IOException(
+                            (tcp.isBound() ? "UDP" : "TCP") + " port " + transport.port() + " of "
+                                    + transport.bindAddress()
+                                    + " is in use by another program, so no node could reach this one; find the program with:"
+                                    + (tcp.isBound() ? " ss -lunp" : " ss -ltnp") + " 'sport = :" + transport.port()
+                                    + "', or choose another udpport in ha.cf, the same on every node",
+                            e);
+                }
             }
         }
     }

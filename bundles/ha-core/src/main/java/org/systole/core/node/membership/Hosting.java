@@ -46,6 +46,9 @@ public final class Hosting implements Invitations, AutoCloseable {
             throw new Refused(
                     "a node runs an earlier version that does not support adding nodes; update all nodes first");
         }
+        if (settings.primaryNetwork() != 0) {
+            throw new Refused("this node started without the first network; use another node, or restart this one");
+        }
         close();
         Transport transport = settings.transport();
         try {

@@ -92,6 +92,11 @@ public final class KeyRounds implements AutoCloseable {
         return problems;
     }
 
+    /** A warning while a key that is too short is accepted. */
+    public Optional<String> shortKeyWarning() {
+        return used().shortKeyWarning();
+    }
+
     /** Answers a member that told about its keys. */
     public CompletableFuture<byte[]> answer(byte[] report) {
         synchronized (rotation) {

@@ -131,4 +131,12 @@ class KeyRoundsTest {
                 .asString()
                 .contains(nodes.names().get(odd) + ": auth 1 with keys 1, 2"));
     }
+
+    @Test
+    void reportsAShortKeyWhileItIsAccepted() throws IOException {
+        assertThat(rounds.shortKeyWarning()).isEmpty();
+        write("auth 1\n1 sha1 " + SECRET + "\n2 sha1 hunter2\n");
+        look(2);
+        assertThat(rounds.shortKeyWarning().orElseThrow()).startsWith("key 2 ").doesNotContain("hunter2");
+    }
 }

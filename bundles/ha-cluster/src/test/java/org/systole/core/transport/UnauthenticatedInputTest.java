@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bytes from a host without the key, on each port of a real channel. */
 @Timeout(120)
-class AuthenticatingReceiverTest {
+class UnauthenticatedInputTest {
     private static final String HOST = "127.0.3.1";
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final AtomicBoolean DESERIALIZED = new AtomicBoolean();
@@ -69,8 +69,8 @@ class AuthenticatingReceiverTest {
         }
     }
 
-    private Socket connect(int offset) throws Exception {
-        Socket socket = new Socket(HOST, channels.port + offset);
+    private Socket connect() throws Exception {
+        Socket socket = new Socket(HOST, channels.port);
         socket.setSoTimeout((int) LIMIT.toMillis());
         IpAddress self = new IpAddress("127.0.3.9", ++claimedPort);
         socket.getOutputStream().write(Packets.bytes(out -> {
@@ -111,17 +111,16 @@ class AuthenticatingReceiverTest {
     @Test
     void noObjectIsDeserialized() throws Exception {
         byte[] packet = Packets.single(new ObjectMessage(null, new Canary()).setSrc(Packets.member()));
-        try (Socket socket = connect(0)) {
+        try (Socket socket = connect()) {
             write(socket, packet.length, packet);
             awaitRefused(1);
         }
         assertThat(DESERIALIZED).isFalse();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, Ports.BESIDE})
-    void everyDamagedFrameIsCounted(int offset) throws Exception {
-        try (Socket socket = connect(offset)) {
+    @Test
+    void everyDamagedFrameIsCounted() throws Exception {
+        try (Socket socket = connect()) {
             for (int round = 0; round < 500; round++) {
                 byte[] packet = damagedPacket();
                 write(socket, packet.length, packet);
@@ -147,27 +146,25 @@ class AuthenticatingReceiverTest {
         assertThat(node.refused()).hasSize(1);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, Ports.BESIDE})
-    void anOversizedFrameClosesTheConnection(int offset) throws Exception {
+    @Test
+    void anOversizedFrameClosesTheConnection() throws Exception {
         for (int length : List.of(1 << 20, Integer.MAX_VALUE, Integer.MIN_VALUE)) {
-            try (Socket socket = connect(offset)) {
+            try (Socket socket = connect()) {
                 write(socket, length, new byte[0]);
                 assertClosedByNode(socket);
             }
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, Ports.BESIDE})
-    void idleConnectionsAreLimited(int offset) throws Exception {
-        int limit = offset == 0 ? UnauthenticatedConnections.LIMIT : ConnectionWatch.MAX_CONNECTIONS;
+    @Test
+    void idleConnectionsAreLimited() throws Exception {
+        int limit = UnauthenticatedConnections.LIMIT;
         List<Socket> sockets = new ArrayList<>();
         try {
             while (sockets.size() < 2 * limit) {
-                sockets.add(connect(offset));
+                sockets.add(connect());
             }
-            assertClosedByNode(sockets.get(offset == 0 ? 0 : sockets.size() - 1));
+            assertClosedByNode(sockets.get(0));
         } finally {
             sockets.forEach(Util::close);
         }

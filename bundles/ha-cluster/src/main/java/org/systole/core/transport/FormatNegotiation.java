@@ -1,0 +1,150 @@
+package org.systole.core.transport;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.systole.api.model.NodeId;
+import org.systole.core.transport.FormatProbe.Stage;
+
+/**
+ * Decides which wire format a node sends and reads. A node always reads format 2. It sends it once every node has
+ * exchanged probes with every other one, or another node has switched. It returns to format 1 for a downgraded node.
+ *
+ * <p>The Raft log cannot carry this decision, because a node needs it to receive the log. Pure; times are in
+ * milliseconds.
+ */
+final class FormatNegotiation {
+    /** How long an observation counts, and how long format 1 is still read after the switch. */
+    static final long VALID_MILLIS = 10_000;
+
+    private final NodeId self;
+    private final Set<NodeId> others = new TreeSet<>();
+    private final Map<NodeId, Received> probes = new TreeMap<>();
+
+    /** When each node with an earlier release was last heard. */
+    private final Map<String, Long> outdated = new TreeMap<>();
+
+    /** When each node last reported that it hears such a release. */
+    private final Map<NodeId, Long> blocked = new TreeMap<>();
+
+    private final Map<NodeId, Long> memberSince = new TreeMap<>();
+    private boolean switched;
+    private long readsLegacyUntil = Long.MIN_VALUE;
+
+    private record Received(FormatProbe probe, long time) {}
+
+    FormatNegotiation(NodeId self, Collection<NodeId> nodes, WireFormat stored) {
+        this.self = self;
+        this.switched = stored == WireFormat.CURRENT;
+        nodes(nodes);
+    }
+
+    void nodes(Collection<NodeId> nodes) {
+        others.clear();
+        others.addAll(nodes);
+        others.remove(self);
+    }
+
+    void members(Set<NodeId> members, long now) {
+        memberSince.keySet().retainAll(members);
+        members.forEach(member -> memberSince.putIfAbsent(member, now));
+    }
+
+    void heardOutdated(String node, long now) {
+        outdated.put(node, now);
+        revert();
+    }
+
+    private void revert() {
+        if (switched) {
+            probes.clear();
+        }
+        switched = false;
+    }
+
+    /** Only the first network counts as a test of the path, because only there do the formats use different ports. */
+    void received(FormatProbe probe, boolean firstNetwork, long now) {
+        outdated.remove(probe.sender().value());
+        blocked.remove(probe.sender());
+        if (probe.stage() == Stage.BLOCKED) {
+            blocked.put(probe.sender(), now);
+            revert();
+        }
+        if (firstNetwork) {
+            probes.put(probe.sender(), new Received(probe, now));
+        }
+        update(now);
+        if (probe.stage() == Stage.SWITCHED) {
+            switchUnlessBlocked(now);
+        }
+    }
+
+    /** Drops expired observations, and switches if all nodes are ready. */
+    void update(long now) {
+        outdated.values().removeIf(time -> now - time > VALID_MILLIS);
+        blocked.values().removeIf(time -> now - time > VALID_MILLIS);
+        probes.values().removeIf(received -> now - received.time() > VALID_MILLIS);
+        if (untested().isEmpty()
+                && others.stream().allMatch(node -> probes.get(node).probe().stage() == Stage.READY)) {
+            switchUnlessBlocked(now);
+        }
+    }
+
+    private void switchUnlessBlocked(long now) {
+        if (!switched && outdated.isEmpty() && blocked.isEmpty()) {
+            switched = true;
+            readsLegacyUntil = now + VALID_MILLIS;
+        }
+    }
+
+    private List<NodeId> untested() {
+        return others.stream()
+                .filter(node -> !probes.containsKey(node)
+                        || !probes.get(node).probe().heard().contains(self))
+                .toList();
+    }
+
+    WireFormat format() {
+        return switched ? WireFormat.CURRENT : WireFormat.LEGACY;
+    }
+
+    boolean readsLegacy(long now) {
+        return !switched || now < readsLegacyUntil;
+    }
+
+    FormatProbe probe() {
+        return new FormatProbe(self, stage(), new TreeSet<>(probes.keySet()));
+    }
+
+    private Stage stage() {
+        if (switched) {
+            return Stage.SWITCHED;
+        }
+        if (!outdated.isEmpty()) {
+            return Stage.BLOCKED;
+        }
+        return untested().isEmpty() ? Stage.READY : Stage.PROBING;
+    }
+
+    /** What an operator must do to complete the switch. The status reports offline nodes anyway. */
+    Optional<String> problem(int port, long now) {
+        String prefix = "the cluster network uses the old wire format, because ";
+        if (!outdated.isEmpty()) {
+            return Optional.of(prefix + "an earlier version runs on " + String.join(", ", outdated.keySet())
+                    + "; complete the upgrade");
+        }
+        String unreachable = untested().stream()
+                .filter(node -> now - memberSince.getOrDefault(node, now) > VALID_MILLIS)
+                .map(NodeId::value)
+                .collect(Collectors.joining(", "));
+        return switched || !blocked.isEmpty() || unreachable.isEmpty()
+                ? Optional.empty()
+                : Optional.of(prefix + "UDP port " + port + " does not connect " + self + " with " + unreachable
+                        + "; allow it in the firewall");
+    }
+}

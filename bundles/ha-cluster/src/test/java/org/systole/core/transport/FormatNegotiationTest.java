@@ -1,0 +1,111 @@
+package org.systole.core.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
+
+class FormatNegotiationTest {
+    private static final List<NodeId> NAMES =
+            Stream.of("a", "b", "c").map(NodeId::new).toList();
+    private static final BiPredicate<Integer, Integer> ALL = (from, to) -> true;
+
+    private final List<FormatNegotiation> nodes = NAMES.stream()
+            .map(name -> new FormatNegotiation(name, NAMES, WireFormat.LEGACY))
+            .collect(Collectors.toCollection(ArrayList::new));
+    private boolean firstNetwork = true;
+    private long now;
+
+    private void exchange(int seconds, BiPredicate<Integer, Integer> links) {
+        for (int second = 0; second < seconds; second++) {
+            now += 1000;
+            for (int from = 0; from < nodes.size(); from++) {
+                nodes.get(from).members(Set.copyOf(NAMES), now);
+                nodes.get(from).update(now);
+                FormatProbe probe =
+                        FormatProbe.parse(nodes.get(from).probe().encode()).orElseThrow();
+                for (int to = 0; to < nodes.size(); to++) {
+                    if (from != to && links.test(from, to)) {
+                        nodes.get(to).received(probe, firstNetwork, now);
+                    }
+                }
+            }
+        }
+    }
+
+    private void assertAllSend(WireFormat format) {
+        assertThat(nodes).map(FormatNegotiation::format).containsOnly(format);
+    }
+
+    @Test
+    void allSwitchAndLaterStopReadingTheOldFormat() {
+        exchange(3, ALL);
+        assertAllSend(WireFormat.CURRENT);
+        assertThat(nodes).allMatch(node -> node.readsLegacy(now));
+
+        exchange(10, ALL);
+        assertThat(nodes)
+                .noneMatch(
+                        node -> node.readsLegacy(now) || node.problem(3335, now).isPresent());
+    }
+
+    @Test
+    void oneBlockedDirectionPreventsTheSwitchAndIsReported() {
+        exchange(20, (from, to) -> from != 1 || to != 2);
+
+        assertAllSend(WireFormat.LEGACY);
+        assertThat(nodes.get(1).problem(3335, now).orElseThrow()).contains("UDP port 3335 does not connect b with c");
+        assertThat(nodes.get(0).problem(3335, now)).isEmpty();
+    }
+
+    @Test
+    void anotherNetworkProvesNothing() {
+        firstNetwork = false;
+        exchange(20, ALL);
+        assertAllSend(WireFormat.LEGACY);
+    }
+
+    @Test
+    void aNodeThatMissedTheSwitchLearnsOfItFromOnePeerOnAnyNetwork() {
+        exchange(20, ALL);
+        nodes.set(2, new FormatNegotiation(NAMES.get(2), NAMES, WireFormat.LEGACY));
+        firstNetwork = false;
+
+        exchange(1, (from, to) -> from != 1 && to != 1);
+
+        assertAllSend(WireFormat.CURRENT);
+    }
+
+    @Test
+    void aDowngradeThatOneNodeHearsRevertsAllUntilTheUpgrade() {
+        exchange(20, ALL);
+        nodes.set(2, new FormatNegotiation(NAMES.get(2), NAMES, WireFormat.LEGACY));
+        nodes.get(1).heardOutdated("c", now);
+        assertThat(nodes.get(1).problem(3335, now).orElseThrow()).contains("an earlier version runs on c");
+
+        exchange(30, (from, to) -> from != 2 && to != 2);
+        assertAllSend(WireFormat.LEGACY);
+
+        exchange(3, ALL);
+        assertAllSend(WireFormat.CURRENT);
+    }
+
+    @Test
+    void aDamagedProbeIsRefusedOrReadConsistently() {
+        Random random = new Random(1);
+        for (int round = 0; round < 2000; round++) {
+            FormatProbe.parse(Packets.damaged("? a READY b c".getBytes(StandardCharsets.UTF_8), random))
+                    .ifPresent(probe -> assertThat(FormatProbe.parse(probe.encode()))
+                            .map(FormatProbe::stage)
+                            .hasValue(FormatProbe.Stage.READY));
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package org.systole.core.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.jgroups.Address;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class PacketCodecTest {
+    private static final Address SENDER = Packets.member();
+
+    private final Random random = new Random(1);
+    private final List<String> lines = new ArrayList<>();
+    private final List<String> outdated = new ArrayList<>();
+    private final SealReports reports = new SealReports(lines::add, () -> 0);
+    private final PacketCodec sender = codec("secret");
+    private final PacketCodec receiver = codec("secret");
+
+    private PacketCodec codec(String key) {
+        return new PacketCodec(
+                new SealedBox(TestChannels.keys(1, key), "systole", "n1@192.0.2.1", "uuid", new SealRecollection(1)),
+                reports,
+                () -> false,
+                outdated::add);
+    }
+
+    private byte[] packet(int size) {
+        byte[] payload = new byte[size];
+        random.nextBytes(payload);
+        return Packets.single(Packets.message(SENDER, payload));
+    }
+
+    private List<byte[]> decode(List<byte[]> datagrams, boolean readsLegacy) {
+        return datagrams.stream()
+                .flatMap(datagram -> receiver.decode(SENDER, datagram, readsLegacy).stream())
+                .toList();
+    }
+
+    @Test
+    void aPacketOfAnySizeArrivesOnceInSmallDatagramsOfAnyOrder() {
+        for (int round = 0; round < 200; round++) {
+            byte[] packet = packet(random.nextInt(round % 10 == 0 ? 60_000 : 2500));
+            List<byte[]> datagrams = new ArrayList<>(sender.encode(packet, 0, packet.length));
+            datagrams.addAll(List.copyOf(datagrams));
+            Collections.shuffle(datagrams, random);
+
+            assertThat(datagrams).allMatch(datagram -> datagram.length <= PacketCodec.MAX_DATAGRAM_BYTES);
+            assertThat(decode(datagrams, random.nextBoolean())).containsExactly(packet);
+        }
+    }
+
+    @Test
+    void everyDamagedDatagramIsDroppedAndCounted() {
+        int damaged = 0;
+        for (int round = 0; round < 3000; round++) {
+            byte[] packet = packet(10);
+            byte[] valid = sender.encode(packet, 0, packet.length).get(0);
+            byte[] datagram = Packets.damaged(valid, random);
+            if (!Arrays.equals(valid, datagram)) {
+                assertThat(decode(List.of(datagram), false)).isEmpty();
+                assertThat(reports.total()).isEqualTo(++damaged);
+            }
+        }
+        assertThat(lines).hasSizeBetween(1, SealReports.MAX_LINES_PER_MINUTE);
+    }
+
+    @Test
+    void theOldFormatIsReadOnlyBeforeTheSwitch() {
+        byte[] packet = packet(5000);
+
+        assertThat(decode(sender.splitLegacy(sender.encodeLegacy(packet, 0, packet.length)), true))
+                .containsExactly(packet);
+        assertThat(decode(List.of(sender.encodeLegacy(packet, 0, packet.length)), false))
+                .isEmpty();
+        assertThat(lines).isEmpty();
+        assertThat(outdated).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWrongKeyIsDiagnosedAfterTheSwitch(WireFormat format) {
+        byte[] packet = packet(10);
+        PacketCodec stranger = codec("guess");
+
+        assertThat(decode(
+                        format == WireFormat.CURRENT
+                                ? stranger.encode(packet, 0, packet.length)
+                                : List.of(stranger.encodeLegacy(packet, 0, packet.length)),
+                        false))
+                .isEmpty();
+        assertThat(lines).singleElement().asString().contains("n1@192.0.2.1", "wrong key");
+    }
+}

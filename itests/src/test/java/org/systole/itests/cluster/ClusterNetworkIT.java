@@ -1,0 +1,118 @@
+package org.systole.itests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.NetworkLayout;
+import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.TestCluster;
+import org.systole.testbed.Bed;
+
+/** Upgrades of the wire format, and starts with a missing network. */
+@Tag("cluster")
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
+class ClusterNetworkIT {
+    private TestCluster cluster;
+
+    @BeforeEach
+    void requireTestBed() {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+    }
+
+    @AfterEach
+    void close() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRollingUpgradeAndADowngradeStopNoService(boolean multicast) throws Exception {
+        cluster = TestCluster.start("format-upgrade-" + multicast, spec(multicast, 1), bed -> {
+            bed.nodes().forEach(node -> Released.LOG_FORMAT_4.install(bed, node));
+            return new SystoleStack(bed);
+        });
+        Bed bed = cluster.bed();
+        String daemon = daemon();
+        LinkCuts firewall = new LinkCuts(bed);
+        firewall.matching("udp dport " + NetworkLayout.PORT, (from, to) -> !multicast && to == 3);
+
+        restart("node1", () -> Released.replace(bed, "node1"));
+        awaitStatus("an earlier version runs on node2, node3");
+        restart("node3", () -> Released.replace(bed, "node3"));
+        cluster.require("node1", "crm_attribute -n maintenance-mode -v true");
+        restart("node2", () -> Released.replace(bed, "node2"));
+        cluster.require("node1", "crm_attribute -n maintenance-mode -D");
+        if (!multicast) {
+            awaitStatus("UDP port 3335 does not connect node1 with node3");
+            firewall.matching("", (from, to) -> false);
+        }
+        awaitSwitch();
+
+        restart("node3", () -> Released.LOG_FORMAT_4.install(bed, "node3"));
+        awaitStatus("an earlier version runs on node3");
+
+        assertThat(daemon()).isEqualTo(daemon);
+        assertThat(cluster.fencings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNodeStartsWithTheSecondNetworkAndLaterReliesOnTheFirst(boolean multicast) throws Exception {
+        cluster = TestCluster.start("second-network-" + multicast, spec(multicast, 2), SystoleStack::new);
+
+        restart("node3", () -> cluster.require("node3", "ip link set eth0 down"));
+        awaitStatus("has lost the connection");
+        cluster.require("node3", "ip link set eth0 up");
+        awaitStatus("HEALTHY");
+        cluster.require("node3", "ip link set eth1 down");
+        cluster.require("node3", "crm_resource -r service --move -N node3");
+
+        cluster.awaitService("node3");
+        assertThat(cluster.fencings()).isEmpty();
+    }
+
+    private static ClusterSpec spec(boolean multicast, int networks) {
+        return ClusterSpec.ofNodes(3).withNetwork(new NetworkLayout(multicast, networks, false));
+    }
+
+    private String daemon() {
+        return cluster.require("node2", "cat /run/daemon.pid");
+    }
+
+    private void restart(String node, Runnable whileStopped) {
+        cluster.stack().stop(node);
+        whileStopped.run();
+        cluster.startSoftware(node);
+        cluster.awaitSettled();
+    }
+
+    private void awaitStatus(String text) {
+        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
+                        cluster.run("node1", "systole status").text())
+                .contains(text));
+    }
+
+    private void awaitSwitch() {
+        awaitStatus("HEALTHY");
+        for (String node : cluster.bed().nodes()) {
+            await().atMost(TestCluster.LIMIT).untilAsserted(() -> {
+                assertThat(cluster.bed().nodeProcess(node).orElseThrow().console())
+                        .content()
+                        .contains("sends in wire format 2");
+                assertThat(cluster.require(node, "ss -Hltn sport = :" + NetworkLayout.PORT))
+                        .isBlank();
+            });
+        }
+    }
+}
