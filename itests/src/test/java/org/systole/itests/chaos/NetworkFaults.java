@@ -18,8 +18,8 @@ final class NetworkFaults {
     private boolean flappingLinkUp;
 
     NetworkFaults(ChaosCluster cluster) {
-Bed bed = cluster.bed();
-this.redundant = cluster.settings().network().networks() > 1;
+        Bed bed = cluster.bed();
+        this.redundant = cluster.settings().network().networks() > 1;
         this.cuts = new LinkCuts(bed);
         this.nodes = bed.nodes().size();
     }

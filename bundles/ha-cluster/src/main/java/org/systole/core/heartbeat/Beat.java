@@ -13,7 +13,7 @@ import org.systole.api.model.NodeId;
  * byte, numbers of two bytes. What later versions add comes at the end, and is not read by earlier ones.
  *
  * @param from who says it
- * @param home its address on the first network, by which the group communication knows it
+ * @param home its primary address, by which the group communication knows it
  * @param others what it knows of the others
  * @param calls whether it asks all to speak to all; a node that sends version 1 always does
  */

@@ -38,7 +38,7 @@ public final class Detector {
     /**
      * What does not change.
      *
-     * @param home this node's address on the first network
+     * @param home this node's primary address
      * @param nodes all nodes of the cluster at first
      * @param physical those that are machines of their own
      * @param networks how many there are

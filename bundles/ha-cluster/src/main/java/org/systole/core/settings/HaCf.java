@@ -13,7 +13,7 @@ import org.systole.api.model.NodeId;
  * #INITDEAD}.
  *
  * @param nodes the cluster's nodes, in the order of the file
- * @param media how they reach each other, one for each network; the first carries everything
+ * @param media how they reach each other, one for each network
  * @param physical nodes that are machines of their own, so that nothing stops them for a moment and lets them go on
  * @param watchdog the machine's watchdog, if it is to be used
  * @param notes what was ignored or looks unwise, one sentence each with file and line
@@ -47,7 +47,7 @@ public record HaCf(
         notes = List.copyOf(notes);
     }
 
-    /** The medium that carries everything. */
+    /** The first medium. */
     public Medium medium() {
         return media.get(0);
     }

@@ -11,8 +11,7 @@ import java.util.function.Consumer;
 import org.systole.core.settings.HaCf.Medium;
 
 /**
- * The lines of {@code ha.cf} that say how nodes reach each other. The first medium carries everything; each further
- * network carries heartbeats, and stands in for the first.
+ * The lines of {@code ha.cf} that say how nodes reach each other. Each network device is one medium.
  */
 final class MediaLines {
     /** Stands in for broadcast, which every node of the network hears too. */

@@ -86,7 +86,7 @@ public record NodeSettings(
     }
 
     /**
-     * Networks beside the one that carries everything, and whom to trust to be silent only when it is gone.
+     * Networks beside the first, and whom to trust to be silent only when it is gone.
      *
      * @param further by which way heartbeats go there; their addresses may be blank, to be found when they are used
      * @param physical nodes that are machines of their own

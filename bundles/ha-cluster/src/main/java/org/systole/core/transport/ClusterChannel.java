@@ -91,10 +91,11 @@ public final class ClusterChannel implements AutoCloseable {
         this.formats = new FormatSwitch(settings, memory);
         this.transport = new ClusterTransport(settings, box, reports, formats);
         this.lost = new LostNetworks(settings);
-        this.heartbeats = heartbeats(settings, label, self, memory, design);
         try {
             this.channel = new JChannel(design.protocols(transport, admission, above));
+            this.heartbeats = heartbeats(settings, label, self, memory, design);
         } catch (Exception e) {
+            transport.closeSockets();
             throw new IOException("cannot create the cluster channel: " + e.getMessage(), e);
         }
         channel.setName(self.node().value());

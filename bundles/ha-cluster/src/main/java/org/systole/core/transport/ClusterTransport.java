@@ -135,10 +135,14 @@ final class ClusterTransport extends TP {
 
     @Override
     public void destroy() {
+        closeSockets();
+        super.destroy();
+    }
+
+    void closeSockets() {
         muted = true;
         closeTcp();
         sockets.close();
-        super.destroy();
     }
 
     /** Drops all messages from now on, in both directions. */
@@ -212,8 +216,12 @@ final class ClusterTransport extends TP {
 
     @Override
     protected void sendUnicasts(List<PhysicalAddress> recipients, byte[] data, int offset, int length) {
-        WireFormat format = formats.format();
-        List<byte[]> encoded = encode(format, data, offset, length);
+        for (WireFormat format : formats.formatsToSend()) {
+            sendEncoded(recipients, format, encode(format, data, offset, length));
+        }
+    }
+
+    private void sendEncoded(List<PhysicalAddress> recipients, WireFormat format, List<byte[]> encoded) {
         if (format == WireFormat.LEGACY && !supportsMulticasting()) {
             tcp.ifPresent(open -> recipients.forEach(to -> open.send(to, encoded.get(0))));
             if (networks.size() == 1 && smallMtu.isEmpty()) {
@@ -231,10 +239,11 @@ final class ClusterTransport extends TP {
             super.sendToAll(data, offset, length);
             return;
         }
-        WireFormat format = formats.format();
-        List<byte[]> encoded = encode(format, data, offset, length);
-        for (int network = 0; network < networks.size(); network++) {
-            broadcast(network, fit(network, format, encoded));
+        for (WireFormat format : formats.formatsToSend()) {
+            List<byte[]> encoded = encode(format, data, offset, length);
+            for (int network = 0; network < networks.size(); network++) {
+                broadcast(network, fit(network, format, encoded));
+            }
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
 import org.systole.core.transport.FormatProbe.Stage;
 
@@ -35,6 +35,7 @@ final class FormatNegotiation {
     private final Map<NodeId, Long> memberSince = new TreeMap<>();
     private boolean switched;
     private long readsLegacyUntil = Long.MIN_VALUE;
+    private long sendsBothUntil = Long.MIN_VALUE;
 
     private record Received(FormatProbe probe, long time) {}
 
@@ -57,11 +58,12 @@ final class FormatNegotiation {
 
     void heardOutdated(String node, long now) {
         outdated.put(node, now);
-        revert();
+        revert(now);
     }
 
-    private void revert() {
+    private void revert(long now) {
         if (switched) {
+            sendsBothUntil = now + VALID_MILLIS;
             probes.clear();
         }
         switched = false;
@@ -73,7 +75,7 @@ final class FormatNegotiation {
         blocked.remove(probe.sender());
         if (probe.stage() == Stage.BLOCKED) {
             blocked.put(probe.sender(), now);
-            revert();
+            revert(now);
         }
         if (firstNetwork) {
             probes.put(probe.sender(), new Received(probe, now));
@@ -113,6 +115,11 @@ final class FormatNegotiation {
         return switched ? WireFormat.CURRENT : WireFormat.LEGACY;
     }
 
+    /** Right after a return to format 1, the other nodes may not read it yet. */
+    List<WireFormat> formatsToSend(long now) {
+        return !switched && now < sendsBothUntil ? List.of(WireFormat.values()) : List.of(format());
+    }
+
     boolean readsLegacy(long now) {
         return !switched || now < readsLegacyUntil;
     }
@@ -131,20 +138,29 @@ final class FormatNegotiation {
         return untested().isEmpty() ? Stage.READY : Stage.PROBING;
     }
 
-    /** What an operator must do to complete the switch. The status reports offline nodes anyway. */
+    /** What an operator must do to complete the switch. */
     Optional<String> problem(int port, long now) {
         String prefix = "the cluster network uses the old wire format, because ";
         if (!outdated.isEmpty()) {
             return Optional.of(prefix + "an earlier version runs on " + String.join(", ", outdated.keySet())
                     + "; complete the upgrade");
         }
-        String unreachable = untested().stream()
-                .filter(node -> now - memberSince.getOrDefault(node, now) > VALID_MILLIS)
-                .map(NodeId::value)
-                .collect(Collectors.joining(", "));
-        return switched || !blocked.isEmpty() || unreachable.isEmpty()
-                ? Optional.empty()
-                : Optional.of(prefix + "UDP port " + port + " does not connect " + self + " with " + unreachable
-                        + "; allow it in the firewall");
+        if (switched || !blocked.isEmpty() || others.stream().noneMatch(node -> isEstablished(node, now))) {
+            return Optional.empty();
+        }
+        return untestedNames(node -> isEstablished(node, now))
+                .map(names -> "UDP port " + port + " does not connect " + self + " with " + names
+                        + "; allow it in the firewall")
+                .or(() -> untestedNames(node -> !memberSince.containsKey(node))
+                        .map(names -> "the new one cannot be tested without " + names))
+                .map(reason -> prefix + reason);
+    }
+
+    private boolean isEstablished(NodeId member, long now) {
+        return now - memberSince.getOrDefault(member, now) > VALID_MILLIS;
+    }
+
+    private Optional<String> untestedNames(Predicate<NodeId> filter) {
+        return untested().stream().filter(filter).map(NodeId::value).reduce((first, second) -> first + ", " + second);
     }
 }

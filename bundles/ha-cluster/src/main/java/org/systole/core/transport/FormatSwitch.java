@@ -1,6 +1,7 @@
 package org.systole.core.transport;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ final class FormatSwitch {
     private final int port;
     private final long intervalMillis;
     private volatile WireFormat format;
+    private volatile List<WireFormat> formatsToSend;
     private volatile boolean readsLegacy;
     private Runnable scheduleRound = () -> {};
     private boolean scheduled;
@@ -28,6 +30,7 @@ final class FormatSwitch {
     FormatSwitch(NodeSettings settings, SealFile file) {
         this.file = file;
         this.format = file.wireFormat();
+        this.formatsToSend = List.of(format);
         this.readsLegacy = format == WireFormat.LEGACY;
         this.negotiation = new FormatNegotiation(settings.self(), settings.nodes(), format);
         this.port = settings.transport().port();
@@ -66,6 +69,7 @@ final class FormatSwitch {
     }
 
     private void publish() {
+        formatsToSend = negotiation.formatsToSend(now());
         if (format != negotiation.format()) {
             readsLegacy = true;
             format = negotiation.format();
@@ -104,7 +108,10 @@ final class FormatSwitch {
         return negotiation.problem(port, now());
     }
 
-    /** The format to send in. */
+    List<WireFormat> formatsToSend() {
+        return formatsToSend;
+    }
+
     WireFormat format() {
         return format;
     }

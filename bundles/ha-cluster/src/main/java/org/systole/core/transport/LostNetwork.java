@@ -11,7 +11,7 @@ import org.systole.api.model.NodeId;
  *
  * @param self this node
  * @param name what the network is called here
- * @param first whether it is the one that carries everything when all is well
+ * @param first whether it is the first in {@code ha.cf}
  * @param nodes whom it does not connect with this node
  * @param covered whether another network connects this node with each of them
  */

@@ -45,10 +45,10 @@ final class MergeSearch extends MERGE3 {
 
     private static final int ALL_ARE_HERE = 3;
 
-/** After this time with a complete view and no report of another one, most rounds are skipped. */
-private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** After this time with a complete view and no report of another one, most rounds are skipped. */
+    private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-private static final int ROUNDS_PER_STABLE_INFO = 8;
+    private static final int ROUNDS_PER_STABLE_INFO = 8;
 
     private final AtomicBoolean behind = new AtomicBoolean();
     private final LeftBehind leftBehind = new LeftBehind(
@@ -59,7 +59,7 @@ private static final int ROUNDS_PER_STABLE_INFO = 8;
     private volatile Consumer<Address> sameView = sender -> {};
     private volatile Future<?> resumption = CompletableFuture.completedFuture(null);
     private volatile int nodes;
-private volatile long stableSince = System.nanoTime();
+    private volatile long stableSince = System.nanoTime();
     private volatile long betweenChecks;
     private volatile long slowestResponseMillis;
 
@@ -107,7 +107,7 @@ private volatile long stableSince = System.nanoTime();
     public Object down(Event event) {
         if (event.getType() == Event.VIEW_CHANGE) {
             View next = event.getArg();
-stableSince = System.nanoTime();
+            stableSince = System.nanoTime();
             seldom = Lookouts.isLarge(nodes) && !next.getCoord().equals(local_addr) ? next.size() : 1;
             pace(next.size());
             if (Lookouts.isLarge(nodes) && next.getCoord().equals(local_addr) && hasLost(next)) {
@@ -205,14 +205,14 @@ stableSince = System.nanoTime();
         if (!isInfoSenderRunning()) {
             info_sender_future = timer.scheduleWithDynamicInterval(
                     new InfoSender() {
-private int round;
+                        private int round;
 
-@Override
-public void run() {
-if (!isStable() || ++round % ROUNDS_PER_STABLE_INFO == 0) {
-sendInfo();
-}
-}
+                        @Override
+                        public void run() {
+                            if (!isStable() || ++round % ROUNDS_PER_STABLE_INFO == 0) {
+                                sendInfo();
+                            }
+                        }
 
                         @Override
                         public long nextInterval() {
@@ -246,9 +246,9 @@ sendInfo();
             leftBehind.told(local_addr, own, sender, theirs);
             if (theirs.equals(own.getViewId())) {
                 sameView.accept(sender);
-} else {
-stableSince = System.nanoTime();
-}
+            } else {
+                stableSince = System.nanoTime();
+            }
         }
         if (seldom > 1
                 && own != null
@@ -260,12 +260,15 @@ stableSince = System.nanoTime();
     }
 
     /** A large cluster has few rounds anyway, and a joining machine listens for those of a single node. */
-private boolean isStable() {
-View own = view;
-return own != null && own.size() >= Math.max(2, nodes) && !Lookouts.isLarge(nodes) && System.nanoTime() - stableSince > STABLE_NANOS;
-}
+    private boolean isStable() {
+        View own = view;
+        return own != null
+                && own.size() >= Math.max(2, nodes)
+                && !Lookouts.isLarge(nodes)
+                && System.nanoTime() - stableSince > STABLE_NANOS;
+    }
 
-private void tellThatBehind() {
+    private void tellThatBehind() {
         behind.set(false);
         sendInfo();
     }

@@ -91,7 +91,14 @@ class FormatNegotiationTest {
         nodes.get(1).heardOutdated("c", now);
         assertThat(nodes.get(1).problem(3335, now).orElseThrow()).contains("an earlier version runs on c");
 
+        assertThat(nodes.get(1).formatsToSend(now))
+                .as("a does not read format 1 yet")
+                .hasSize(2);
+
         exchange(30, (from, to) -> from != 2 && to != 2);
+        assertThat(nodes.get(1).formatsToSend(now)).containsExactly(WireFormat.LEGACY);
+        nodes.get(1).members(Set.copyOf(NAMES.subList(0, 2)), now);
+        assertThat(nodes.get(1).problem(3335, now).orElseThrow()).endsWith("cannot be tested without c");
         assertAllSend(WireFormat.LEGACY);
 
         exchange(3, ALL);
