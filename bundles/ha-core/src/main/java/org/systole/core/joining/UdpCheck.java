@@ -8,7 +8,7 @@ import java.net.SocketException;
 import java.util.Optional;
 import org.systole.support.DaemonThreads;
 
-/** Tests before a machine joins that no firewall blocks the UDP port of {@code ucast}. The datagrams are empty. */
+/** Tests before a machine joins that no firewall blocks the UDP port of {@code ucast}. It echoes one byte. */
 final class UdpCheck {
     private static final int ATTEMPTS = 6;
     private static final int ATTEMPT_MILLIS = 500;
@@ -31,10 +31,10 @@ final class UdpCheck {
 
     private static void respond(DatagramSocket socket) {
         while (!socket.isClosed()) {
-            DatagramPacket packet = new DatagramPacket(new byte[1], 1);
+            DatagramPacket packet = new DatagramPacket(new byte[2], 2);
             try {
                 socket.receive(packet);
-                if (packet.getLength() == 0) { // the members may already be looking for this machine
+                if (packet.getLength() == 1) { // the members may already be looking for this machine
                     socket.send(packet);
                 }
             } catch (IOException e) {
@@ -49,7 +49,7 @@ final class UdpCheck {
             try (DatagramSocket socket = new DatagramSocket()) {
                 socket.setSoTimeout(ATTEMPT_MILLIS);
                 socket.connect(new InetSocketAddress(address, port));
-                socket.send(new DatagramPacket(new byte[0], 0));
+                socket.send(new DatagramPacket(new byte[1], 1));
                 socket.receive(new DatagramPacket(new byte[1], 1));
                 return Optional.empty();
             } catch (IOException e) {
