@@ -49,6 +49,7 @@ class ClusterNetworkIT {
 
         restart("node1", () -> Released.replace(bed, "node1"));
         awaitStatus("an earlier version runs on node2, node3");
+        awaitStatus("HEALTHY");
         restart("node3", () -> Released.replace(bed, "node3"));
         cluster.require("node1", "crm_attribute -n maintenance-mode -v true");
         restart("node2", () -> Released.replace(bed, "node2"));

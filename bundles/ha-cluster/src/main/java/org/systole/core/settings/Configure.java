@@ -177,8 +177,8 @@ public final class Configure {
             throw new Stop(
                     USAGE,
                     "the key has fewer than " + KeyRing.MIN_KEY_LENGTH
-                            + " characters and could be guessed; generate one with: openssl rand -hex 20. For a node of an"
-                            + " existing cluster, copy ha.cf and authkeys instead");
+                            + " characters and could be guessed; generate one with: openssl rand -hex 20."
+                            + " For a node of an existing cluster, copy ha.cf and authkeys instead");
         }
         return key;
     }

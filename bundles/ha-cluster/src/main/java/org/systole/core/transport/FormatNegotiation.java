@@ -98,10 +98,14 @@ final class FormatNegotiation {
     }
 
     private void switchUnlessBlocked(long now) {
-        if (!switched && outdated.isEmpty() && blocked.isEmpty()) {
+        if (!switched && !isBlocked()) {
             switched = true;
             readsLegacyUntil = now + VALID_MILLIS;
         }
+    }
+
+    private boolean isBlocked() {
+        return !outdated.isEmpty() || !blocked.isEmpty();
     }
 
     private List<NodeId> untested() {
@@ -138,14 +142,9 @@ final class FormatNegotiation {
         return untested().isEmpty() ? Stage.READY : Stage.PROBING;
     }
 
-    /** What an operator must do to complete the switch. */
+    /** What prevents the switch. An earlier release is no problem, because an upgrade waits for a healthy status. */
     Optional<String> problem(int port, long now) {
-        String prefix = "the cluster network uses the old wire format, because ";
-        if (!outdated.isEmpty()) {
-            return Optional.of(prefix + "an earlier version runs on " + String.join(", ", outdated.keySet())
-                    + "; complete the upgrade");
-        }
-        if (switched || !blocked.isEmpty() || others.stream().noneMatch(node -> isEstablished(node, now))) {
+        if (switched || isBlocked() || others.stream().noneMatch(node -> isEstablished(node, now))) {
             return Optional.empty();
         }
         return untestedNames(node -> isEstablished(node, now))
@@ -153,7 +152,7 @@ final class FormatNegotiation {
                         + "; allow it in the firewall")
                 .or(() -> untestedNames(node -> !memberSince.containsKey(node))
                         .map(names -> "the new one cannot be tested without " + names))
-                .map(reason -> prefix + reason);
+                .map(reason -> "the cluster network uses the old wire format, because " + reason);
     }
 
     private boolean isEstablished(NodeId member, long now) {

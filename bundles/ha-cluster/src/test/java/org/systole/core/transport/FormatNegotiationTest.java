@@ -89,7 +89,7 @@ class FormatNegotiationTest {
         exchange(20, ALL);
         nodes.set(2, new FormatNegotiation(NAMES.get(2), NAMES, WireFormat.LEGACY));
         nodes.get(1).heardOutdated("c", now);
-        assertThat(nodes.get(1).problem(3335, now).orElseThrow()).contains("an earlier version runs on c");
+        assertThat(nodes.get(1).problem(3335, now)).isEmpty();
 
         assertThat(nodes.get(1).formatsToSend(now))
                 .as("a does not read format 1 yet")

@@ -132,6 +132,9 @@ public final class LogLevel {
     /** A node is not recorded as drained while it reboots another. */
     public static final int DRAIN_AFTER_REBOOT = 5;
 
+    /** A node supports wire format 2. */
+    public static final int ENCRYPTED_DATAGRAMS = 5;
+
     /** What this version knows. */
     public static final int NEWEST = 5;
 
@@ -169,7 +172,7 @@ public final class LogLevel {
     }
 
     /** The level a node says it knows, by what it offers. */
-    static int said(SortedSet<String> offered) {
+    public static int said(SortedSet<String> offered) {
         return offered.tailSet(WORD).stream()
                 .takeWhile(word -> word.startsWith(WORD))
                 .mapToInt(word -> Integer.parseInt(word.substring(WORD.length())))

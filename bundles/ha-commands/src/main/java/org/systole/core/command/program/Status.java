@@ -22,6 +22,7 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
 import org.systole.core.command.session.Session;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.policy.Plan;
 
@@ -63,7 +64,21 @@ final class Status {
                 .append('\n');
         doing().forEach(l -> text.append("DOING  ").append(l).append('\n'));
         snapshot.present().forEach(node -> text.append(restartNote(node)));
-        return text.toString();
+        return text.append(upgradeNote()).toString();
+    }
+
+    /** A note and not a problem, because a rolling upgrade waits for HEALTHY after each node. */
+    private String upgradeNote() {
+        List<String> outdated = snapshot.agents().entrySet().stream()
+                .filter(node -> LogLevel.said(node.getValue()) < LogLevel.ENCRYPTED_DATAGRAMS)
+                .map(node -> node.getKey().value())
+                .toList();
+        boolean mixed =
+                !outdated.isEmpty() && outdated.size() < snapshot.agents().size();
+        return mixed
+                ? "NOTE   the cluster network uses the old wire format, because an earlier version runs on "
+                        + String.join(", ", outdated) + "\n"
+                : "";
     }
 
     /** A note and not a problem, because a rolling restart waits for HEALTHY while other nodes are still due. */

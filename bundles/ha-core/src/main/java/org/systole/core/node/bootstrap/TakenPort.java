@@ -33,7 +33,8 @@ public final class TakenPort {
                     throw new IOException(
                             (tcp.isBound() ? "UDP" : "TCP") + " port " + transport.port() + " of "
                                     + transport.bindAddress()
-                                    + " is in use by another program, so no node could reach this one; find the program with:"
+                                    + " is in use by another program, so no node could reach this one;"
+                                    + " find the program with:"
                                     + (tcp.isBound() ? " ss -lunp" : " ss -ltnp") + " 'sport = :" + transport.port()
                                     + "', or choose another udpport in ha.cf, the same on every node",
                             e);
