@@ -1,7 +1,6 @@
 package org.systole.itests.acceptance;
 
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.systole.itests.cluster.LinkCuts;
 import org.systole.itests.fixture.ClusterSpec;
@@ -9,8 +8,6 @@ import org.systole.itests.fixture.NetworkLayout;
 
 /** Faults of the network between three nodes. node2 is active. */
 final class NetworkScenarios {
-    private static final BiPredicate<Integer, Integer> NODE2 = (from, to) -> from == 2 || to == 2;
-
     private NetworkScenarios() {}
 
     static Stream<Scenario> all() {
@@ -28,7 +25,7 @@ final class NetworkScenarios {
                 }),
                 new Scenario("3-short-outages", ClusterSpec.ofNodes(3), Set.of(), incident -> {
                     for (int outage = 0; outage < 5; outage++) {
-                        incident.links.only(NODE2);
+                        incident.links.only(NetworkScenarios::involvesNode2);
                         incident.lastFor(2.3);
                         incident.restoreLinks();
                         incident.lastFor(3.3);
@@ -41,7 +38,8 @@ final class NetworkScenarios {
                     incident.lastFor(15);
                 }),
                 new Scenario("3-firewall-drops-connections", redundant(), Set.of(), incident -> {
-                    incident.links.matching(LinkCuts.onNetwork(0) + " tcp flags & syn == 0", NODE2);
+                    incident.links.matching(
+                            LinkCuts.onNetwork(0) + " tcp flags & syn == 0", NetworkScenarios::involvesNode2);
                     incident.lastFor(15);
                 }),
                 new Scenario("3-relay-stops-after-repair", ClusterSpec.ofNodes(3), Set.of(), incident -> {
@@ -66,10 +64,14 @@ final class NetworkScenarios {
                 "3-switch-away-" + seconds + "s", ClusterSpec.ofNodes(3).withDatabase(), Set.of(), incident -> {
                     incident.cutAllLinks();
                     incident.lastFor(seconds);
-                    incident.links.only(NODE2);
+                    incident.links.only(NetworkScenarios::involvesNode2);
                     incident.lastFor(2);
                     incident.restoreLinks();
                     incident.cluster.awaitSettled();
                 });
+    }
+
+    private static boolean involvesNode2(int from, int to) {
+        return from == 2 || to == 2;
     }
 }

@@ -114,7 +114,8 @@ final class DatagramPort implements Closeable {
         DatagramChannel channel = known != null ? known : connect(to);
         for (byte[] datagram : datagrams) {
             // The first attempt can fail with the ICMP error of an earlier datagram.
-            if (!send(channel, to, datagram) && !send(channel, to, datagram)) {
+            boolean sent = send(channel, to, datagram);
+            if (!sent && !send(channel, to, datagram)) {
                 return;
             }
         }

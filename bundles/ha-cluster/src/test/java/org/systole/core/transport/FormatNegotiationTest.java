@@ -16,13 +16,16 @@ import org.systole.api.model.NodeId;
 class FormatNegotiationTest {
     private static final List<NodeId> NAMES =
             Stream.of("a", "b", "c").map(NodeId::new).toList();
-    private static final BiPredicate<Integer, Integer> ALL = (from, to) -> true;
 
     private final List<FormatNegotiation> nodes = NAMES.stream()
             .map(name -> new FormatNegotiation(name, NAMES, WireFormat.LEGACY))
             .collect(Collectors.toCollection(ArrayList::new));
     private boolean firstNetwork = true;
     private long now;
+
+    private void exchange(int seconds) {
+        exchange(seconds, (from, to) -> true);
+    }
 
     private void exchange(int seconds, BiPredicate<Integer, Integer> links) {
         for (int second = 0; second < seconds; second++) {
@@ -47,11 +50,11 @@ class FormatNegotiationTest {
 
     @Test
     void allSwitchAndLaterStopReadingTheOldFormat() {
-        exchange(3, ALL);
+        exchange(3);
         assertAllSend(WireFormat.CURRENT);
         assertThat(nodes).allMatch(node -> node.readsLegacy(now));
 
-        exchange(10, ALL);
+        exchange(10);
         assertThat(nodes)
                 .noneMatch(
                         node -> node.readsLegacy(now) || node.problem(3335, now).isPresent());
@@ -69,13 +72,13 @@ class FormatNegotiationTest {
     @Test
     void anotherNetworkProvesNothing() {
         firstNetwork = false;
-        exchange(20, ALL);
+        exchange(20);
         assertAllSend(WireFormat.LEGACY);
     }
 
     @Test
     void aNodeThatMissedTheSwitchLearnsOfItFromOnePeerOnAnyNetwork() {
-        exchange(20, ALL);
+        exchange(20);
         nodes.set(2, new FormatNegotiation(NAMES.get(2), NAMES, WireFormat.LEGACY));
         firstNetwork = false;
 
@@ -86,7 +89,7 @@ class FormatNegotiationTest {
 
     @Test
     void aDowngradeThatOneNodeHearsRevertsAllUntilTheUpgrade() {
-        exchange(20, ALL);
+        exchange(20);
         nodes.set(2, new FormatNegotiation(NAMES.get(2), NAMES, WireFormat.LEGACY));
         nodes.get(1).heardOutdated("c", now);
         assertThat(nodes.get(1).problem(3335, now)).isEmpty();
@@ -101,7 +104,7 @@ class FormatNegotiationTest {
         assertThat(nodes.get(1).problem(3335, now).orElseThrow()).endsWith("cannot be tested without c");
         assertAllSend(WireFormat.LEGACY);
 
-        exchange(3, ALL);
+        exchange(3);
         assertAllSend(WireFormat.CURRENT);
     }
 

@@ -5,6 +5,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.Optional;
 import org.systole.support.DaemonThreads;
 
@@ -38,13 +39,14 @@ final class UdpCheck {
                     socket.send(packet);
                 }
             } catch (IOException e) {
-                continue; // the member retries
+                return; // closed, or the member reports that the port cannot be reached
             }
         }
     }
 
     /** On a member: why the port cannot be reached, if so. */
     static Optional<String> problem(String address, int port) {
+        String failure = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try (DatagramSocket socket = new DatagramSocket()) {
                 socket.setSoTimeout(ATTEMPT_MILLIS);
@@ -53,10 +55,10 @@ final class UdpCheck {
                 socket.receive(new DatagramPacket(new byte[1], 1));
                 return Optional.empty();
             } catch (IOException e) {
-                continue; // reported below
+                failure = e instanceof SocketTimeoutException ? "no response" : "rejected";
             }
         }
-        return Optional.of("UDP port " + port + " of " + address
-                + " cannot be reached from here; allow it between the nodes, see docs/platform.md");
+        return Optional.of("UDP port " + port + " of " + address + " cannot be reached from here (" + failure
+                + "); allow it between the nodes, see docs/platform.md");
     }
 }
