@@ -51,6 +51,7 @@ final class Coordinator {
     private final SortedMap<NodeId, Long> missing = new TreeMap<>();
 
     private final Absences absences;
+    private final OutstandingGrace grace;
     private final HeldFencings heldFencings;
     private final MemberDeadlines deadlines;
     private final Forgetting forgetting;
@@ -80,6 +81,7 @@ final class Coordinator {
         this.reboots = new RebootEvidence(known);
         this.planning = new Planning(known);
         this.absences = new Absences(known);
+        this.grace = new OutstandingGrace(known);
         this.heldFencings = new HeldFencings(known);
         this.deadlines = new MemberDeadlines(known);
         this.forgetting = new Forgetting(known);
@@ -106,6 +108,7 @@ final class Coordinator {
                         + " maintenance-mode -v false")
                 .forEach(all::add);
         all.addAll(heldFencings.problems());
+        all.addAll(grace.problems());
         all.addAll(fabricFenced.problems());
         all.addAll(reboots.problems());
         all.addAll(deadlines.problems());
@@ -183,6 +186,9 @@ final class Coordinator {
             }
         });
         reboots.observe();
+        if (grace.update()) {
+            planning.askAgain();
+        }
         missing.keySet().removeAll(known.view.members().keySet());
         if (!known.leadership.self() || !known.inMajority()) {
             return;
@@ -383,8 +389,9 @@ final class Coordinator {
     }
 
     private void begin(List<Intent> wanted) {
-        List<Intent> due = planning.announced(
-                wanted.stream().filter(i -> !unfencing.holds(i)).toList());
+        List<Intent> due = planning.announced(wanted.stream()
+                .filter(i -> !unfencing.holds(i) && !(i.activates() && grace.holdsStarts()))
+                .toList());
         if (!due.isEmpty()) {
             propose(due);
         }

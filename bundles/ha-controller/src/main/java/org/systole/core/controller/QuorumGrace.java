@@ -2,6 +2,7 @@ package org.systole.core.controller;
 
 import java.time.Duration;
 import java.util.List;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.core.fencing.config.FencingDeviceCache;
@@ -40,20 +41,23 @@ final class QuorumGrace {
     }
 
     private boolean safetyReliesOnStop() {
-        ClusterOptions options = known.state.options();
-        return !options.fencingEnabled()
-                || !options.startupFencing()
-                || options.reliesOnWatchdogs()
-                || !known.state.tickets().children().isEmpty()
-                || !everyLevelCutsPower()
+        return !needsPowerCut(known.self())
                 || known.me().resources().entrySet().stream()
                         .anyMatch(entry -> startsWithoutFencing(entry.getKey(), entry.getValue()));
     }
 
-    private boolean everyLevelCutsPower() {
+    /** Whether the configuration lets other nodes take over from this one only after a confirmed power cut. */
+    boolean needsPowerCut(NodeId node) {
+        ClusterOptions options = known.state.options();
+        if (!options.fencingEnabled()
+                || !options.startupFencing()
+                || options.reliesOnWatchdogs()
+                || !known.state.tickets().children().isEmpty()) {
+            return false;
+        }
         List<FencingTopology.Level> levels = FencingTopology.of(
                         devices.of(known.state), known.state.fencing().reports())
-                .of(known.self())
+                .of(node)
                 .levels();
         return !levels.isEmpty()
                 && levels.stream().allMatch(level -> level.devices().stream().anyMatch(traits::cutsPower));

@@ -1,5 +1,6 @@
 package org.systole.core.state;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
@@ -156,6 +157,11 @@ public record NodeRecord(
                 .filter(word -> word.matches(PACE + "\\d{1,9}/\\d{1,9}"))
                 .map(word -> word.substring(PACE.length()).split("/"))
                 .map(times -> new Pace(Long.parseLong(times[0]), Long.parseLong(times[1])));
+    }
+
+    /** The {@code deadtime} that the node has published, or else the default. */
+    public Duration deadtime() {
+        return Duration.ofMillis(pace(agents).map(Pace::deadtimeMillis).orElse(3000L));
     }
 
     /** A machine that may come as this node and has not yet. */
