@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,6 +82,37 @@ class ClusterNetworkIT {
 
         cluster.awaitService("node3");
         assertThat(cluster.fencings()).isEmpty();
+    }
+
+    @Test
+    void theServiceStartsWhenItsNetworkComesUpAfterAllNodes() throws Exception {
+        cluster = TestCluster.start("late-network", spec(false, 2), SystoleStack::new);
+        cluster.onEachNode(cluster.stack()::stop);
+        cluster.onEachNode(node -> cluster.require(node, "ip link set eth0 down; ip address flush eth0"));
+        cluster.onEachNode(cluster::startSoftware);
+        cluster.awaitSettled();
+
+        Bed bed = cluster.bed();
+        cluster.onEachNode(node -> cluster.require(
+                node,
+                "ip address add " + bed.addresses().node(bed.number(node)) + "/24 dev eth0; ip link set eth0 up"));
+
+        cluster.awaitService("node.");
+        awaitStatus("HEALTHY");
+        assertThat(cluster.fencings()).isEmpty();
+    }
+
+    @Test
+    void aClusterPortThatIsBlockedOnOneNetworkIsAProblem() throws Exception {
+        cluster = TestCluster.start("blocked-port", spec(false, 2), SystoleStack::new);
+        awaitSwitch();
+        LinkCuts firewall = new LinkCuts(cluster.bed());
+
+        firewall.matching(LinkCuts.onNetwork(0) + " udp dport " + NetworkLayout.PORT, (from, to) -> to == 3);
+        awaitStatus("delivers heartbeats from node1, node2, but nothing to UDP port 3335");
+
+        firewall.matching("", (from, to) -> false);
+        awaitStatus("HEALTHY");
     }
 
     private static ClusterSpec spec(boolean multicast, int networks) {

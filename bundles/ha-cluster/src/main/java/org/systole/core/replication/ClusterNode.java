@@ -166,6 +166,16 @@ public final class ClusterNode implements AutoCloseable {
         return now == null ? List.of() : now.narrowNetworks();
     }
 
+    public List<String> portProblems() {
+        return Optional.ofNullable(channel).map(ClusterChannel::portProblems).orElse(List.of());
+    }
+
+    public boolean hasFirstNetwork() {
+        return Optional.ofNullable(channel)
+                .filter(ClusterChannel::hasFirstNetwork)
+                .isPresent();
+    }
+
     /** Why the cluster still uses the old wire format, if an operator must act. */
     public Optional<String> wireFormatProblem() {
         return Optional.ofNullable(channel).flatMap(ClusterChannel::wireFormatProblem);

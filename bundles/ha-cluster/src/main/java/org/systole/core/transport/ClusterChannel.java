@@ -19,6 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
@@ -230,6 +231,19 @@ public final class ClusterChannel implements AutoCloseable {
     /** Networks that do not pass what their devices say, a sentence each. */
     public List<String> narrowNetworks() {
         return lost.narrow();
+    }
+
+    /** The ports that are blocked, or in use by another program. */
+    public List<String> portProblems() {
+        ConnectionWatch watch = channel.getProtocolStack().findProtocol(ConnectionWatch.class);
+        return Stream.concat(
+                        transport.portProblems().stream(),
+                        Optional.ofNullable(watch).flatMap(ConnectionWatch::problem).stream())
+                .toList();
+    }
+
+    public boolean hasFirstNetwork() {
+        return transport.hasFirstNetwork();
     }
 
     /** Why the cluster still uses the old wire format, if an operator must act. */

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jgroups.Address;
 import org.jgroups.Event;
@@ -45,6 +46,8 @@ final class ClusterTransport extends TP {
     private final PacketCodec codec;
     private final ClusterSockets sockets;
     private final PeerAddresses peers = new PeerAddresses();
+    private final PortTraffic traffic = new PortTraffic();
+    private final List<String> networkNames;
 
     /** The networks that drop large packets. */
     private final Set<Integer> smallMtu = ConcurrentHashMap.newKeySet();
@@ -60,6 +63,7 @@ final class ClusterTransport extends TP {
             throws IOException {
         this.networks = settings.allNetworks();
         this.primaryNetwork = settings.primaryNetwork();
+        this.networkNames = settings.networkNames();
         this.formats = formats;
         this.sendsDuplicates = networks.size() > 1;
         this.codec = new PacketCodec(
@@ -169,9 +173,29 @@ final class ClusterTransport extends TP {
 
     /** A heartbeat of the node with this primary address has come from that source. */
     void heard(NodeId node, InetAddress itsPrimary, int network, InetAddress source) {
+        if (formats.format() == WireFormat.CURRENT) { // earlier releases use one network at a time
+            traffic.heartbeat(node, network, source, millis());
+        }
         if (peers.heard(node, itsPrimary, network, source)) {
             hosts.ifPresent(known -> known.add(LocalScope.of(new IpAddress(itsPrimary, bind_port), bind_addr)));
         }
+    }
+
+    boolean hasFirstNetwork() {
+        return sockets.port(0).isPresent();
+    }
+
+    /** One problem for each network on which the cluster port receives nothing from some nodes. */
+    List<String> portProblems() {
+        return traffic.blocked(millis()).entrySet().stream()
+                .map(blocked -> networkNames.get(blocked.getKey()) + " delivers heartbeats from "
+                        + String.join(", ", blocked.getValue()) + ", but nothing to UDP port "
+                        + networks.get(blocked.getKey()).port() + ", so it is no fallback")
+                .toList();
+    }
+
+    private static long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     void dropsLargePackets(int network, boolean drops) {
@@ -291,6 +315,7 @@ final class ClusterTransport extends TP {
 
     /** Returns whether the bytes contained an authenticated packet. */
     private boolean accept(int network, IpAddress sender, byte[] data) {
+        traffic.message(network, sender.getIpAddress(), millis());
         List<byte[]> packets = muted ? List.of() : codec.decode(sender, data, formats.readsLegacy());
         for (byte[] packet : packets) {
             if (FormatProbe.isProbe(packet)) {

@@ -30,6 +30,7 @@ final class ConnectionWatch extends FD_SOCK2 {
     private final Predicate<Address> acceptsHandshake;
     private ExitWatchServer server;
     private ExitWatchClient client;
+    private volatile Optional<String> problem = Optional.empty();
 
     ConnectionWatch(Predicate<Address> relayed, Predicate<Address> acceptsHandshake) {
         this.relayed = relayed;
@@ -51,12 +52,15 @@ final class ConnectionWatch extends FD_SOCK2 {
                             ? Optional.of(response.duplicate())
                             : Optional.empty());
         } catch (BindException e) {
-            logger.warn(
-                    "SY-1133 TCP port {} cannot be used ({}), so a crash of this node is detected only after deadtime",
-                    own.getPort(),
-                    e.getMessage());
+            problem = Optional.of("TCP port " + own.getPort() + " cannot be used (" + e.getMessage()
+                    + "), so a crash of this node is detected only after deadtime");
+            logger.warn("SY-1133 {}", problem.get());
         }
         client = new ExitWatchClient(bind_addr, this::portOf, this::exited);
+    }
+
+    Optional<String> problem() {
+        return problem;
     }
 
     /** Earlier releases send a request on each connection, and always expect this response. */

@@ -87,6 +87,11 @@ final class JGroupsLink implements ClusterLink {
     }
 
     @Override
+    public boolean hasFirstNetwork() {
+        return node.hasFirstNetwork();
+    }
+
+    @Override
     public void applied(ClusterState state) {
         state.node(self).incarnation().ifPresent(recorded -> lives.recorded(recorded.counter()));
         node.useRecorded(member -> state.node(member).incarnation());
@@ -128,6 +133,7 @@ final class JGroupsLink implements ClusterLink {
                         node.lostNetworks().stream().map(LostNetwork::sentence),
                         node.brokenLinks().stream().map(BrokenLink::message),
                         node.narrowNetworks().stream(),
+                        node.portProblems().stream(),
                         node.wireFormatProblem().stream(),
                         keys.shortKeyWarning().stream(),
                         keys.problems().stream())

@@ -278,6 +278,10 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         looks.scheduleWithFixedDelay(watchdog::check, 500, 500, TimeUnit.MILLISECONDS);
         NetworkNews news = new NetworkNews(link::lostNetworks, this::now, plugIns.alerts()::announce);
         looks.scheduleWithFixedDelay(news::look, 1, 1, TimeUnit.SECONDS);
+        if (settings.primaryNetwork() > 0) {
+            looks.scheduleWithFixedDelay(
+                    new LateNetworkCleanup(link::hasFirstNetwork, this::now, dispatch::submit), 1, 1, TimeUnit.SECONDS);
+        }
         rehearsal.start();
         traits.start();
         localFencing.start();

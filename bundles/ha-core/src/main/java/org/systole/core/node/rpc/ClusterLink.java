@@ -29,6 +29,11 @@ public interface ClusterLink extends AutoCloseable {
         return List.of();
     }
 
+    /** Whether this node has had its address on the first network. */
+    default boolean hasFirstNetwork() {
+        return true;
+    }
+
     /** Lets these nodes into the view from now on. */
     default void belonging(Collection<NodeId> nodes) {}
 
