@@ -16,8 +16,9 @@ import org.systole.api.agent.ResourceAgent.Step;
  * Drives one type of power switch so that a node certainly no longer runs anything.
  *
  * <p>Register one OSGi service per type, with the service property {@link #TYPE}; devices are parameters, so the
- * service keeps no state between calls. The core calls it from threads of its own, never twice at once for one
- * device, and repeats a request after a failure: be idempotent. Log in, act, read back, log out; leave nothing open.
+ * service keeps no state between calls. The core calls it from threads of its own, for one device at most
+ * {@code pcmk_action_limit} times at once (by default once). It repeats a request after a failure: be idempotent. Log
+ * in, act, read back, log out; leave nothing open.
  */
 @ConsumerType
 public interface FencingDriver {

@@ -1,6 +1,7 @@
 package org.systole.cib.legacy;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.systole.api.agent.FeatureSet;
 import org.systole.cib.Element;
 
@@ -81,6 +83,19 @@ public final class LegacyImport {
 
     /** The document in the modern dialect. A modern one comes back with its schema named and its status emptied. */
     public static Imported modernise(Element cib) {
+        Imported converted = convert(cib);
+        if (!isLegacy(cib)) {
+            return converted;
+        }
+        Imported confirmed = ExitCodeImport.apply(converted.cib());
+        return new Imported(
+                confirmed.cib(),
+                Stream.concat(converted.notes().stream(), confirmed.notes().stream())
+                        .sorted(Comparator.comparingInt(note -> note.location().line()))
+                        .toList());
+    }
+
+    private static Imported convert(Element cib) {
         Notebook notes = new Notebook();
         boolean heartbeat =
                 Dialect.isOld(cib) && !cib.attribute("validate-with", "none").matches("pacemaker-[12]\\..*");
@@ -102,7 +117,7 @@ public final class LegacyImport {
         if (!isLegacy(cib)) {
             return cib;
         }
-        Element out = modernise(cib).cib().replacing(cib.childOrEmpty("status"));
+        Element out = convert(cib).cib().replacing(cib.childOrEmpty("status"));
         for (String name : MOMENT) {
             Optional<String> value = cib.attribute(name).or(() -> cib.attribute(name.replace('-', '_')));
             out = value.isPresent() ? out.with(name, value.get()) : out;

@@ -14,6 +14,7 @@ import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.Place;
 import org.systole.cib.view.AttributeLookup;
+import org.systole.cib.view.CloneSet;
 
 /** Reads resources and where they are. */
 final class ResourceReader {
@@ -85,7 +86,10 @@ final class ResourceReader {
                 .findFirst()
                 .orElse(Element.of("primitive", "id", clone.id()));
         Meta meta = Meta.of(attributes, List.of(clone));
-        boolean unique = meta.isTrue("globally-unique", false);
+        boolean unique = CloneSet.isUnique(
+                meta::get,
+                Stream.concat(Stream.of(child), child.children("primitive"))
+                        .map(member -> agent(member).split(":", 2)[0]));
         int max = number(meta.get("clone-max", ""), nodes.names().size());
         List<Group> copies = unique ? uniqueCopies(clone, child, max) : anonymousCopies(clone, child, max);
         boolean promotable = promotable(clone);

@@ -1,6 +1,8 @@
 package org.systole.cib.verify;
 
 import java.util.List;
+import java.util.Map;
+import org.systole.cib.view.FenceAgentClass;
 import org.systole.cib.view.FenceDevice;
 
 /** Warns of fence devices with doubtful targets or ignored actions, and of resources that need Corosync. */
@@ -35,6 +37,7 @@ final class FenceDeviceChecks {
             if (BUILT_IN.contains(device.type()) || SBD.contains(device.type())) {
                 ignoredActions(device, at, report);
             }
+            differences(device, at, report);
             if (derivesKeysFromCorosync(device)) {
                 report.info(
                         "needs-corosync",
@@ -53,6 +56,36 @@ final class FenceDeviceChecks {
                         p.text() + " uses the lock manager DLM, which needs Corosync: it cannot work here, and neither"
                                 + " can GFS2, OCFS2 or lvmlockd on top of it",
                         "mount the file system on one node at a time, or keep this cluster on Corosync"));
+    }
+
+    /** Systole switches off, reads the state back and switches on, where Pacemaker runs one action. */
+    private static void differences(FenceDevice device, Occurrence at, Report report) {
+        Map<String, String> parameters = device.parameters();
+        String name = "fence device " + device.id();
+        FenceAgentClass.whyUnconfirmed(device.type(), parameters, FenceAgentClass.lacksStatus(device.type()))
+                .ifPresent(reason ->
+                        report.warning("fence-device-unconfirmed", at, name + " can never confirm a fencing", reason));
+        if (parameters
+                        .getOrDefault("method", device.type().equals("fence_gce") ? "cycle" : "")
+                        .strip()
+                        .equalsIgnoreCase("cycle")
+                && !SBD.contains(device.type())
+                && !FenceAgentClass.lacksStatus(device.type())
+                && FenceAgentClass.of(device.type(), parameters) == FenceAgentClass.POWER) {
+            report.warning(
+                    "no-effect",
+                    at,
+                    name + " uses method=cycle, but a cycle cannot be confirmed, so the node is switched off and on",
+                    "set method=onoff");
+        }
+        if ("diag".equals(parameters.get("pcmk_off_action")) || "diag".equals(parameters.get("pcmk_reboot_action"))) {
+            report.warning(
+                    "fence-device-diag",
+                    at,
+                    name
+                            + " uses the action diag, but the node is switched off right after it, which ends the crash dump",
+                    "remove the action, and use fence_kdump as the first fencing level");
+        }
     }
 
     private static void ignoredActions(FenceDevice device, Occurrence at, Report report) {

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 
 /** A primitive or group that runs in several instances (Pacemaker Explained, Clones). */
@@ -36,9 +38,13 @@ public record CloneSet(ResourceId id, SortedMap<String, String> meta, Resource c
 
     /** Whether each instance is a thing of its own with a name of its own. */
     public boolean unique() {
-        boolean several = number("clone-node-max", 1, 0) > 1;
-        boolean nameless = primitives().anyMatch(p -> NAMELESS.contains(p.agentClass()));
-        return !nameless && Text.truth(meta("globally-unique", Boolean.toString(several)), several);
+        return isUnique(this::meta, primitives().map(Primitive::agentClass));
+    }
+
+    /** The same from a lookup of the clone's options, by name and default, and the classes of its agents. */
+    public static boolean isUnique(BinaryOperator<String> meta, Stream<String> agentClasses) {
+        boolean several = Score.of(meta.apply("clone-node-max", ""), 1) > 1;
+        return agentClasses.noneMatch(NAMELESS::contains) && Text.truth(meta.apply("globally-unique", ""), several);
     }
 
     /** Instances in all, at most {@value #MOST_COPIES}; by default one on each node. */

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.process.Ticker;
+import org.systole.cib.view.FenceAgentClass;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.fencing.config.FencingDevices;
@@ -120,14 +121,9 @@ public final class FenceDevice {
                             : AgentDocument.of(order.type(), metadata, true));
             return 0;
         }
-        if (order.action() == Order.Action.REBOOT && FencingDevices.isFabricDriver(metadata.traits())) {
-            throw new Wrong(
-                    ExitCode.USAGE,
-                    order.type()
-                            + " cannot reboot a node, because 'on' would reconnect it while it is still running; use 'off',"
-                            + " then 'on' after the node has rebooted");
-        }
+        refuseReboot(order, FencingDevices.isFabricDriver(metadata.traits()));
         Parameters parameters = Parameters.of(order, in).checked(metadata, order.type());
+        refuseReboot(order, FenceAgentClass.of(order.type(), parameters.values()) == FenceAgentClass.FABRIC);
         parameters.warnings().forEach(warning -> complain("warning: " + warning));
         Report report = new Handling(driver, order, parameters.values(), Ticker.system()).run();
         out.print(order.json() ? report.json() : report.text());
@@ -135,6 +131,16 @@ public final class FenceDevice {
             complain(order.action().word() + " " + report.result().word() + ": " + report.reason());
         }
         return report.result().code();
+    }
+
+    private static void refuseReboot(Order order, boolean fabric) throws Wrong {
+        if (fabric && order.action() == Order.Action.REBOOT) {
+            throw new Wrong(
+                    ExitCode.USAGE,
+                    order.type()
+                            + " cannot reboot a node, because 'on' would reconnect it while it is still running; use 'off',"
+                            + " then 'on' after the node has rebooted");
+        }
     }
 
     private void complain(String what) {

@@ -116,7 +116,7 @@ final class TakeoverFencing {
 
     /** It confirms only that the target runs its crash kernel, which cannot be true of a node that takes over. */
     private static boolean isKdump(Device device) {
-        return device.type().equals("fence_kdump");
+        return device.type().equals("fence_kdump") || device.type().equals("external/kdumpcheck");
     }
 
     /** The first level that can stop a running peer. */

@@ -32,7 +32,10 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
      */
     static Optional<DeviceProof> of(Device device, Collection<NodeId> cluster, boolean readable, Look look) {
         if (!readable) {
-            return reached(device, cluster, look);
+            return reached(device, cluster, look)
+                    .flatMap(proof -> proof.ok() && device.type().startsWith("external/")
+                            ? look.apply(Kind.LIST).map(list -> served(device, cluster, proof, list))
+                            : Optional.of(proof));
         }
         return device.plugs().isEmpty() ? listed(cluster, look) : read(device, cluster, look);
     }
@@ -73,6 +76,19 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
         });
     }
 
+    /** A plug-in is used only for the hosts that it lists. */
+    private static DeviceProof served(Device device, Collection<NodeId> cluster, DeviceProof reached, Outcome list) {
+        if (!(list instanceof Outcome.Confirmed)) {
+            return new DeviceProof(false, new TreeSet<>(), FencingWorker.describe(list));
+        }
+        SortedSet<String> hosts = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        hosts.addAll(list.observed().keySet());
+        TreeSet<NodeId> nodes = new TreeSet<>(cluster);
+        nodes.removeIf(node -> !hosts.containsAll(device.plugsOf(node)));
+        boolean ok = !nodes.isEmpty() && cluster.stream().filter(device::names).allMatch(nodes::contains);
+        return new DeviceProof(ok, nodes, ok ? reached.said() : "the plug-in controls only " + hosts);
+    }
+
     private static boolean isRead(Outcome outcome, String plug) {
         PowerState state = outcome.observed().get(plug);
         return state == PowerState.ON || state == PowerState.OFF;
@@ -87,8 +103,13 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
                     .filter(n -> c.observed().keySet().stream().anyMatch(n.value()::equalsIgnoreCase)
                             || c.names().values().stream().anyMatch(n.value()::equalsIgnoreCase))
                     .forEach(nodes::add);
-            return Optional.of(
-                    new DeviceProof(true, nodes, "lists " + c.observed().keySet() + names(c.names())));
+            // An agent for a single machine lists at most a placeholder.
+            boolean unmapped = nodes.isEmpty() && c.observed().size() > 1;
+            return Optional.of(new DeviceProof(
+                    !unmapped,
+                    nodes,
+                    (unmapped ? "no outlet is named like a node, so set pcmk_host_map; it " : "") + "lists "
+                            + c.observed().keySet() + names(c.names())));
         }
         return list.flatMap(l -> look.apply(Kind.MONITOR))
                 .map(m -> new DeviceProof(m instanceof Outcome.Confirmed, new TreeSet<>(), FencingWorker.describe(m)));

@@ -139,6 +139,9 @@ final class DriverTraits implements AutoCloseable {
         if (traits.contains(Trait.ON_TARGET)) {
             words.add(NodeRecord.ON_TARGET + type);
         }
+        if (traits.contains(Trait.CANNOT_BE_READ)) {
+            words.add(NodeRecord.UNREADABLE + type);
+        }
         if (traits.contains(Trait.OFF_ONLY)) {
             words.add(NodeRecord.OFF_ONLY + type);
         }

@@ -70,7 +70,7 @@ public record ClusterState(
         Objects.requireNonNull(users);
         Objects.requireNonNull(plugins);
         Objects.requireNonNull(fencing);
-        Objects.requireNonNull(facts);
+        facts = facts.at(level(nodes));
     }
 
     /** Before anything was decided. */
@@ -187,6 +187,10 @@ public record ClusterState(
 
     /** Up to which {@link LogLevel} every node knows the log, also those that are away. */
     public int level() {
+        return level(nodes);
+    }
+
+    private static int level(SortedMap<NodeId, NodeRecord> nodes) {
         int least = nodes.isEmpty() ? LogLevel.FIRST : Integer.MAX_VALUE;
         for (NodeRecord node : nodes.values()) {
             least = Math.min(least, node.level());

@@ -135,6 +135,12 @@ public final class LogLevel {
     /** A node supports wire format 2. */
     public static final int ENCRYPTED_DATAGRAMS = 5;
 
+    /** The state machine reads the options of a clone as the scheduler does. */
+    public static final int RESOLVED_CLONES = 5;
+
+    /** A node reports problems with codes, delivers alerts on them, and publishes which drivers cannot be read back. */
+    public static final int PROBLEM_CODES = 5;
+
     /** What this version knows. */
     public static final int NEWEST = 5;
 

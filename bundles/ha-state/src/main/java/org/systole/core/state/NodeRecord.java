@@ -64,6 +64,9 @@ public record NodeRecord(
     /** Prefix of the driver types that cannot reboot a node, which may keep running while they are off. */
     public static final String OFF_ONLY = "systole:off-only:";
 
+    /** Prefix of the driver types that cannot read the power state back. */
+    public static final String UNREADABLE = "systole:unreadable:";
+
     /** Stands before the milliseconds after which a node that is alone is certainly off by its watchdog. */
     public static final String WATCHDOG = "systole:watchdog:";
 

@@ -2,6 +2,7 @@ package org.systole.core.state;
 
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -10,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.CloneSet;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.EvaluationTime;
@@ -19,7 +21,7 @@ import org.systole.cib.view.TimedConfiguration;
 
 /**
  * The few facts of the configured resources that safety depends on: which exist, and which may be active in several
- * places. Kept apart from the policy's view so that a mistake there cannot weaken the rule here.
+ * places.
  */
 public final class ResourceFacts {
     /** Entries are applied with the definitions of resources at this time; an intent carries one that differs. */
@@ -35,11 +37,15 @@ public final class ResourceFacts {
 
     private volatile SortedMap<String, Element> groups;
 
-    private ResourceFacts(SortedMap<String, Fact> facts, Element configuration) {
+    private final boolean resolved;
+
+    private ResourceFacts(
+            SortedMap<String, Fact> facts, Element configuration, TimedConfiguration timed, boolean resolved) {
+        this.resolved = resolved;
         this.facts = Collections.unmodifiableSortedMap(facts);
         this.agents = facts.values().stream().map(Fact::agent).collect(Collectors.toCollection(TreeSet::new));
         this.configuration = configuration;
-        this.timed = new TimedConfiguration(configuration);
+        this.timed = timed;
     }
 
     /**
@@ -51,7 +57,36 @@ public final class ResourceFacts {
     public record Fact(String agent, boolean anonymous, boolean fencing, int promotedMax) {}
 
     public static ResourceFacts of(Element configuration) {
-        return new ResourceFacts(new FactReader(configuration).read(), configuration);
+        return new ResourceFacts(
+                new FactReader(configuration).read(), configuration, new TimedConfiguration(configuration), false);
+    }
+
+    /** The facts with which entries of this {@link LogLevel} are applied. */
+    ResourceFacts at(int level) {
+        if (resolved == (level >= LogLevel.RESOLVED_CLONES)) {
+            return this;
+        }
+        if (resolved) {
+            return of(configuration);
+        }
+        SortedMap<String, Fact> all = new TreeMap<>(facts);
+        if (configuration.childOrEmpty("resources").children().stream()
+                .map(Element::name)
+                .anyMatch(List.of("clone", "master")::contains)) {
+            timed.view(EPOCH).resources().stream()
+                    .filter(CloneSet.class::isInstance)
+                    .map(CloneSet.class::cast)
+                    .forEach(clone -> clone.primitives()
+                            .forEach(member ->
+                                    all.computeIfPresent(member.id().value(), (id, fact) -> inClone(fact, clone))));
+        }
+        return new ResourceFacts(all, configuration, timed, true);
+    }
+
+    /** Where date rules choose between several limits, the largest applies. */
+    private Fact inClone(Fact fact, CloneSet clone) {
+        int promotedMax = Math.max(clone.promotedMax(), timed.dependsOnTime() ? fact.promotedMax() : 0);
+        return new Fact(fact.agent(), !clone.unique(), fact.fencing(), promotedMax);
     }
 
     /** The typed view of the same configuration; kept here because these facts are made once for each version. */
@@ -118,7 +153,10 @@ public final class ResourceFacts {
 
     /** Whether the resource must be active in at most one place; true for what the configuration does not know. */
     public boolean exclusive(ResourceId resource) {
-        return of(resource).map(f -> !f.anonymous() && !f.fencing()).orElse(true);
+        boolean numbered = resolved && !facts.containsKey(resource.value()); // a date rule can make a clone unique
+        return of(resource)
+                .map(f -> (numbered || !f.anonymous()) && !f.fencing())
+                .orElse(true);
     }
 
     /** Whether the resource is configured, and is neither a fencing device nor one of several copies. */

@@ -57,13 +57,16 @@ final class FenceAgentDriver implements FencingDriver {
     public Metadata metadata() {
         synchronized (description) { // the three results must belong to one run of the agent
             Metadata said = description.metadata();
-            // An agent whose metadata cannot be read is not known to cut power either.
-            if (description.declares("reboot")) {
-                return said;
-            }
-            Set<Trait> traits = EnumSet.of(Trait.OFF_ONLY);
+            Set<Trait> traits = EnumSet.noneOf(Trait.class);
             traits.addAll(said.traits());
-            if (description.timedOut()) {
+            // An agent whose metadata cannot be read is not known to cut power either.
+            if (!description.declares("reboot")) {
+                traits.add(Trait.OFF_ONLY);
+            }
+            if (!description.declares("status") && (description.declares("off") || description.declares("reboot"))) {
+                traits.add(Trait.CANNOT_BE_READ);
+            }
+            if (description.timedOut() && !description.declares("reboot")) {
                 traits.add(Trait.ON_TARGET); // it may be a reservation agent under another name
             }
             return new Metadata(said.shortDescription(), said.parameters(), traits);

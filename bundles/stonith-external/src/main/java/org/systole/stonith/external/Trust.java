@@ -16,6 +16,10 @@ final class Trust {
 
     /** @param claimed what a program that ended with 0 claims to have done */
     static Outcome judge(String type, SortedMap<String, PowerState> claimed, Call call) {
+        if (type.equals("fence_kdump") || type.startsWith("fence_heuristics_")) {
+            call.steps().note(type + " switches nothing; its exit code is what it observed");
+            return new Outcome.Confirmed(claimed, call.steps().soFar()).unverified();
+        }
         if (isAccepted(call)) {
             String accept = call.parameters().getOrDefault(ACCEPT, "").strip();
             call.steps()

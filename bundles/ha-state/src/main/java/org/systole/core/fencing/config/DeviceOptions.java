@@ -66,7 +66,7 @@ public final class DeviceOptions {
     }
 
     /** The parameters for the first half of a reboot: {@code pcmk_reboot_*} takes the place of {@code pcmk_off_*}. */
-    SortedMap<String, String> forReboot() {
+    SortedMap<String, String> forReboot(boolean hasOffAction) {
         SortedMap<String, String> reboot = new TreeMap<>(parameters);
         if (time("pcmk_reboot_timeout").isPresent()) {
             reboot.put("pcmk_off_timeout", text("pcmk_reboot_timeout"));
@@ -76,7 +76,7 @@ public final class DeviceOptions {
         }
         if (!text("pcmk_reboot_action").matches("(?i)|reboot|off")) {
             reboot.put("pcmk_off_action", text("pcmk_reboot_action"));
-        } else if (text("pcmk_off_action").equals("reboot")) {
+        } else if (hasOffAction && text("pcmk_off_action").equals("reboot")) {
             reboot.remove("pcmk_off_action");
         }
         return reboot;

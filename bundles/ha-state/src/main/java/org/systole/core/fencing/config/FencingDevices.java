@@ -17,6 +17,7 @@ import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Digest;
+import org.systole.cib.view.FenceAgentClass;
 import org.systole.cib.view.FenceDevice;
 import org.systole.cib.view.FenceDevices;
 import org.systole.cib.view.RuleZone;
@@ -83,12 +84,25 @@ public final class FencingDevices {
 
         /** The device with the action, timeout and retries that switch a node off for a reboot. */
         public Device forReboot() {
-            return new Device(id, type, options().forReboot(), plugs, banned, exclusive, providesUnfencing);
+            return new Device(
+                    id,
+                    type,
+                    options().forReboot(!type.equals("fence_rcd_serial")),
+                    plugs,
+                    banned,
+                    exclusive,
+                    providesUnfencing);
         }
 
         /** Whether a node that it has fenced may still run, so that {@code on} would undo the fencing. */
         public boolean isFabric(Set<Trait> traits) {
-            return providesUnfencing || isFabricDriver(traits);
+            return providesUnfencing
+                    || isFabricDriver(traits)
+                    || (agentClass() != FenceAgentClass.POWER && !isHeuristic());
+        }
+
+        public FenceAgentClass agentClass() {
+            return FenceAgentClass.of(type, parameters);
         }
 
         /** Whether it only tests a condition for the devices that follow it in a level. */
@@ -136,14 +150,14 @@ public final class FencingDevices {
 
         /** @param reports what nodes found there: a device that lists nodes covers those */
         public boolean covers(NodeId node, DeviceReports reports) {
-            if (names(node)) {
-                return true;
+            if (names(node) || !anyNode()) {
+                return names(node);
             }
             boolean asks = hostCheck() == HostCheck.DYNAMIC_LIST
                     || hostCheck() == HostCheck.STATUS
                     || options().hostCheck().isEmpty();
             SortedSet<NodeId> listed = asks ? reports.listed(id, digest()) : new TreeSet<>();
-            return anyNode() && (listed.isEmpty() || listed.contains(node));
+            return listed.isEmpty() || listed.contains(node);
         }
 
         /** The outlets to switch for a node. */
