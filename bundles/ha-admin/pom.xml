@@ -12,7 +12,7 @@
   <name>Systole: administration interfaces</name>
 
   <dependencies>
-    <dependency><groupId>org.systole</groupId><artifactId>ha-state</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-controller</artifactId></dependency>
   </dependencies>
 
   <build>

@@ -22,6 +22,19 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', job: 'systole', instance: 'node1:9664', severity: 'critical'}
             exp_annotations: {summary: 'node1:9664 cannot read its own state', runbook: 'docs/monitoring.md#systolestateold'}
+  - name: SystoleProblem
+    interval: 1m
+    input_series:
+      - {series: 'systole_problems{cluster="c", instance="node1", code="no-primary", severity="critical"}', values: '1x10'}
+      - {series: 'systole_problems{cluster="c", instance="node1", code="clock", severity="warning"}', values: '0x10'}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SystoleProblem
+        exp_alerts:
+          - exp_labels: {cluster: c, code: no-primary, severity: critical}
+            exp_annotations:
+              summary: 'The status reports no-primary'
+              runbook: docs/monitoring.md#systoleproblem
   - name: SystoleNoQuorum
     interval: 1m
     input_series:

@@ -17,6 +17,12 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} cannot read its own state'
           runbook: docs/monitoring.md#systolestateold
+      - alert: SystoleProblem
+        expr: 'max by (cluster, code, severity) (systole_problems) > 0'
+        for: 2m
+        annotations:
+          summary: 'The status reports {{ $labels.code }}'
+          runbook: docs/monitoring.md#systoleproblem
       - alert: SystoleNoQuorum
         expr: 'ha_cluster_corosync_quorate == 0'
         for: 1m

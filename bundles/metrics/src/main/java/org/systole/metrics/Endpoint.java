@@ -35,6 +35,7 @@ final class Endpoint implements AutoCloseable {
             /metrics              for Prometheus
             /health/live          200 while this node is responsive
             /health/ready         200 while this node is online with quorum and may run services
+            /health/cluster       200 while the cluster is HEALTHY
             /health/group/NAME    200 if the group, clone or resource runs here; ?role=promoted
             """;
 
@@ -107,6 +108,9 @@ final class Endpoint implements AutoCloseable {
         }
         if (path.equals("/health/live")) {
             return watch.live();
+        }
+        if (path.equals("/health/cluster")) {
+            return known(Health::cluster);
         }
         if (path.equals("/health/ready")) {
             return known(Health::ready);

@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.view.ClusterOptions.QuorumPolicy;
+import org.systole.core.model.ClusterHealth;
 import org.systole.metrics.Reading.Copy;
 
 /**
@@ -20,6 +22,17 @@ record Health(int status, String text) {
     private static final int UNKNOWN = 404;
     private static final int NONSENSE = 400;
     private static final Set<String> ROLES = Set.of("started", "promoted", "unpromoted");
+
+    /** The verdict, with a line for each problem. Causes are left out, because guests may ask. */
+    static Health cluster(Reading reading) {
+        ClusterHealth health = reading.snapshot().status().health();
+        return new Health(
+                health.problems().isEmpty() ? YES : NO,
+                health.verdict()
+                        + health.problems().stream()
+                                .map(problem -> "\n" + problem.code().severity() + " " + problem.id())
+                                .collect(Collectors.joining()));
+    }
 
     /** Whether this node takes part and may run services. */
     static Health ready(Reading reading) {
@@ -77,6 +90,7 @@ record Health(int status, String text) {
     private static boolean isGivenUp(Reading reading, String role) {
         QuorumPolicy policy = reading.configuration().options().quorumPolicy();
         return !reading.snapshot().quorate()
+                && !reading.snapshot().keepsResources()
                 && switch (policy) {
                     case STOP, FENCE -> true;
                     case DEMOTE -> role.equals("promoted");

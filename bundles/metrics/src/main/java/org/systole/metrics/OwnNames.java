@@ -7,6 +7,8 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.core.command.Measures;
 import org.systole.core.console.ProductVersion;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.metrics.Reading.Copy;
 
 /** What no other exporter tells, under {@code systole_}. */
@@ -34,8 +36,22 @@ final class OwnNames {
                 new Family("systole_leftover_constraints", "Constraints left behind by a move or ban")
                         .with(reading.report().leftovers().size())
                         .gauge(),
+                new Family("systole_health", "0 without problems, 2 if one is critical, and otherwise 1")
+                        .with(reading.snapshot().status().health().code())
+                        .gauge(),
+                problems(reading),
                 running(reading),
                 wanted(reading));
+    }
+
+    private static MetricSnapshot problems(Reading reading) {
+        Family problems =
+                new Family("systole_problems", "Number of problems that are not acknowledged", "code", "severity");
+        List<Problem> all = reading.snapshot().status().health().problems();
+        for (ProblemCode code : ProblemCode.values()) {
+            problems.with(all.stream().filter(problem -> problem.code() == code).count(), code.key(), code.severity());
+        }
+        return problems.gauge();
     }
 
     private static MetricSnapshot running(Reading reading) {

@@ -1,9 +1,7 @@
 package org.systole.metrics;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Clone;
@@ -11,8 +9,6 @@ import org.systole.cib.report.ClusterReport.Group;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.EvaluationTime;
-import org.systole.cib.view.RuleZone;
 import org.systole.cib.view.TimedConfiguration;
 import org.systole.core.command.ClusterAccess.Snapshot;
 
@@ -43,28 +39,25 @@ record Reading(
                             && !p.role().endsWith("ing"));
         }
 
-        /** The primitive's id, the same for all copies. */
         String primitive() {
-            return instance.id().replaceFirst(":[0-9]+$", "");
+            return instance.primitive();
         }
     }
 
-    static Reading of(Snapshot snapshot, Instant now) {
-        return of(snapshot, new TimedConfiguration(configuration(snapshot)), now);
+    static Reading of(Snapshot snapshot) {
+        return of(snapshot, new TimedConfiguration(configuration(snapshot)));
     }
 
     /** The next one: what is configured is read again only if it has changed. */
-    Reading next(Snapshot newest, Instant now) {
-        return configuration(newest) == configuration(snapshot) ? of(newest, timed, now) : of(newest, now);
+    Reading next(Snapshot newest) {
+        return configuration(newest) == configuration(snapshot) ? of(newest, timed) : of(newest);
     }
 
-    private static Reading of(Snapshot snapshot, TimedConfiguration timed, Instant now) {
-        EvaluationTime time = snapshot.time().orElse(new EvaluationTime(now, RuleZone.UTC));
-        ClusterReport report = ClusterReport.of(
-                snapshot.cib(), new ClusterReport.Surroundings("systole", "", Map.of(), List.of()), time);
+    private static Reading of(Snapshot snapshot, TimedConfiguration timed) {
+        ClusterReport report = snapshot.status().report();
         List<Copy> copies = new ArrayList<>();
         report.resources().forEach(item -> add(item, copies));
-        return new Reading(snapshot, report, timed, timed.view(time), List.copyOf(copies));
+        return new Reading(snapshot, report, timed, timed.view(snapshot.evaluationTime()), List.copyOf(copies));
     }
 
     private static Element configuration(Snapshot snapshot) {
@@ -72,26 +65,10 @@ record Reading(
     }
 
     private static void add(Item item, List<Copy> out) {
-        item.accept(new Item.Visitor<Void>() {
-            @Override
-            public Void instance(Instance instance) {
-                out.add(new Copy(instance, "", ""));
-                return null;
-            }
-
-            @Override
-            public Void group(Group group) {
-                group.members().forEach(m -> out.add(new Copy(m, group.id(), "")));
-                return null;
-            }
-
-            @Override
-            public Void clone(Clone clone) {
-                clone.copies().forEach(copy -> copy.members()
-                        .forEach(m -> out.add(new Copy(m, clone.ofGroup() ? copy.id() : "", clone.id()))));
-                return null;
-            }
-        });
+        String group =
+                item instanceof Group ? item.id() : item instanceof Clone clone && clone.ofGroup() ? clone.child() : "";
+        item.instances()
+                .forEach(instance -> out.add(new Copy(instance, group, item instanceof Clone ? item.id() : "")));
     }
 
     String self() {

@@ -3,7 +3,6 @@ package org.systole.metrics;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,8 +91,7 @@ final class Watch {
     }
 
     private void take(Snapshot now, long nanos) {
-        Instant time = clock.instant();
-        Reading reading = newest.map(n -> n.reading().next(now, time)).orElseGet(() -> Reading.of(now, time));
+        Reading reading = newest.map(n -> n.reading().next(now)).orElseGet(() -> Reading.of(now));
         history.see(reading);
         failovers.see(reading, Duration.ofNanos(nanos));
         ages.see(reading, clock.instant().getEpochSecond());

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -15,8 +14,7 @@ class FailoversTest {
     private final Failovers failovers = new Failovers();
 
     private void at(double seconds) {
-        failovers.see(
-                Reading.of(cluster.snapshot(), Instant.EPOCH), Duration.ofMillis(Math.round(1000 * (100 + seconds))));
+        failovers.see(Reading.of(cluster.snapshot()), Duration.ofMillis(Math.round(1000 * (100 + seconds))));
     }
 
     /** By phase and cause: how many, and their seconds together. */

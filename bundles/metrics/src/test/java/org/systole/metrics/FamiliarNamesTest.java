@@ -38,7 +38,7 @@ class FamiliarNamesTest {
 
     private Map<String, Double> exported(FakeCluster cluster) throws IOException {
         Element report = XmlReport.of(
-                Reading.of(cluster.snapshot(), Instant.EPOCH).report(),
+                Reading.of(cluster.snapshot()).report(),
                 new Show(Set.of(Show.Part.values()), Instant.EPOCH, ZoneOffset.UTC),
                 "crm_mon");
         int port = Scraped.freePort();

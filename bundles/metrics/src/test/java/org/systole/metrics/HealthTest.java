@@ -2,7 +2,6 @@ package org.systole.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class HealthTest {
@@ -13,11 +12,11 @@ class HealthTest {
             .on("node1!", "db");
 
     private Health group(String name, String role) {
-        return Health.of(Reading.of(cluster.snapshot(), Instant.EPOCH), name, role);
+        return Health.of(Reading.of(cluster.snapshot()), name, role);
     }
 
     private Health ready() {
-        return Health.ready(Reading.of(cluster.snapshot(), Instant.EPOCH));
+        return Health.ready(Reading.of(cluster.snapshot()));
     }
 
     @Test

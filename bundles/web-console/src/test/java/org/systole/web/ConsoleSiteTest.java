@@ -149,7 +149,7 @@ class ConsoleSiteTest {
 
             assertThat(seen)
                     .contains("event: change")
-                    .contains("node1 cannot participate in the cluster")
+                    .contains("problem node-stalled:node1")
                     .contains("it's \\u003cb>\\\"größer\\\"\\u003c/b>")
                     .contains("\"object\":\"likes\"")
                     .doesNotContain("hunter2")

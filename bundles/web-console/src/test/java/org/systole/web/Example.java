@@ -6,13 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.ClusterView.PlanView;
 import org.systole.core.console.ClusterView.ResourceView;
 import org.systole.core.console.Console;
 import org.systole.core.console.Insight;
-import org.systole.core.console.Order;
+import org.systole.core.controller.FencingReport;
+import org.systole.core.model.ClusterHealth;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Votes;
+import org.systole.core.state.DeviceReport;
 
 /** A cluster of two nodes with one service, whatever its name; remembers the commands it is given. */
 public final class Example implements Console, Insight {
@@ -48,23 +54,16 @@ public final class Example implements Console, Insight {
                 List.of(),
                 List.of(SECRET_WORDS),
                 new PlanView(true, List.of(), List.of(), List.of()),
-                List.of());
+                new ClusterHealth(
+                        List.of(
+                                ProblemCode.NODE_STALLED.of("node1", SECRET_WORDS),
+                                ProblemCode.RESOURCE_FAILED.of(service, service + " failed")),
+                        List.of()),
+                new Votes(2, 2));
         SortedMap<String, SortedMap<String, Presence>> places = new TreeMap<>();
         places.put(service, new TreeMap<>());
         places.get(service).put(node, new Presence("Started", 1, 1, false, false, 5));
-        overview = new Overview(
-                view,
-                open,
-                List.of(
-                        new Problem(true, false, "node1", SECRET_WORDS, "", List.of()),
-                        new Problem(
-                                true,
-                                true,
-                                service,
-                                service + " failed",
-                                "",
-                                List.of(Order.resource(service, "cleanup", "")))),
-                places);
+        overview = new Overview(view, open, places);
     }
 
     private static NodeView node(String name) {
@@ -163,8 +162,11 @@ public final class Example implements Console, Insight {
     }
 
     @Override
-    public Fencing fencing() {
-        Guard pdu = new Guard(1, "pdu", "apc", List.of("node2"), List.of("node2"), 7, List.of(SECRET_WORDS));
-        return new Fencing(true, List.of(new Covered("node1", true, List.of(pdu))), List.of());
+    public FencingReport fencing() {
+        List<DeviceReport> checks =
+                List.of(new DeviceReport("pdu", new NodeId("node2"), "", true, new TreeSet<>(), SECRET_WORDS, 7));
+        FencingReport.DeviceUse pdu =
+                new FencingReport.DeviceUse(1, "pdu", "apc", List.of("1"), List.of("node2"), checks, checks);
+        return new FencingReport(true, List.of(new FencingReport.Target("node1", true, List.of(pdu))), List.of());
     }
 }

@@ -5,7 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
 import org.systole.itests.cluster.LinkCuts;
+import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.BedException;
 import org.systole.testbed.Programs;
@@ -16,6 +20,7 @@ final class Incident {
     final LinkCuts links;
     private long start;
     private int earlierFencings;
+    private Optional<String> forecastNode = Optional.empty();
 
     Incident(TestCluster cluster) {
         this.cluster = cluster;
@@ -42,6 +47,42 @@ final class Incident {
         await().pollDelay(Duration.ofMillis(Math.round(seconds * 1000)))
                 .forever()
                 .until(() -> true);
+    }
+
+    /** Systole's status must first promise that this is survived. {@link #verifyForecast} checks on which node. */
+    void cutPower(String node) {
+        if (cluster.stack() instanceof SystoleStack) {
+            List<String> row = List.of(awaitForecast(node, "survived:")
+                    .lines()
+                    .filter(line -> line.startsWith("service "))
+                    .findFirst()
+                    .orElseThrow()
+                    .split(" +"));
+            forecastNode = Optional.of(row.get(2).equals(node) ? row.get(row.size() - 1) : row.get(2));
+        }
+        cluster.cutPower(node);
+    }
+
+    /** Systole's status must first say that this would not be survived, for this reason. */
+    void cutPowerUnprotected(String node, String reason) {
+        if (cluster.stack() instanceof SystoleStack) {
+            awaitForecast(node, "not survived: .*" + reason);
+        }
+        cluster.cutPower(node);
+    }
+
+    private String awaitForecast(String node, String verdict) {
+        return await().pollDelay(Duration.ZERO)
+                .until(
+                        () -> cluster.run(node, "systole status").output(),
+                        Pattern.compile("LOSS +of [\\w ]*" + node + "[\\w ]* is " + verdict)
+                                .asPredicate());
+    }
+
+    void verifyForecast() throws ExecutionException, InterruptedException {
+        if (forecastNode.isPresent()) {
+            cluster.awaitService(forecastNode.get());
+        }
     }
 
     /** The nodes cannot reach each other. The client and the power switch still reach them. */

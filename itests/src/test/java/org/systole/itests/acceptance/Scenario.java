@@ -44,6 +44,9 @@ record Scenario(String name, ClusterSpec spec, Set<String> mayFence, Steps steps
                 long since = System.nanoTime() - STABLE.toNanos();
                 return since > lastStep && cluster.longestOutage(since).compareTo(Outcome.SHORTEST_OUTAGE) < 0;
             });
+            if (recovered) {
+                incident.verifyForecast();
+            }
             return new Outcome(recovered, incident.longestOutage(), incident.fencings(), cluster.ranTwice());
         }
     }

@@ -19,7 +19,7 @@ final class ThreeNodeScenarios {
                         "3-primary-power-cut",
                         ClusterSpec.ofNodes(3).withDatabase(),
                         Set.of("node2"),
-                        incident -> incident.cluster.cutPower("node2")),
+                        incident -> incident.cutPower("node2")),
                 new Scenario(
                         "3-active-node-unplugged", ClusterSpec.ofNodes(3), Set.of("node2"), incident -> incident.cluster
                                 .bed()

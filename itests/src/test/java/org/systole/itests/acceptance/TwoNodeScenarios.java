@@ -23,10 +23,9 @@ final class TwoNodeScenarios {
 
     private static Stream<Scenario> powerCuts() {
         return Stream.of(
-                new Scenario(
-                        "2-active-power-cut", pair(), Set.of("node2"), incident -> incident.cluster.cutPower("node2")),
+                new Scenario("2-active-power-cut", pair(), Set.of("node2"), incident -> incident.cutPower("node2")),
                 new Scenario("2-idle-power-cut", pair(), Set.of("node1"), incident -> {
-                    incident.cluster.cutPower("node1");
+                    incident.cutPower("node1");
                     incident.awaitFencings(1);
                 }),
                 new Scenario("2-power-cut-after-fencing-tests", ClusterSpec.ofNodes(2), Set.of("node1"), incident -> {
@@ -36,19 +35,19 @@ final class TwoNodeScenarios {
                     incident.cluster.awaitService("node1");
                     incident.cluster.awaitSettled();
                     incident.startMeasuring();
-                    incident.cluster.cutPower("node1");
+                    incident.cutPower("node1");
                 }),
                 new Scenario(
                         "2-power-cut-with-sbd-and-watchdog",
                         ClusterSpec.ofNodes(2).withSbd().option("stonith-watchdog-timeout", "30s"),
                         Set.of(),
-                        incident -> incident.cluster.cutPower("node2")),
+                        incident -> incident.cutPower("node2")),
                 new Scenario(
                         "2-idle-power-cut-without-fencing",
                         pair().option("stonith-enabled", "false"),
                         Set.of(),
                         incident -> {
-                            incident.cluster.cutPower("node1");
+                            incident.cutPowerUnprotected("node1", "fencing is disabled");
                             incident.lastFor(8);
                         }),
                 new Scenario("2-site-power-cut", pair(), Set.of(), incident -> {
@@ -88,13 +87,13 @@ final class TwoNodeScenarios {
     private static Stream<Scenario> otherFaults() {
         return Stream.of(
                 new Scenario("2-daemon-killed-while-fencing-fails", pair(), Set.of(), incident -> {
+                    incident.cutPower("node1");
                     incident.cluster.device().setReachable(false);
-                    incident.cluster.cutPower("node1");
                     incident.lastFor(6);
                     incident.killDaemon("node2", "daemon");
                 }),
                 new Scenario("2-survivor-paused-before-takeover", pair(), Set.of("node2"), incident -> {
-                    incident.cluster.cutPower("node2");
+                    incident.cutPower("node2");
                     incident.lastFor(5);
                     incident.signalSoftware("node1", "STOP");
                     incident.lastFor(4);
@@ -128,7 +127,7 @@ final class TwoNodeScenarios {
                 }),
                 new Scenario("2-power-cut-in-maintenance", pair(), Set.of("node2"), incident -> {
                     incident.cluster.require("node1", "crm_attribute -n maintenance-mode -v true");
-                    incident.cluster.cutPower("node2");
+                    incident.cutPowerUnprotected("node2", "maintenance mode");
                     incident.lastFor(8);
                     incident.cluster.run("node1", "crm_attribute -n maintenance-mode -v false");
                 }));

@@ -10,11 +10,11 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
 /** Shifts the time of day of single nodes with libfaketime. */
-final class NodeClocks {
+public final class NodeClocks {
     private static final String OFFSET = "/var/tmp/clock-offset";
 
     /** Only the time of day jumps. Without the last setting, libfaketime makes the JVM's timed waits spin. */
-    static final Map<String, String> ENVIRONMENT = Map.of(
+    public static final Map<String, String> ENVIRONMENT = Map.of(
             "LD_PRELOAD", "/usr/$LIB/faketime/libfaketimeMT.so.1",
             "FAKETIME_TIMESTAMP_FILE", OFFSET,
             "FAKETIME_CACHE_DURATION", "1",
@@ -25,11 +25,11 @@ final class NodeClocks {
     private NodeClocks() {}
 
     /** Otherwise libfaketime shares a semaphore, and a child that is killed while it holds it blocks all later ones. */
-    static void disableSharedMemory(long pid1) {
+    public static void disableSharedMemory(long pid1) {
         Programs.require(List.of(("nsenter -t " + pid1 + " -m mount -n -t tmpfs -o ro none /dev/shm").split(" ")));
     }
 
-    static void setOffset(Bed bed, String node, long seconds) throws IOException {
+    public static void setOffset(Bed bed, String node, long seconds) throws IOException {
         Path next = Files.writeString(bed.inside(node, OFFSET + ".new"), "%+d\n".formatted(seconds));
         Files.move(next, bed.inside(node, OFFSET), StandardCopyOption.ATOMIC_MOVE);
     }

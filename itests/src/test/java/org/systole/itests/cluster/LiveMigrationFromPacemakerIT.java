@@ -173,4 +173,21 @@ class LiveMigrationFromPacemakerIT {
         complete("takeover");
         assertRecoversAKilledDaemon();
     }
+
+    @Test
+    void theCheckBlocksOnAClosedPortAndOnAPairThatWouldNotFailOver() throws IOException {
+        start(2);
+        new LinkCuts(bed).matching("udp dport 3435", (from, to) -> to == 2);
+        cluster.require("node1", "crm_attribute -n stonith-enabled -v false; crm_resource --wait");
+
+        Programs.Ended check = migrate("check");
+
+        assertThat(check.exit()).as(check.text()).isEqualTo(1);
+        assertThat(check.text())
+                .contains(
+                        "BLOCKED  node2: UDP port 3435 receives nothing",
+                        "BLOCKED  [two-node] node1 could not take over")
+                .doesNotContain("TCP port", "UDP port 3335");
+        assertUndisturbed();
+    }
 }

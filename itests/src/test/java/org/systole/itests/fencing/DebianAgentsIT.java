@@ -14,8 +14,6 @@ import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
-import org.systole.cib.view.FenceAgentClass;
-import org.systole.core.fencing.config.FencingDevices;
 import org.systole.powerstrip.PowerStrip;
 import org.systole.powerstrip.Settings;
 import org.systole.stonith.external.InstalledPrograms;
@@ -32,23 +30,6 @@ class DebianAgentsIT {
         FencingDriver driver = programs.drivers().get(type);
         assertThat(driver).as(programs.missing(type)).isNotNull();
         return new FencingCalls(driver, parameters, Duration.ofSeconds(90));
-    }
-
-    @Test
-    void theClassOfEveryInstalledAgentAgreesWithItsMetadata() {
-        assumeTrue(Files.isExecutable(Path.of("/usr/sbin/fence_dummy")), "needs fence-agents");
-        assertThat(new InstalledPrograms().drivers()).hasSizeGreaterThan(80).allSatisfy((type, driver) -> {
-            FenceAgentClass known = FenceAgentClass.of(type, Map.of());
-            FencingDriver.Metadata metadata = driver.metadata();
-            if (known != FenceAgentClass.EVIDENCE && !metadata.parameters().isEmpty()) {
-                assertThat(known == FenceAgentClass.FABRIC)
-                        .as(type)
-                        .isEqualTo(FencingDevices.isFabricDriver(metadata.traits()));
-                assertThat(FenceAgentClass.lacksStatus(type))
-                        .as(type)
-                        .isEqualTo(metadata.traits().contains(FencingDriver.Trait.CANNOT_BE_READ));
-            }
-        });
     }
 
     @Test

@@ -53,7 +53,7 @@ public final class PlugInBuilder {
         return fromResource("demo.killer", "demo/ControllerKiller.java");
     }
 
-    private Path fromResource(String name, String file) {
+    public Path fromResource(String name, String file) {
         try (InputStream source = PlugInBuilder.class.getResourceAsStream("/" + file)) {
             String text = new String(source.readAllBytes(), StandardCharsets.UTF_8);
             return build(name, "1.0.0", file, text, "");

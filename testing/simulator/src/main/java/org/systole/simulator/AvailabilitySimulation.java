@@ -17,12 +17,12 @@ final class AvailabilitySimulation {
     /** More fencings of running nodes within ten minutes are a fence loop, which the circuit breaker must stop. */
     private static final int FENCINGS_FOR_AGENTS = 2;
 
-    private final Site site;
-    private final Simulation simulation;
+    final Site site;
+    final Simulation simulation;
     private final Agenda agenda;
     private final World world;
-    private final AvailabilityCheck check;
-    private final SiteOperator operator;
+    final AvailabilityCheck check;
+    final SiteOperator operator;
     private final List<Incident> played = new ArrayList<>();
     private int fencingsForAgents;
 
@@ -61,11 +61,15 @@ final class AvailabilitySimulation {
     }
 
     Simulation.Outcome run() {
+        return run(INCIDENTS);
+    }
+
+    Simulation.Outcome run(int incidents) {
         check.beginIncident();
         simulation.names().forEach(simulation::boot);
         replicate();
         check.endIncident();
-        while (played.size() < INCIDENTS && world.violations().isEmpty()) {
+        while (played.size() < incidents && world.violations().isEmpty()) {
             Incident incident = Incident.values()[agenda.pick(Incident.values().length)];
             NodeId node = simulation.names().get(agenda.pick(simulation.names().size()));
             if (isPossible(incident, node)) {

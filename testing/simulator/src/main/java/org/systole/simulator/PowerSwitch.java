@@ -21,6 +21,7 @@ final class PowerSwitch {
     private final Agenda agenda;
     private final Site site;
     boolean reachable = true;
+    boolean confirms = true;
     int offCommands;
 
     PowerSwitch(Simulation simulation, Site site) {
@@ -30,8 +31,11 @@ final class PowerSwitch {
     }
 
     boolean responds(FencingOrder order) {
-        return reachable
-                && !(site.supply() == Options.Supply.LEVELS && order.devices().contains("power-a"));
+        return order.devices().stream().allMatch(this::responds);
+    }
+
+    boolean responds(String device) {
+        return reachable && !(site.supply() == Options.Supply.LEVELS && device.equals("power-a"));
     }
 
     void off(FencingOrder order, Consumer<Boolean> then) {
@@ -43,7 +47,7 @@ final class PowerSwitch {
         agenda.after(site.switchMillis(), () -> {
             simulation.world.machine(order.target()).withheld.addAll(order.devices());
             simulation.powerCut(order.target());
-            agenda.within(5, 1500, () -> then.accept(true));
+            agenda.within(5, 1500, () -> then.accept(confirms));
         });
     }
 

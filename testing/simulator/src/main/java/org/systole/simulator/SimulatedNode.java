@@ -302,7 +302,10 @@ final class SimulatedNode implements Effect.Visitor<Void> {
     @Override
     public Void proveDevice(Effect.ProveDevice effect) {
         boolean looked = agenda.chance(0.9);
-        boolean ok = !simulation.troubled() || agenda.chance(0.8);
+        boolean ok = simulation
+                .powerSwitch
+                .map(devices -> devices.responds(effect.device()))
+                .orElseGet(() -> !simulation.troubled() || agenda.chance(0.8));
         Event.DeviceProved proved = new Event.DeviceProved(
                 effect.device(), looked, ok, ok ? new TreeSet<>(effect.nodes()) : new TreeSet<>(), "simulated");
         agenda.within(5, 200, () -> tell(proved));

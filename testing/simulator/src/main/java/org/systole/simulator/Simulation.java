@@ -259,6 +259,9 @@ public final class Simulation {
         } else if (!withoutAgent.contains(node)) {
             agents.addAll(Configurations.AGENTS);
         }
+        if (powerSwitch.filter(devices -> !devices.confirms).isPresent() && !agents.contains(NodeRecord.WITNESS)) {
+            agents.addAll(List.of("stonith:external/simulated", NodeRecord.UNREADABLE + "external/simulated"));
+        }
         agents.addAll(FabricSwitch.traits(options));
         log.committed().roll().pace().map(NodeRecord::pace).ifPresent(agents::add);
         watchdogs

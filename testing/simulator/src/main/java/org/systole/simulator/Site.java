@@ -138,7 +138,7 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onF
         return xml.toString();
     }
 
-    private String service(String id, String moreOperations) {
+    String service(String id, String moreOperations) {
         return """
                 <primitive id='%1$s' class='ocf' provider='simulated' type='Service'>
                 <instance_attributes id='%1$s-i'>%2$s</instance_attributes><operations>

@@ -117,7 +117,7 @@ final class SiteOperator {
                 () -> !simulation.names().contains(node));
     }
 
-    private void change(String xml) {
+    void change(String xml) {
         Verb verb = new Verb.ChangeConfiguration(
                 new CibRequest(CibRequest.Operation.MODIFY, "", Optional.of(Changes.xml(xml)), USER, "test", ""), USER);
         simulation.operators.ask(verb);

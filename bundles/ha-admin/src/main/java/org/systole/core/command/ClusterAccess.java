@@ -13,14 +13,18 @@ import java.util.concurrent.CompletableFuture;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.report.ClusterReport;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.core.console.PluginView;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.Problem;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.status.AssumedCluster;
+import org.systole.core.status.StatusModel;
 import org.systole.policy.Plan;
 
 /** What commands see of the running node: its last snapshot, and a way to ask the cluster for a change. */
@@ -157,13 +161,8 @@ public interface ClusterAccess {
      * @param quorate whether this node is in a majority that follows a proven leader
      * @param present the nodes in this node's view
      * @param plan the newest plan of this node, if it has made one; every node can plan for reading
-     * @param agents agents each node offers, as {@code class:provider:type}
-     * @param fencing the newest fencing records, oldest first
-     * @param problems what keeps this node from taking part, in sentences; empty when all is well
-     * @param excerpt why no report can be made of the document, where the caller sees too little of it
-     * @param votes as the log counts them
-     * @param time at which the node evaluates date rules; empty where no node runs
      * @param plugins of all nodes
+     * @param keepsResources whether {@code no-quorum-policy} leaves this node's resources alone at the moment
      */
     record Snapshot(
             NodeId self,
@@ -172,14 +171,11 @@ public interface ClusterAccess {
             boolean quorate,
             SortedSet<NodeId> present,
             Optional<Plan> plan,
-            SortedMap<NodeId, SortedSet<String>> agents,
-            List<FencingRecord> fencing,
-            List<String> problems,
-            Optional<String> excerpt,
-            Votes votes,
-            Optional<EvaluationTime> time,
-            PluginView plugins) {
-        /** Where each node of the document has a vote. */
+            PluginView plugins,
+            boolean keepsResources,
+            LazyStatus source) {
+
+        /** Where only a CIB is known, in which each node has a vote. */
         public Snapshot(
                 NodeId self,
                 Element cib,
@@ -189,8 +185,7 @@ public interface ClusterAccess {
                 Optional<Plan> plan,
                 SortedMap<NodeId, SortedSet<String>> agents,
                 List<FencingRecord> fencing,
-                List<String> problems,
-                Optional<String> excerpt) {
+                List<Problem> problems) {
             this(
                     self,
                     cib,
@@ -198,37 +193,54 @@ public interface ClusterAccess {
                     quorate,
                     present,
                     plan,
-                    agents,
-                    fencing,
-                    problems,
-                    excerpt,
-                    votes(cib, present),
-                    Optional.empty(),
-                    PluginView.NONE);
+                    PluginView.NONE,
+                    quorate,
+                    new LazyStatus(
+                            new StatusModel.Input(
+                                    cib,
+                                    EvaluationTime.of(Instant.now(), ZoneId.systemDefault()),
+                                    votes(cib, present),
+                                    problems,
+                                    agents,
+                                    Optional.empty()),
+                            fencing));
         }
 
         private static Votes votes(Element cib, SortedSet<NodeId> present) {
-            List<NodeId> members = cib.childOrEmpty("configuration")
-                    .childOrEmpty("nodes")
-                    .children("node")
-                    .filter(n -> n.attribute("type", "member").equals("member"))
-                    .map(n -> new NodeId(n.attribute("uname", n.id())))
-                    .toList();
+            List<NodeId> members = AssumedCluster.members(cib);
             return new Votes((int) members.stream().filter(present::contains).count(), members.size());
         }
 
-        /** Of the whole document. */
-        public Snapshot(
-                NodeId self,
-                Element cib,
-                Leadership leadership,
-                boolean quorate,
-                SortedSet<NodeId> present,
-                Optional<Plan> plan,
-                SortedMap<NodeId, SortedSet<String>> agents,
-                List<FencingRecord> fencing,
-                List<String> problems) {
-            this(self, cib, leadership, quorate, present, plan, agents, fencing, problems, Optional.empty());
+        public ClusterReport report() {
+            return source.report();
+        }
+
+        public StatusModel status() {
+            return source.status();
+        }
+
+        /** The agents that each node offers, as {@code class:provider:type}. */
+        public SortedMap<NodeId, SortedSet<String>> agents() {
+            return source.input().agents();
+        }
+
+        /** The newest fencing records, oldest first. */
+        public List<FencingRecord> fencing() {
+            return source.fencing();
+        }
+
+        /** What the members have reported. {@link #status} has all problems. */
+        public List<Problem> problems() {
+            return source.input().reported();
+        }
+
+        public Votes votes() {
+            return source.input().votes();
+        }
+
+        /** The time for date rules. */
+        public EvaluationTime evaluationTime() {
+            return source.input().time();
         }
 
         /** The leader, if there is quorum. */
@@ -239,9 +251,9 @@ public interface ClusterAccess {
         /** Whether a majority would be left if this node were lost. */
         public boolean keepsQuorumWithout(String node) {
             NodeId lost = new NodeId(node);
-            return votes.margin()
-                            >= (present.contains(lost) && !votes.nonVoters().contains(lost) ? 1 : 0)
-                    || votes.twoNode()
+            return votes().margin()
+                            >= (present.contains(lost) && !votes().nonVoters().contains(lost) ? 1 : 0)
+                    || votes().twoNode()
                             .filter(nodes -> nodes.onFailure().contains(lost))
                             .isPresent();
         }
@@ -249,96 +261,13 @@ public interface ClusterAccess {
         /** The same with this plan. */
         public Snapshot withPlan(Plan made) {
             return new Snapshot(
-                    self,
-                    cib,
-                    leadership,
-                    quorate,
-                    present,
-                    Optional.of(made),
-                    agents,
-                    fencing,
-                    problems,
-                    excerpt,
-                    votes,
-                    time,
-                    plugins);
+                    self, cib, leadership, quorate, present, Optional.of(made), plugins, keepsResources, source);
         }
 
-        /** The same with another document. */
-        public Snapshot withCib(Element other) {
+        /** The same with a CIB in which secrets are masked. */
+        public Snapshot withCib(Element masked) {
             return new Snapshot(
-                    self,
-                    other,
-                    leadership,
-                    quorate,
-                    present,
-                    plan,
-                    agents,
-                    fencing,
-                    problems,
-                    excerpt,
-                    votes,
-                    time,
-                    plugins);
-        }
-
-        /** The same with other votes. */
-        public Snapshot withVotes(Votes counted) {
-            return new Snapshot(
-                    self,
-                    cib,
-                    leadership,
-                    quorate,
-                    present,
-                    plan,
-                    agents,
-                    fencing,
-                    problems,
-                    excerpt,
-                    counted,
-                    time,
-                    plugins);
-        }
-
-        /** The same with the time for date rules. */
-        public Snapshot withTime(Optional<EvaluationTime> at) {
-            return new Snapshot(
-                    self,
-                    cib,
-                    leadership,
-                    quorate,
-                    present,
-                    plan,
-                    agents,
-                    fencing,
-                    problems,
-                    excerpt,
-                    votes,
-                    at,
-                    plugins);
-        }
-
-        /** The same with the plug-ins of all nodes. */
-        public Snapshot withPlugins(PluginView view) {
-            return new Snapshot(
-                    self,
-                    cib,
-                    leadership,
-                    quorate,
-                    present,
-                    plan,
-                    agents,
-                    fencing,
-                    problems,
-                    excerpt,
-                    votes,
-                    time,
-                    view);
-        }
-
-        /** The time for date rules: that of the node, or else this machine's. */
-        public EvaluationTime evaluationTime() {
-            return time.orElseGet(() -> EvaluationTime.of(Instant.now(), ZoneId.systemDefault()));
+                    self, masked, leadership, quorate, present, plan, plugins, keepsResources, source.showing(masked));
         }
     }
 

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.systole.core.model.ClusterHealth;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
 
 /**
@@ -25,7 +28,6 @@ import org.systole.core.model.Votes;
  * @param fencing newest first
  * @param failures failed operations, in sentences
  * @param plan what is to be done now
- * @param problems what an operator should look at, worst first; empty when all is well
  * @param votes as the log counts them
  */
 public record ClusterView(
@@ -44,65 +46,36 @@ public record ClusterView(
         List<FencingView> fencing,
         List<String> failures,
         PlanView plan,
-        List<String> problems,
+        ClusterHealth health,
         Votes votes) {
-    /** Where each node has a vote. */
-    public ClusterView(
-            String cluster,
-            String node,
-            long taken,
-            String version,
-            String configuration,
-            String changedBy,
-            String coordinator,
-            long term,
-            boolean quorate,
-            boolean maintenance,
-            List<NodeView> nodes,
-            List<ResourceView> resources,
-            List<FencingView> fencing,
-            List<String> failures,
-            PlanView plan,
-            List<String> problems) {
-        this(
-                cluster,
-                node,
-                taken,
-                version,
-                configuration,
-                changedBy,
-                coordinator,
-                term,
-                quorate,
-                maintenance,
-                nodes,
-                resources,
-                fencing,
-                failures,
-                plan,
-                problems,
-                new Votes((int) nodes.stream().filter(NodeView::present).count(), nodes.size()));
-    }
 
     public ClusterView {
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
         fencing = List.copyOf(fencing);
         failures = List.copyOf(failures);
-        problems = List.copyOf(problems);
+    }
+
+    /** What an operator should look at, worst first; empty when all is well. */
+    public List<String> problems() {
+        return Problem.causes(health.problems());
     }
 
     /** The same, looked at later. What it holds is shared, so that one can see cheaply that nothing is new. */
     public ClusterView at(long later) {
-        return copy(later, problems);
+        return copy(later, health);
     }
 
     /** The same, with this problem before all others. */
     public ClusterView withProblem(String problem) {
-        return copy(taken, Stream.concat(Stream.of(problem), problems.stream()).toList());
+        Stream<Problem> first = Stream.of(ProblemCode.STATUS_INCOMPLETE.of(node, problem));
+        return copy(
+                taken,
+                new ClusterHealth(
+                        Stream.concat(first, health.problems().stream()).toList(), health.acknowledged()));
     }
 
-    private ClusterView copy(long newTaken, List<String> newProblems) {
+    private ClusterView copy(long newTaken, ClusterHealth newHealth) {
         return new ClusterView(
                 cluster,
                 node,
@@ -119,7 +92,7 @@ public record ClusterView(
                 fencing,
                 failures,
                 plan,
-                newProblems,
+                newHealth,
                 votes);
     }
 
@@ -146,7 +119,8 @@ public record ClusterView(
                 List.of(),
                 List.of(),
                 plan,
-                List.of(why));
+                new ClusterHealth(List.of(ProblemCode.NO_QUORUM.of("", why)), List.of()),
+                new Votes(0, 0));
     }
 
     /**

@@ -2,10 +2,10 @@ package org.systole.core.console;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.osgi.annotation.versioning.ProviderType;
+import org.systole.core.controller.FencingReport;
 
 /**
  * What people ask of the cluster that a {@link ClusterView} does not tell: what to do, since when, why here, where
@@ -48,7 +48,7 @@ public interface Insight {
     List<Change> changes();
 
     /** Which devices can fence each node, and whether that was proved. */
-    Fencing fencing();
+    FencingReport fencing();
 
     /** The plug-ins of all nodes. */
     default PluginView plugins() {
@@ -60,34 +60,11 @@ public interface Insight {
      *
      * @param open whether names and states may be shown to people who did not say who they are: they may not where
      *     rights are kept by ACLs
-     * @param problems worst first
      * @param places by resource, then by node: what is where
      */
-    record Overview(
-            ClusterView view,
-            boolean open,
-            List<Problem> problems,
-            SortedMap<String, SortedMap<String, Presence>> places) {
+    record Overview(ClusterView view, boolean open, SortedMap<String, SortedMap<String, Presence>> places) {
         public Overview {
-            problems = List.copyOf(problems);
             places = Collections.unmodifiableSortedMap(new TreeMap<>(places));
-        }
-    }
-
-    /**
-     * Something to look at.
-     *
-     * @param critical whether a service is affected, or would be by the next failure
-     * @param open whether people who did not say who they are may read it
-     * @param object the node or resource; empty for the cluster
-     * @param advice what to do where no order of ours mends it; may be empty
-     * @param remedies what mends it, the likeliest first
-     */
-    record Problem(
-            boolean critical, boolean open, String object, String sentence, String advice, List<Order> remedies) {
-        public Problem {
-            Objects.requireNonNull(object);
-            remedies = List.copyOf(remedies);
         }
     }
 
@@ -195,52 +172,4 @@ public interface Insight {
      * @param what the objects that changed; empty where the version before is not known
      */
     record Change(String version, long at, String user, String client, String reason, String what) {}
-
-    /**
-     * How the nodes can be fenced.
-     *
-     * @param enabled whether they are fenced at all
-     * @param problems in sentences; empty if every node can be fenced and that was proved
-     */
-    record Fencing(boolean enabled, List<Covered> nodes, List<String> problems) {
-        public Fencing {
-            nodes = List.copyOf(nodes);
-            problems = List.copyOf(problems);
-        }
-    }
-
-    /**
-     * How a node can be fenced.
-     *
-     * @param proved whether other nodes have proved all devices of some level
-     * @param devices by level; empty if nothing can fence it
-     */
-    record Covered(String node, boolean proved, List<Guard> devices) {
-        public Covered {
-            devices = List.copyOf(devices);
-        }
-    }
-
-    /**
-     * A device as far as it is there for one node.
-     *
-     * @param drivers the other nodes that can drive it
-     * @param provedBy those that were let in and saw the node's outlets
-     * @param provedAt when one did last, in seconds since the epoch; 0 for never
-     * @param failures what the others were told, in sentences
-     */
-    record Guard(
-            int level,
-            String device,
-            String type,
-            List<String> drivers,
-            List<String> provedBy,
-            long provedAt,
-            List<String> failures) {
-        public Guard {
-            drivers = List.copyOf(drivers);
-            provedBy = List.copyOf(provedBy);
-            failures = List.copyOf(failures);
-        }
-    }
 }

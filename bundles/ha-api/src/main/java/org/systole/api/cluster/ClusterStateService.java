@@ -1,5 +1,6 @@
 package org.systole.api.cluster;
 
+import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -13,4 +14,11 @@ public interface ClusterStateService {
      * no quorum, no nodes and no resources, and its only problem gives the reason.
      */
     ClusterStatus status();
+
+    /** Returns the problems of {@link #status} with their codes, followed by the acknowledged ones. */
+    default List<ClusterProblem> problems() {
+        return status().problems().stream()
+                .map(cause -> new ClusterProblem("other", "warning", "", cause, "", false))
+                .toList();
+    }
 }

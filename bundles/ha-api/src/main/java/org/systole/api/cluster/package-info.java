@@ -3,7 +3,7 @@
  * Start reading at {@link org.systole.api.cluster.ClusterStateService}.
  */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 package org.systole.api.cluster;
 
 import org.osgi.annotation.bundle.Export;

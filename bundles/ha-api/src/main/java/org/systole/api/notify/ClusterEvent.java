@@ -59,7 +59,11 @@ public record ClusterEvent(
         CONFIGURATION_CHANGED("config.changed"),
         COORDINATOR_CHANGED("coordinator.changed"),
         /** A transient node attribute changed. Only alerts with {@code select_attributes} receive it. */
-        ATTRIBUTE_CHANGED("attribute.changed");
+        ATTRIBUTE_CHANGED("attribute.changed"),
+        /** The status has a new problem. The details have its {@code code}, {@code severity} and {@code subject}. */
+        PROBLEM_RAISED("problem.raised"),
+        /** That problem has ended, or was acknowledged. It has the same details. */
+        PROBLEM_CLEARED("problem.cleared");
 
         private final String key;
 

@@ -11,8 +11,8 @@ import org.systole.api.agent.ResourceAgent.Parameter;
  * Passes cluster events on to people or programs.
  *
  * <p>Register one OSGi service per type, with the service property {@link #TYPE}. Each event is delivered by one node
- * of the cluster; the core calls from one thread per notifier, in order, and repeats an event that failed a limited
- * number of times with growing pauses. A slow or failing notifier never delays the cluster.
+ * of the cluster; the core calls from one thread per notifier, in order, and repeats an event that failed for an
+ * hour with growing pauses. A slow or failing notifier never delays the cluster.
  */
 @ConsumerType
 public interface Notifier {

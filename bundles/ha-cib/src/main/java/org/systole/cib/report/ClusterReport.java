@@ -2,10 +2,10 @@ package org.systole.cib.report;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.systole.cib.Element;
 import org.systole.cib.view.EvaluationTime;
 
@@ -46,14 +46,14 @@ public record ClusterReport(
      *
      * @param stack name of the cluster software
      * @param version its version
-     * @param notes remarks on resources that are not running, by id, such as {@code agent missing}
+     * @param notes remarks on resources that are not running, by their agent, such as {@code agent missing}
      * @param fencing fencings, oldest first
      */
-    public record Surroundings(String stack, String version, Map<String, String> notes, List<FencingLine> fencing) {
-        public static final Surroundings NONE = new Surroundings("unknown", "unknown", Map.of(), List.of());
+    public record Surroundings(String stack, String version, UnaryOperator<String> notes, List<FencingLine> fencing) {
+        public static final Surroundings NONE = new Surroundings("unknown", "unknown", agent -> "", List.of());
 
         public Surroundings {
-            notes = Collections.unmodifiableSortedMap(new TreeMap<>(notes));
+
             fencing = List.copyOf(fencing);
         }
     }
@@ -188,6 +188,15 @@ public record ClusterReport(
         /** The primitive instances in it, in order. */
         List<Instance> instances();
 
+        /** The nodes on which any of them is active. */
+        default List<String> nodes() {
+            return instances().stream()
+                    .flatMap(i -> i.places().stream())
+                    .map(Place::node)
+                    .distinct()
+                    .toList();
+        }
+
         <R> R accept(Visitor<R> visitor);
 
         /** One method per kind of resource. */
@@ -244,6 +253,11 @@ public record ClusterReport(
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.instance(this);
+        }
+
+        /** The id without the number of an instance. */
+        public String primitive() {
+            return id.indexOf(':') < 0 ? id : id.replaceFirst(":[0-9]+$", "");
         }
 
         public boolean active() {
@@ -303,6 +317,7 @@ public record ClusterReport(
             boolean managed,
             boolean disabled,
             boolean restrained,
+            boolean needsPrimary,
             List<Group> copies)
             implements Item {
         public Clone {

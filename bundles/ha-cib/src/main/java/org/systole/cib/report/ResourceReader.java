@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Clone;
@@ -23,7 +24,7 @@ final class ResourceReader {
     private final boolean fencing;
     private final boolean maintenance;
     private final NodeReader nodes;
-    private final Map<String, String> notes;
+    private final UnaryOperator<String> notes;
     private final TreeSet<String> known = new TreeSet<>();
     /** By resource the node that was shut down and that it waits for. */
     private final Map<String, String> locks = new TreeMap<>();
@@ -33,7 +34,7 @@ final class ResourceReader {
             AttributeLookup attributes,
             Map<String, String> options,
             NodeReader nodes,
-            Map<String, String> notes) {
+            UnaryOperator<String> notes) {
         this.configuration = configuration;
         this.attributes = attributes;
         this.fencing = Booleans.isTrue(options.get("stonith-enabled"));
@@ -55,7 +56,7 @@ final class ResourceReader {
                 case "group" -> out.add(group(List.of(resource), nodes.names(), ""));
                 case "clone", "master" -> out.add(cloned(resource));
                 case "bundle" -> {
-                    if (notes.containsKey(resource.id())) { // else nothing is known of it
+                    if (!notes.apply("bundle").isEmpty()) { // else nothing is known of it
                         out.add(primitive(List.of(resource), resource.id(), nodes.names()));
                     }
                 }
@@ -103,6 +104,9 @@ final class ResourceReader {
                 managed(meta),
                 disabled(meta),
                 promotable && role.matches("(?i)unpromoted|slave"),
+                promotable
+                        && !role.matches("(?i)unpromoted|slave|stopped")
+                        && number(meta.get("promoted-max", meta.get("master-max", "")), 1) > 0,
                 copies);
     }
 
@@ -158,7 +162,7 @@ final class ResourceReader {
         List<Place> places = new ArrayList<>();
         boolean blocked = false;
         boolean unmanagedThere = false;
-        String note = notes.getOrDefault(id, "");
+        String note = notes.apply(agent);
         for (String node : where) {
             if (!nodes.counts(node)) {
                 continue;

@@ -107,6 +107,7 @@ public record Selection(Optional<Set<String>> nodes, Optional<Set<String>> resou
                                 c.managed(),
                                 c.disabled(),
                                 c.restrained(),
+                                c.needsPrimary(),
                                 copies));
             }
         });

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Alert;
@@ -56,6 +57,22 @@ public enum AlertFault {
             }
         }
         return findings;
+    }
+
+    /** The findings with which events are lost. One node with the notifier is enough, because the others forward to it. */
+    public static List<Finding> undeliverable(
+            List<Alert> alerts, SortedMap<NodeId, ? extends Collection<String>> published) {
+        List<Alert> failing = alerts.stream()
+                .filter(alert -> {
+                    List<Boolean> faults = published.values().stream()
+                            .filter(words -> !words.contains("systole:witness"))
+                            .map(words -> Stream.of(values())
+                                    .anyMatch(fault -> fault != SHADOWED && words.contains(fault.word(alert))))
+                            .toList();
+                    return alert.path().startsWith("/") ? faults.contains(true) : !faults.contains(false);
+                })
+                .toList();
+        return findings(failing, published);
     }
 
     private Finding finding(Alert alert, List<String> nodes) {

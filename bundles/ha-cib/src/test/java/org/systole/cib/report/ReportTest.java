@@ -11,7 +11,6 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
@@ -54,7 +53,10 @@ class ReportTest {
         return ClusterReport.of(
                 cib,
                 new ClusterReport.Surroundings(
-                        "systole", "1", Map.of("mail", "agent missing"), List.of(TRIED, FENCED)));
+                        "systole",
+                        "1",
+                        agent -> agent.endsWith(":MailTo") ? "agent missing" : "",
+                        List.of(TRIED, FENCED)));
     }
 
     private static String text(ClusterReport report, Part... parts) {
@@ -178,7 +180,7 @@ class ReportTest {
                 new FencingLine("node2", "reboot", "strip", "node1", "failed", "silent still", 1760000010, 1760000013));
         ClusterReport report = ClusterReport.of(
                 Xml.parse("test", "<cib><configuration/></cib>"),
-                new ClusterReport.Surroundings("systole", "1", Map.of(), many));
+                new ClusterReport.Surroundings("systole", "1", agent -> "", many));
 
         assertThat(text(report))
                 .contains("silent still (and 2 attempts before)")
@@ -191,7 +193,7 @@ class ReportTest {
                 "node2", "reboot", "strip", "node1", "overtaken", "confirmed by hand", 1760000000, 1760000003);
         ClusterReport report = ClusterReport.of(
                 Xml.parse("test", "<cib><configuration/></cib>"),
-                new ClusterReport.Surroundings("systole", "1", Map.of(), List.of(overtaken)));
+                new ClusterReport.Surroundings("systole", "1", agent -> "", List.of(overtaken)));
 
         assertThat(text(report)).doesNotContain("Fencing");
         assertThat(text(report, Part.FENCING))

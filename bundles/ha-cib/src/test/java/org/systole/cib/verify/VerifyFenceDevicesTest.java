@@ -61,7 +61,7 @@ class VerifyFenceDevicesTest {
                 "pcmk_off_action");
         assertThat(verify(device("apc", "pcmk_off_action", "off", "pcmk_reboot_action", "off")))
                 .isEmpty();
-        assertThat(verify(device("fence_ipmilan", "pcmk_host_list", "alpha beta", "pcmk_off_action", "diag")))
+        assertThat(verify(device("fence_ipmilan", "pcmk_host_list", "alpha beta", "pcmk_off_action", "reboot")))
                 .isEmpty();
     }
 

@@ -12,7 +12,13 @@ import org.systole.core.settings.BadSettings;
 import org.systole.core.settings.CorosyncConf;
 
 /** The nodes of a migration. Systole has the same directories on all of them. */
-record Installation(NodeShell shell, Path home, Path base, List<String> nodes, Map<String, String> quorumOptions) {
+record Installation(
+        NodeShell shell,
+        Path home,
+        Path base,
+        List<String> nodes,
+        Map<String, String> quorumOptions,
+        List<String> quorumDifferences) {
     static Installation read(NodeShell shell, Path home, Path base) {
         String file = "/etc/corosync/corosync.conf";
         byte[] text = shell.require(shell.self(), "cat " + original(file)).getBytes(StandardCharsets.UTF_8);
@@ -23,7 +29,8 @@ record Installation(NodeShell shell, Path home, Path base, List<String> nodes, M
                 throw new MigrationException(
                         file + " does not list " + shell.self() + "; node names must be the output of 'uname -n'");
             }
-            return new Installation(shell, home, base, nodes, CorosyncConf.clusterOptions(conf));
+            return new Installation(
+                    shell, home, base, nodes, CorosyncConf.clusterOptions(conf), CorosyncConf.quorumDifferences(conf));
         } catch (BadSettings e) {
             throw new MigrationException(e.getMessage(), e);
         }

@@ -56,6 +56,9 @@ public final class MigrateCommand {
             terminal.out(HELP);
             return ExitCode.OK;
         }
+        if (String.join(" ", arguments).matches("probe-ports \\d{1,5} .+")) {
+            return probePorts(arguments);
+        }
         Optional<String> invalid = parse(new ArrayDeque<>(arguments));
         if (invalid.isPresent()) {
             terminal.err("systole migrate: " + invalid.get() + "; see: systole migrate --help\n");
@@ -71,6 +74,21 @@ public final class MigrateCommand {
                         "The migration is unfinished, so the services may be unprotected. Finish it on this node with"
                                 + " 'systole migrate takeover' or 'systole migrate back'.\n");
             }
+            return ExitCode.ERROR;
+        }
+    }
+
+    /** What {@link PortCheck} runs on each node. */
+    private ExitCode probePorts(List<String> arguments) {
+        try {
+            PortProbe.run(
+                            Integer.parseInt(arguments.get(1)),
+                            arguments.subList(2, arguments.size()),
+                            Duration.ofSeconds(20))
+                    .forEach(line -> terminal.out(line + "\n"));
+            return ExitCode.OK;
+        } catch (MigrationException | IOException | IllegalArgumentException e) {
+            terminal.err(e.getMessage() + "\n");
             return ExitCode.ERROR;
         }
     }

@@ -9,10 +9,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.legacy.ExitCodeImport;
 import org.systole.cib.load.CibFile;
 
 /** Examines the running cluster from this node, and changes nothing. */
 final class MigrationCheck {
+    /** The warnings of {@code crm_verify} with which a service would not run, or would no longer fail over safely. */
+    private static final String BLOCKING =
+            "needs-corosync|unsupported-parameter|two-node|failover-no-fencing|shared-outlet|no-fence-device|node-without-fencing";
+
     private final PacemakerStack pacemaker;
     private final SystoleStack systole;
     private final NodeShell shell;
@@ -27,21 +32,29 @@ final class MigrationCheck {
     }
 
     MigrationCheck toSystole() {
-        Element cib = systole.converted(examine(pacemaker));
+        Element original = examine(pacemaker);
+        Element cib = systole.converted(original);
+        ExitCodeImport.apply(original).notes().forEach(note -> notes.add(note.sentence()));
+        changes.addAll(systole.installation.quorumDifferences());
         NodeShell.Output settings = local(
                 "trial=$(mktemp -d); trap 'rm -r \"$trial\"' EXIT; " + systole.tool("systole")
-                        + " configure \"$trial\" --import /etc/corosync --key -",
-                "unused\n");
+                        + " configure \"$trial\" --import /etc/corosync --key - >/dev/null; cat "
+                        + quote(systole.installation.base().resolve("ha.cf")) + " 2>/dev/null || cat \"$trial\"/ha.cf",
+                "0123456789abcdef0123456789abcdef01234567\n");
         settings.err()
                 .lines()
                 .map(line -> line.replaceFirst("^(note|systole configure): ", ""))
+                .filter(line -> !changes.contains(line))
                 .forEach((settings.exit() == 0 ? notes : obstacles)::add);
+        if (settings.exit() == 0) {
+            new PortCheck(systole.installation, obstacles::add, notes::add).run(settings.out());
+        }
         NodeShell.Output verdict = local(systole.tool("crm_verify") + " --xml-pipe", Xml.print(CibFile.seed(cib)));
         verdict.err()
                 .lines()
                 .filter(line -> line.matches(".*(error|warning) \\[.*"))
                 .forEach(line -> {
-                    boolean fatal = line.matches(".*(error \\[|\\[needs-corosync]|\\[unsupported-parameter]).*");
+                    boolean fatal = line.matches(".*(error \\[|\\[(" + BLOCKING + ")]).*");
                     (fatal ? obstacles : notes).add(line.substring(line.indexOf('[')));
                 });
         checkAgents(cib);

@@ -3,6 +3,7 @@ package org.systole.cli.migrate;
 import java.util.Optional;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.legacy.ExitCodeImport;
 import org.systole.cib.load.CibFile;
 
 /** Pacemaker and Corosync on all nodes. */
@@ -46,7 +47,7 @@ final class PacemakerStack extends ClusterStack {
     Element compatible(Element cib) {
         Element empty =
                 CibEdits.parse("Pacemaker's empty CIB", shell.require(shell.self(), tool("cibadmin") + " --empty"));
-        return CibFile.seed(cib)
+        return CibFile.seed(ExitCodeImport.revert(cib))
                 .with("validate-with", empty.attribute("validate-with", ""))
                 .with("crm_feature_set", empty.attribute("crm_feature_set", ""));
     }

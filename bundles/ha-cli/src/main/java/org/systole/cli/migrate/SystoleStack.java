@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.legacy.ExitCodeImport;
 import org.systole.cib.load.CibFile;
 
 /** Systole on all nodes. */
@@ -46,7 +47,7 @@ final class SystoleStack extends ClusterStack {
     }
 
     Element converted(Element cib) {
-        Element result = cib;
+        Element result = ExitCodeImport.apply(cib).cib();
         for (Map.Entry<String, String> option : installation.quorumOptions().entrySet()) {
             result = CibEdits.withOption(result, option.getKey(), option.getValue());
         }

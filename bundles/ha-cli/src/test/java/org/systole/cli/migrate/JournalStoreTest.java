@@ -32,7 +32,8 @@ class JournalStoreTest {
     @Test
     void isStoredPrivatelyUntilItIsFinished(@TempDir Path base) throws IOException {
         NodeShell shell = new NodeShell("n1", "false", Duration.ofMinutes(1));
-        try (JournalStore store = new JournalStore(new Installation(shell, base, base, List.of("n1"), Map.of()))) {
+        try (JournalStore store =
+                new JournalStore(new Installation(shell, base, base, List.of("n1"), Map.of(), List.of()))) {
             store.claimCluster();
             store.write(SAVED);
             assertThat(store.read()).contains(SAVED);

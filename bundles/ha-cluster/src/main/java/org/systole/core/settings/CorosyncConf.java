@@ -2,6 +2,7 @@ package org.systole.core.settings;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -84,5 +85,24 @@ public final class CorosyncConf {
 
     private static Element section(String name, String source, int line) {
         return Element.of(name, Map.of(), List.of(), new Element.Location(source, line, 1));
+    }
+
+    /** The quorum settings with which other nodes would survive a partition under Systole. */
+    public static List<String> quorumDifferences(Element conf) {
+        List<String> found = new ArrayList<>();
+        Element quorum = conf.childOrEmpty("quorum");
+        if (quorum.child("device").isPresent()) {
+            found.add("a quorum device is not supported; add its machine as a witness");
+        }
+        List<Element> byName = nodes(conf).stream()
+                .sorted(Comparator.comparing(node -> node.attribute("name", "")))
+                .toList();
+        if (clusterOptions(conf).containsKey("auto-tie-breaker") && !byName.isEmpty()) {
+            found.add("with auto-tie-breaker, the half without "
+                    + byName.get(byName.size() - 1).attribute("name", "")
+                    + " survives an even split, whereas Corosync keeps the half with the node id '"
+                    + quorum.attribute("auto_tie_breaker_node", "lowest") + "'");
+        }
+        return found;
     }
 }

@@ -12,7 +12,7 @@ final class CorosyncImport {
     private static final int MAX_LINKS = 8;
     private static final long MIN_DEADTIME_MILLIS = 3000;
     private static final String CONVERTED =
-            "totem\\.(version|token)|quorum\\.provider|nodelist\\.node\\.(name|nodeid|ring[0-7]_addr)";
+            "totem\\.(version|token|token_coefficient)|quorum\\.provider|nodelist\\.node\\.(name|nodeid|ring[0-7]_addr)";
 
     private final Element conf;
     private final LocalNetwork network;
@@ -76,13 +76,20 @@ final class CorosyncImport {
 
     /** keepalive, deadtime and initdead. A site that raised the token timeout needs the same tolerance here. */
     List<String> times() throws BadSettings {
-        Element totem = conf.childOrEmpty("totem");
-        String token = totem.attribute("token", "0");
-        if (!token.matches("[0-9]{1,7}")) {
-            throw CorosyncConf.error(totem, "token is not a number of milliseconds; correct it");
-        }
-        long deadtime = Math.max(MIN_DEADTIME_MILLIS, Long.parseLong(token));
+        // As corosync.conf(5) defines it. Corosync's consensus timeout has no counterpart.
+        long token = millis("token", "3000")
+                + Math.max(0, CorosyncConf.nodes(conf).size() - 2) * millis("token_coefficient", "650");
+        long deadtime = Math.max(MIN_DEADTIME_MILLIS, token);
         return List.of("500ms", deadtime + "ms", Math.max(30_000, 2 * deadtime) + "ms");
+    }
+
+    private long millis(String name, String otherwise) throws BadSettings {
+        Element totem = conf.childOrEmpty("totem");
+        String text = totem.attribute(name, otherwise);
+        if (!text.matches("[0-9]{1,7}")) {
+            throw CorosyncConf.error(totem, name + " is not a number of milliseconds; correct it");
+        }
+        return Long.parseLong(text);
     }
 
     /** What was not imported. Values are omitted, because one may be a key. */
@@ -98,9 +105,7 @@ final class CorosyncImport {
                         + option + "=true");
             }
         }
-        if (conf.childOrEmpty("quorum").child("device").isPresent()) {
-            all.add("a quorum device is not supported; add its machine as a witness");
-        }
+        all.addAll(CorosyncConf.quorumDifferences(conf));
         if (!ignored.isEmpty()) {
             all.add("not imported from " + conf.location().source() + ": " + String.join(", ", ignored));
         }

@@ -93,6 +93,11 @@ final class Alone {
         }
     }
 
+    boolean keepsResources() {
+        return keepsResources
+                || (!acted && (known.inMajority() || known.inMaintenance() || (fork != null && isInGracePeriod())));
+    }
+
     /** @return whether the operation was one of ours */
     boolean ended(Event.OperationEnded e) {
         Intent intent = running.remove(e.id());

@@ -12,6 +12,8 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.ExclusiveClaims;
@@ -95,29 +97,32 @@ final class Coordinator {
     }
 
     /** What blocks steps, and what stands in the way of fencing. What only waits is no problem. */
-    List<String> problems() {
+    List<Problem> problems() {
         if (!known.coordinating()) {
             return List.of();
         }
-        List<String> all = new ArrayList<>(fencing.problems());
+        List<Problem> all = new ArrayList<>(ProblemCode.FENCING_BLOCKED.each("", fencing.problems()));
         known.state.nodes().values().stream()
                 .filter(absences::isWaitedFor)
-                .map(record -> record.node()
-                        + " is absent. During maintenance it is not fenced, and resources that it may run are not"
-                        + " started elsewhere; it will be declared lost when maintenance ends: crm_attribute -n"
-                        + " maintenance-mode -v false")
+                .map(record -> ProblemCode.NODE_OFFLINE.of(
+                        record.node(),
+                        record.node()
+                                + " is absent. During maintenance it is not fenced, and resources that it may run are not"
+                                + " started elsewhere; it will be declared lost when maintenance ends: crm_attribute -n"
+                                + " maintenance-mode -v false"))
                 .forEach(all::add);
-        all.addAll(heldFencings.problems());
-        all.addAll(grace.problems());
-        all.addAll(fabricFenced.problems());
-        all.addAll(reboots.problems());
-        all.addAll(deadlines.problems());
-        all.addAll(leftovers());
+        all.addAll(ProblemCode.FENCING_BLOCKED.each("", heldFencings.problems()));
+        all.addAll(ProblemCode.NODE_OFFLINE.each("", fabricFenced.problems()));
+        all.addAll(ProblemCode.NODE_OFFLINE.each("", reboots.problems()));
+        all.addAll(ProblemCode.NODE_STALLED.each("", deadlines.problems()));
+        List<String> blocked = new ArrayList<>(leftovers());
+        blocked.addAll(grace.problems());
         if (!planning.trouble().isEmpty()) {
-            all.add(planning.trouble());
+            blocked.add(planning.trouble());
         }
-        all.addAll(planning.blocked());
-        planning.waiting().stream().filter(ExclusiveClaims::isConflict).forEach(all::add);
+        blocked.addAll(planning.blocked());
+        planning.waiting().stream().filter(ExclusiveClaims::isConflict).forEach(blocked::add);
+        all.addAll(ProblemCode.RECOVERY_BLOCKED.each("", blocked));
         return all;
     }
 
@@ -441,7 +446,7 @@ final class Coordinator {
 
     private void sayWaiting() {
         planning.waiting().forEach(w -> known.effect(new Effect.Say(Effect.Say.Level.DEBUG, w)));
-        List<String> now = problems();
+        List<String> now = Problem.causes(problems());
         now.stream()
                 .filter(p -> !said.contains(p))
                 .forEach(p -> known.effect(new Effect.Say(Effect.Say.Level.INFO, "SY-1010 " + p)));

@@ -91,13 +91,7 @@ final class FencingDecisions {
     private void decide(NodeId target, Walk.Fence fence) {
         Kind kind = fence.how().equals(FencingOrder.ON) ? Kind.ON : Kind.OFF;
         Levels levels = kind == Kind.ON ? levels(target, kind) : lateUnfencing.usable(target, levels(target, kind));
-        List<Level> configured = levels.levels().stream()
-                .map(level -> action(target, fence).equals(REBOOT) ? level.forReboot() : level)
-                .toList();
-        FencingRound devices = FencingRound.of(configured, level -> executors.of(target, level, kind), kind, budget());
-        Optional<Duration> watchdog = kind == Kind.ON ? Optional.empty() : watchdogs.wait(target);
-        FencingRound round =
-                watchdog.map(w -> devices.thenWatchdog(known.self(), w)).orElse(devices);
+        FencingRound round = round(target, levels, kind, action(target, fence));
         if (round.tries().isEmpty()) {
             problems.put(target, whyNoAttempt(target, levels, kind));
             return;
@@ -125,6 +119,16 @@ final class FencingDecisions {
         if (known.nowMillis >= notBefore.getOrDefault(target, 0L)) {
             next.filter(t -> underWay.add(target)).ifPresent(t -> propose(target, fence, t));
         }
+    }
+
+    /** The attempts in the order in which they are made. */
+    FencingRound round(NodeId target, Levels levels, Kind kind, String action) {
+        List<Level> configured = levels.levels().stream()
+                .map(level -> action.equals(REBOOT) ? level.forReboot() : level)
+                .toList();
+        FencingRound devices = FencingRound.of(configured, level -> executors.of(target, level, kind), kind, budget());
+        Optional<Duration> watchdog = kind == Kind.ON ? Optional.empty() : watchdogs.wait(target);
+        return watchdog.map(w -> devices.thenWatchdog(known.self(), w)).orElse(devices);
     }
 
     private String whyWaiting(NodeId target, FencingRound round) {

@@ -6,6 +6,8 @@ import java.util.Optional;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Answer;
@@ -32,7 +34,7 @@ public final class NodeController {
     private final DeferredBreakerRelease breakerRelease;
     private final MissingMemberTimer missingMembers;
     private final SettingProblems settingProblems = new SettingProblems();
-    private final DeviceCheckProblems deviceCheckProblems = new DeviceCheckProblems();
+
     private boolean leaving;
 
     public NodeController(ControllerSettings settings, Brain brain, Incarnation incarnation) {
@@ -208,22 +210,20 @@ public final class NodeController {
         return coordinator.plan();
     }
 
-    /** What keeps the cluster from doing what it should, in sentences. */
-    public List<String> problems() {
-        List<String> all = new ArrayList<>(known.coordinating() ? coordinator.problems() : held());
-        twoNodes.problem().ifPresent(all::add);
-        all.addAll(participant.problems());
-        all.addAll(known.clock.problems());
-        all.addAll(settingProblems.of(known.state));
+    /** The problems that this node knows of, beyond what the replicated state shows. */
+    public List<Problem> problems() {
+        List<Problem> all = new ArrayList<>(
+                known.coordinating() ? coordinator.problems() : ProblemCode.FENCING_BLOCKED.each("", held()));
+        twoNodes.problem().ifPresent(cause -> all.add(ProblemCode.TWO_NODE.of("", cause)));
+        all.addAll(ProblemCode.NODE_STALLED.each(known.self(), participant.problems()));
+        all.addAll(ProblemCode.CLOCK.each("", known.clock.problems()));
+        all.addAll(ProblemCode.SETTINGS.each("", settingProblems.of(known.state)));
         return all;
     }
 
-    /** The {@link #problems}, and those that would keep the cluster from recovering from the next failure. */
-    public List<String> statusProblems() {
-        List<String> all = problems();
-        all.addAll(deviceCheckProblems.of(known.state));
-        twoNodes.missingOption().ifPresent(all::add);
-        return all;
+    /** Whether {@code no-quorum-policy} leaves this node's resources alone at the moment, with or without quorum. */
+    public boolean keepsResources() {
+        return known.me().isLiving(known.incarnation) && participant.isProved() && alone.keepsResources();
     }
 
     /** Cluster time in seconds since the epoch. */

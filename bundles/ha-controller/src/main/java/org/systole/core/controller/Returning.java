@@ -1,12 +1,10 @@
 package org.systole.core.controller;
 
 import java.util.Collections;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -34,20 +32,16 @@ record Returning(Element configuration, SortedMap<ResourceId, NodeId> places) {
     }
 
     /**
-     * The same after another plan, made for that state. Who has stopped waits for those that are still to stop and go
-     * to the same node; once nothing is being stopped there is nothing to remember, and each may go wherever it can.
+     * The same after another plan, made for that state. A service that has stopped keeps its place while plans still
+     * start it. Otherwise one that only restarts after another would move, and displace that one.
      */
     Returning after(Plan plan, ClusterState state) {
         SortedMap<ResourceId, NodeId> starting = operations(plan, Action.Operation.START);
         starting.keySet().removeIf(r -> !state.facts().exclusive(r));
         SortedSet<ResourceId> leaving = stopping(state);
         leaving.addAll(operations(plan, Action.Operation.STOP).keySet());
-        leaving.retainAll(starting.keySet());
-        Set<NodeId> wanted = leaving.stream().map(starting::get).collect(Collectors.toCollection(TreeSet::new));
-        SortedSet<ResourceId> waiting = new TreeSet<>(by(state).keySet());
-        starting.entrySet()
-                .removeIf(e -> !leaving.contains(e.getKey())
-                        && !(waiting.contains(e.getKey()) && wanted.contains(e.getValue())));
+        leaving.addAll(by(state).keySet());
+        starting.keySet().retainAll(leaving);
         return new Returning(state.configuration(), starting);
     }
 

@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Verifier;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.OptionCompatibility;
 
@@ -19,29 +17,13 @@ final class SettingProblems {
     List<String> of(ClusterState state) {
         if (checked != state.configuration()) {
             checked = state.configuration();
-            invalid = Stream.concat(
-                            Verifier.settingErrors(checked).stream()
-                                    .map(finding ->
-                                            finding.sentence() + ", so a safe value is used instead; " + finding.fix()),
-                            missingFenceDevice(state))
+            invalid = Verifier.settingErrors(checked).stream()
+                    .map(finding -> finding.sentence() + ", so a safe value is used instead; " + finding.fix())
                     .toList();
         }
         return OptionCompatibility.problem(state)
                 .map(problem ->
                         Stream.concat(invalid.stream(), Stream.of(problem)).toList())
                 .orElse(invalid);
-    }
-
-    private static Stream<String> missingFenceDevice(ClusterState state) {
-        boolean missing = state.fencingEnabled()
-                && !state.options().reliesOnWatchdogs()
-                && !state.view().resources().isEmpty()
-                && state.view().resources().stream()
-                        .flatMap(Resource::primitives)
-                        .noneMatch(Primitive::fencing);
-        return missing
-                ? Stream.of("fencing is enabled, but no fence device is configured, so the resources of a failed node"
-                        + " cannot be recovered; add one with: systole stonith create")
-                : Stream.empty();
     }
 }

@@ -44,6 +44,12 @@ final class TakeoverFencing {
                 : Optional.empty();
     }
 
+    Optional<String> whyNoTakeover(NodeRecord survivor, boolean hasVote) {
+        return (hasVote ? obstacle(survivor) : Optional.of("it is still waiting for its vote"))
+                .map(reason -> survivor.node() + " could not take over if "
+                        + TwoNodeMode.peerOf(known.state, survivor.node()).node() + " failed: " + reason);
+    }
+
     /** Cached, because the status needs the levels of both nodes after every event. */
     @SuppressWarnings("ReferenceEquality") // states are immutable
     private List<Level> levels(NodeRecord survivor) {
@@ -69,7 +75,7 @@ final class TakeoverFencing {
                 .toList();
     }
 
-    private boolean cutsPower(Device device) {
+    boolean cutsPower(Device device) {
         return traits.cutsPower(device)
                 && !isKdump(device)
                 && !device.id().equals(NodeRecord.WATCHDOG_DEVICE)
@@ -115,7 +121,7 @@ final class TakeoverFencing {
     }
 
     /** It confirms only that the target runs its crash kernel, which cannot be true of a node that takes over. */
-    private static boolean isKdump(Device device) {
+    static boolean isKdump(Device device) {
         return device.type().equals("fence_kdump") || device.type().equals("external/kdumpcheck");
     }
 

@@ -34,6 +34,8 @@ final class Telling {
                     QUORUM_LOST,
                     RESOURCE_BLOCKED,
                     CONFIGURATION_CHANGED,
+                    PROBLEM_RAISED,
+                    PROBLEM_CLEARED,
                     COORDINATOR_CHANGED -> Say.debug(text);
         };
     }

@@ -16,7 +16,7 @@ final class TwoNodeQuorum {
     /** After a longer pause, an operator or a hypervisor may have taken this node for switched off. */
     static final long LONGEST_PAUSE_MILLIS = 20_000;
 
-    private static final String NO_FAILOVER = "this cluster has two nodes and loses quorum when either one stops. Add a"
+    static final String NO_FAILOVER = "this cluster has two nodes and loses quorum when either one stops. Add a"
             + " witness, or run: crm_attribute -n two-node -v true";
 
     private final RebootCompletion reboots;
@@ -117,13 +117,6 @@ final class TwoNodeQuorum {
                         || fencing.obstacle(known.me()).isEmpty());
     }
 
-    /** An explicit {@code two-node=false} is the operator's decision. */
-    Optional<String> missingOption() {
-        boolean missing = known.state.nodes().size() == 2
-                && known.state.options().get("two-node", "").isEmpty();
-        return missing ? Optional.of(NO_FAILOVER) : Optional.empty();
-    }
-
     private void warnIfDisabled() {
         if (!warned
                 && known.state.nodes().size() == 2
@@ -143,9 +136,9 @@ final class TwoNodeQuorum {
                 known.state.nodes().values().stream().filter(NodeRecord::online).toList();
         Stream<NodeRecord> survivors = online.stream()
                 .filter(node -> TwoNodeMode.isSoleVoter(known.state, node.node())
-                        || (TwoNodeMode.holdsVote(node)
-                                && !known.inMaintenance()
-                                && fencing.obstacle(node).isEmpty()));
+                        || (!known.inMaintenance()
+                                && fencing.whyNoTakeover(node, TwoNodeMode.holdsVote(node))
+                                        .isEmpty()));
         return new Votes(
                 votes.present(),
                 votes.expected(),
@@ -188,8 +181,7 @@ final class TwoNodeQuorum {
                     + " is shut down, its resources stay stopped until " + peer
                     + " joins or you run: stonith_admin --fence " + peer);
         }
-        return (vote.mayTakeOver() ? fencing.obstacle(known.me()) : Optional.of("it is still waiting for its vote"))
-                .map(reason -> known.self() + " could not take over if " + peer + " failed: " + reason);
+        return fencing.whyNoTakeover(known.me(), vote.mayTakeOver());
     }
 
     private String confirmAdvice() {

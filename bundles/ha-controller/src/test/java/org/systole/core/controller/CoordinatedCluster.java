@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
+import org.systole.core.model.Problem;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
@@ -112,7 +113,7 @@ final class CoordinatedCluster {
     }
 
     List<String> problems() {
-        return coordinator.problems();
+        return Problem.causes(coordinator.problems());
     }
 
     int probes() {

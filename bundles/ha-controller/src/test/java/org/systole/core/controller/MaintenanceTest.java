@@ -16,6 +16,7 @@ import org.systole.cib.Xml;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
+import org.systole.core.model.Problem;
 import org.systole.core.model.View;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
@@ -136,7 +137,7 @@ class MaintenanceTest {
         effects.addAll(controller.handle(new Event.Tick(), 100_000, 200));
 
         assertThat(losses(effects)).isEmpty();
-        assertThat(controller.problems())
+        assertThat(Problem.causes(controller.problems()))
                 .filteredOn(problem -> problem.startsWith("n2"))
                 .singleElement()
                 .asString()

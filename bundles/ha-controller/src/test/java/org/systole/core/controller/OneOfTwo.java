@@ -17,6 +17,7 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
+import org.systole.core.model.Problem;
 import org.systole.core.model.View;
 import org.systole.core.request.Answer;
 import org.systole.core.state.Applier;
@@ -184,7 +185,7 @@ final class OneOfTwo {
     }
 
     String problems() {
-        return String.join("\n", controller.problems());
+        return String.join("\n", Problem.causes(controller.problems()));
     }
 
     OneOfTwo tell(Event event) {

@@ -5,6 +5,7 @@ import static org.systole.core.controller.OneOfTwo.NODE1;
 import static org.systole.core.controller.OneOfTwo.NODE2;
 import static org.systole.core.controller.OneOfTwo.ON;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -178,13 +179,20 @@ class TakeoverTest {
     }
 
     @Test
-    void aPairWithoutTheOptionIsAProblemUnlessThatIsIntended() {
-        assertThat(new OneOfTwo(NODE1).controller.statusProblems())
-                .singleElement()
-                .asString()
-                .contains("two-node -v true");
-        assertThat(new OneOfTwo(NODE1, "two-node=false").controller.statusProblems())
-                .isEmpty();
+    void aPairWithoutTheOptionIsAProblem() {
+        for (OneOfTwo node : List.of(new OneOfTwo(NODE1), new OneOfTwo(NODE1, "two-node=false"))) {
+            assertThat(new FailoverReadiness(node.state, node.controller.view(), 100).problems())
+                    .singleElement()
+                    .asString()
+                    .contains("two-node -v true");
+        }
+    }
+
+    @Test
+    void theSurvivorKeepsItsResourcesWithoutQuorum() {
+        assertThat(new OneOfTwo(NODE2, OneOfTwo.ON).losePeer().controller.keepsResources())
+                .isTrue();
+        assertThat(new OneOfTwo(NODE2).losePeer().controller.keepsResources()).isFalse();
     }
 
     @Test

@@ -30,6 +30,8 @@ import org.systole.cib.view.RuleZone;
 import org.systole.core.alert.RemoteNotifiers.Attempt;
 import org.systole.core.command.TestMessages.Told;
 import org.systole.core.model.Position;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.registry.Offers;
 import org.systole.support.DaemonThreads;
 
@@ -43,9 +45,7 @@ import org.systole.support.DaemonThreads;
 public final class AlertWorker implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AlertWorker.class);
 
-    private static final int TRIES = 5;
     private static final Duration SHUTDOWN_GRACE = Duration.ofSeconds(3);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
     /** How long a test message may take, including its wait behind others. */
     public static final Duration TEST_LIMIT = Duration.ofSeconds(40);
@@ -121,6 +121,13 @@ public final class AlertWorker implements AutoCloseable {
         return checks.faults();
     }
 
+    /** The recipients to which deliveries fail. */
+    public List<Problem> problems() {
+        return couriers.values().stream()
+                .flatMap(courier -> courier.problem().stream())
+                .toList();
+    }
+
     /** Adds a listener for changes of {@link #faults}; it must only queue. */
     public void onFaultsChanged(Runnable listener) {
         checks.onChange(listener);
@@ -190,6 +197,7 @@ public final class AlertWorker implements AutoCloseable {
         private final Outbox outbox = new Outbox(marks);
         private final AtomicBoolean woken = new AtomicBoolean();
         private final ScheduledThreadPoolExecutor thread;
+        private final DeliveryRetries retries = new DeliveryRetries();
         private volatile Destination destination;
 
         /** Of the thread alone. */
@@ -208,6 +216,7 @@ public final class AlertWorker implements AutoCloseable {
             if (!changed.equals(destination)) {
                 destination = changed;
                 thread.execute(requested::reset);
+                thread.execute(retries::reset);
                 wake();
             }
         }
@@ -217,8 +226,10 @@ public final class AlertWorker implements AutoCloseable {
                 Optional<ClusterEvent> dropped =
                         outbox.add(new Outbox.Item(PlainText.of(event), key, mark, System.nanoTime(), number));
                 if (mark.isEmpty() || coordinating.getAsBoolean()) {
-                    dropped.ifPresent(lost ->
-                            log.warn("SY-1601 Alert {} is too slow; event {} was dropped.", alert(), lost.id()));
+                    dropped.ifPresent(lost -> {
+                        log.warn("SY-1601 Alert {} is too slow; event {} was dropped.", alert(), lost.id());
+                        retries.lost("its queue is full", System.nanoTime());
+                    });
                     wake();
                 }
             }
@@ -240,17 +251,20 @@ public final class AlertWorker implements AutoCloseable {
             Duration digest = destination.isAgent()
                     ? Duration.ZERO
                     : destination.recipient().digest();
-            outbox.next(coordinating.getAsBoolean(), digest, System.nanoTime()).ifPresent(this::send);
+            outbox.next(coordinating.getAsBoolean(), digest, System.nanoTime())
+                    .ifPresentOrElse(this::send, retries::endRetries);
         }
 
         private void send(Outbox.Message message) {
-            long waitNanos = Math.max(message.waitNanos(), requested.nanosLeft(System.nanoTime()));
+            long now = System.nanoTime();
+            long waitNanos = Math.max(message.waitNanos(), Math.max(requested.nanosLeft(now), retries.nanosLeft(now)));
             if (waitNanos > 0) {
                 alarm = thread.schedule(this::wake, waitNanos, TimeUnit.NANOSECONDS);
                 return;
             }
             if (deliver(message, message.isCoordinators() ? coordinating : () -> true)) {
                 requested.reset();
+                retries.endRetries();
                 outbox.settle(message);
                 progress.run();
             }
@@ -260,41 +274,54 @@ public final class AlertWorker implements AutoCloseable {
         /** Whether the matter is settled; if not, it is left for after a pause, or to the next coordinator. */
         private boolean deliver(Outbox.Message message, BooleanSupplier ours) {
             ClusterEvent event = message.event();
-            Duration pause = FIRST_PAUSE;
-            for (int attempt = 1; attempt <= TRIES; attempt++) {
-                Delivery delivery = attempt(
-                                event, destination, message.items().get(0).sequence())
-                        .delivery();
-                if (delivery instanceof Delivery.Delivered) {
-                    return true;
-                }
-                if (closed || !ours.getAsBoolean()) {
-                    return false;
-                }
-                if (delivery instanceof Delivery.Refused refused) {
-                    log.warn("SY-1602 Alert {} rejected event {}: {}", alert(), event.id(), refused.reason());
-                    return true;
-                }
-                Delivery.TryAgain again = (Delivery.TryAgain) delivery;
-                if (!again.after().isZero()) {
-                    beginPause(event, again);
-                    return false;
-                }
-                String reason = again.reason();
-                log.debug("Alert {} failed for event {}, attempt {}: {}", alert(), event.id(), attempt, reason);
-                if (attempt == TRIES) {
-                    log.warn(
-                            "SY-1603 Alert {} dropped event {} after {} failed attempts: {}",
-                            alert(),
-                            event.id(),
-                            TRIES,
-                            reason);
-                } else if (!rest(pause) || !ours.getAsBoolean()) {
-                    return false;
-                }
-                pause = pause.multipliedBy(2);
+            Delivery delivery = attempt(
+                            event, destination, message.items().get(0).sequence())
+                    .delivery();
+            if (delivery instanceof Delivery.Delivered) {
+                retries.reset();
+                return true;
             }
-            return true;
+            if (closed || !ours.getAsBoolean()) {
+                return false;
+            }
+            if (delivery instanceof Delivery.Refused refused) {
+                log.warn("SY-1602 Alert {} rejected event {}: {}", alert(), event.id(), refused.reason());
+                // A notifier may be older than these kinds, and this problem would cause the next such event.
+                if (event.kind() != ClusterEvent.Kind.PROBLEM_RAISED
+                        && event.kind() != ClusterEvent.Kind.PROBLEM_CLEARED) {
+                    retries.lost(refused.reason(), System.nanoTime());
+                }
+                return true;
+            }
+            return !retry(event, (Delivery.TryAgain) delivery);
+        }
+
+        private boolean retry(ClusterEvent event, Delivery.TryAgain again) {
+            boolean first = !retries.isRetrying();
+            boolean inTime = retries.failed(again.reason(), System.nanoTime());
+            if (!again.after().isZero()) {
+                beginPause(event, again);
+                return true;
+            }
+            if (first) {
+                log.info("Alert {} failed for event {}, and is retried: {}", alert(), event.id(), again.reason());
+            } else if (!inTime) {
+                log.warn(
+                        "SY-1603 Alert {} dropped event {} after an hour of retries: {}",
+                        alert(),
+                        event.id(),
+                        again.reason());
+                retries.lost(again.reason(), System.nanoTime());
+            }
+            return inTime;
+        }
+
+        /** Only the coordinator sends to notifiers regularly, so only it can tell whether one still loses events. */
+        Optional<Problem> problem() {
+            return retries.problem(System.nanoTime())
+                    .filter(cause -> destination.isEnabled()
+                            && (destination.isAgent() || retries.isRetrying() || coordinating.getAsBoolean()))
+                    .map(cause -> ProblemCode.ALERT_FAILING.of(alert(), "alert " + alert() + " " + cause));
         }
 
         /** One attempt, after the message that is being sent. */
@@ -302,6 +329,13 @@ public final class AlertWorker implements AutoCloseable {
             Attempt late =
                     Attempt.local(new Delivery.TryAgain("timed out waiting for the notifier, which is still busy"));
             return CompletableFuture.supplyAsync(() -> attemptUnlessPaused(event), thread)
+                    .thenApply(attempt -> {
+                        if (attempt.delivery() instanceof Delivery.Delivered) {
+                            retries.reset();
+                            wake();
+                        }
+                        return attempt;
+                    })
                     .completeOnTimeout(late, TEST_LIMIT.toSeconds(), TimeUnit.SECONDS);
         }
 
@@ -353,16 +387,6 @@ public final class AlertWorker implements AutoCloseable {
         return queue;
     }
 
-    private static boolean rest(Duration pause) {
-        try {
-            TimeUnit.MILLISECONDS.sleep(pause.toMillis());
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
     private Attempt attempt(ClusterEvent event, Destination destination, long number) {
         try {
             return destination.isAgent()
@@ -383,7 +407,7 @@ public final class AlertWorker implements AutoCloseable {
             return Attempt.local(local.get());
         }
         return remote.deliver(destination.name(), type, request)
-                .orElseGet(() -> Attempt.local(new Delivery.Refused("no notifier '" + type
+                .orElseGet(() -> Attempt.local(new Delivery.TryAgain("no notifier '" + type
                         + "' is deployed on any reachable node; available notifiers: " + notifiers.types()
                         + "; copy its bundle to the deploy directory")));
     }

@@ -19,7 +19,7 @@ final class Digests {
             return last;
         }
         ClusterEvent worst = events.stream()
-                .reduce((a, b) -> Severity.of(b.kind()).compareTo(Severity.of(a.kind())) > 0 ? b : a)
+                .reduce((a, b) -> Severity.of(b).compareTo(Severity.of(a)) > 0 ? b : a)
                 .orElse(last);
         int all = events.size();
         String text = events.stream().map(Digests::lines).collect(Collectors.joining("\n"));

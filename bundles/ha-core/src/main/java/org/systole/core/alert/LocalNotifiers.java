@@ -1,5 +1,7 @@
 package org.systole.core.alert;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +28,18 @@ public final class LocalNotifiers {
 
     public Set<String> types() {
         return notifiers.types();
+    }
+
+    /** The parameters of a notifier; none if it is not deployed. */
+    public List<Parameter> parameters(String type) {
+        return notifiers
+                .lease(type, Duration.ofSeconds(2))
+                .map(lease -> {
+                    try (lease) {
+                        return lease.service().parameters();
+                    }
+                })
+                .orElse(List.of());
     }
 
     /** Makes one attempt, with the notifier's defaults for missing parameters; empty if the type is not deployed. */

@@ -82,7 +82,7 @@ final class Outbox {
         for (Item item : items) {
             if (coordinating || item.mark().isEmpty()) {
                 item.mark().ifPresent(mark -> terms.add(mark.term()));
-                boolean alone = digest.isZero() || Severity.of(item.event().kind()) == Severity.CRITICAL;
+                boolean alone = digest.isZero() || Severity.of(item.event()) == Severity.CRITICAL;
                 if (alone || terms.size() > 1 || collected.size() == FULL_DIGEST) {
                     return Optional.of(new Message(collected.isEmpty() ? List.of(item) : collected, 0));
                 }

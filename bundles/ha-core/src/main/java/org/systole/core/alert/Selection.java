@@ -29,7 +29,7 @@ record Selection(Alert.Filter filter) {
                                 a -> a.equals(event.details().get("attribute_name"))))
                 && (event.node().isEmpty() || among(filter.nodes(), event.node()::equals))
                 && (event.resource().isEmpty() || among(filter.resources(), r -> isPartOf(event, r)))
-                && Severity.of(kind).compareTo(Severity.of(filter.severity())) >= 0;
+                && Severity.of(event).compareTo(Severity.of(filter.severity())) >= 0;
     }
 
     private static boolean isOf(Kind kind, String word) {
@@ -57,6 +57,8 @@ record Selection(Alert.Filter filter) {
                     QUORUM_GAINED,
                     QUORUM_LOST,
                     CONFIGURATION_CHANGED,
+                    PROBLEM_RAISED,
+                    PROBLEM_CLEARED,
                     COORDINATOR_CHANGED -> "";
         };
     }
@@ -75,8 +77,9 @@ record Selection(Alert.Filter filter) {
                     .orElse(INFO);
         }
 
-        static Severity of(Kind kind) {
-            return switch (kind) {
+        static Severity of(ClusterEvent event) {
+            return switch (event.kind()) {
+                case PROBLEM_RAISED, PROBLEM_CLEARED -> of(event.details().getOrDefault("severity", "warning"));
                 case NODE_LOST, FENCING_FAILED, QUORUM_LOST, RESOURCE_BLOCKED -> CRITICAL;
                 case NODE_FENCED, NETWORK_LOST, RESOURCE_FAILED -> WARNING;
                 case ATTRIBUTE_CHANGED,

@@ -17,6 +17,7 @@ import org.systole.cib.view.FenceDevice;
 import org.systole.cib.view.FenceDevices;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.state.NodeRecord;
 import org.systole.support.DaemonThreads;
 import org.systole.support.PeriodicExecutor;
@@ -26,7 +27,7 @@ import org.systole.support.PeriodicExecutor;
  * that are configured are asked, on a thread of its own. They are asked again twice a minute, because a driver can
  * be updated, and an agent that was too slow to describe itself counts as a fabric device.
  */
-final class DriverTraits implements AutoCloseable {
+final class DriverTraits implements NodeServices.Service, AutoCloseable {
     private static final long LOOK_EVERY_MILLIS = 2000;
     private static final int LOOKS_FOR_SBD = 2;
     private static final int LOOKS_FOR_REFRESH = 15;
@@ -151,5 +152,12 @@ final class DriverTraits implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onStart(this::start);
+        services.onStep(this::onStep);
+        services.onClose(this::close);
     }
 }

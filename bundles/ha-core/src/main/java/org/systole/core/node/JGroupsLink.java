@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
@@ -13,7 +12,11 @@ import org.systole.core.membership.IncarnationSource;
 import org.systole.core.membership.Membership;
 import org.systole.core.membership.Passport;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.node.rpc.ClusterLink;
+import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.sync.KeyRounds;
 import org.systole.core.replication.ClusterNode;
 import org.systole.core.replication.ReplicatedLog;
@@ -120,30 +123,42 @@ final class JGroupsLink implements ClusterLink {
     }
 
     @Override
-    public List<String> problems() {
+    public void register(NodeServices services) {
+        ClusterLink.super.register(services);
+        services.onRequest(Dispatch.KEYS, (from, report) -> keys.answer(report));
+        services.reportProblems(ProblemCode.SETTINGS, keys::problems);
+        services.reportProblems(ProblemCode.NETWORK, this::networkProblems);
+        services.reportProblems(this::clusterProblems);
+    }
+
+    private List<String> networkProblems() {
         return Stream.of(
-                        node.stalledMembers().stream()
-                                .map(name -> "a write to the Raft log on " + name
-                                        + " has not finished for several seconds; check the disk of its var/raft,"
-                                        + " and its network"),
-                        node.restoredMembers().stream()
-                                .map(name -> name + " was restored from a backup or snapshot and may lack changes, so"
-                                        + " its vote does not count. Start the other nodes; if they are lost, stop "
-                                        + name + " as well and run 'systole give-up'"),
                         node.lostNetworks().stream().map(LostNetwork::sentence),
                         node.brokenLinks().stream().map(BrokenLink::message),
                         node.narrowNetworks().stream(),
                         node.portProblems().stream(),
-                        node.wireFormatProblem().stream(),
-                        keys.shortKeyWarning().stream(),
-                        keys.problems().stream())
+                        node.wireFormatProblem().stream())
                 .flatMap(all -> all)
                 .toList();
     }
 
-    @Override
-    public CompletableFuture<byte[]> answerKeys(byte[] report) {
-        return keys.answer(report);
+    private List<Problem> clusterProblems() {
+        return Stream.of(
+                        node.stalledMembers().stream()
+                                .map(name -> ProblemCode.NODE_STALLED.of(
+                                        "",
+                                        "a write to the Raft log on " + name
+                                                + " has not finished for several seconds; check the disk of its var/raft,"
+                                                + " and its network")),
+                        node.restoredMembers().stream()
+                                .map(name -> ProblemCode.NODE_OFFLINE.of(
+                                        "",
+                                        name + " was restored from a backup or snapshot and may lack changes, so"
+                                                + " its vote does not count. Start the other nodes; if they are lost, stop "
+                                                + name + " as well and run 'systole give-up'")),
+                        keys.shortKeyWarning().stream().map(cause -> ProblemCode.SETTINGS.of("authkeys", cause)))
+                .flatMap(all -> all)
+                .toList();
     }
 
     @Override

@@ -18,7 +18,9 @@ import org.systole.core.fencing.MachineReset;
 import org.systole.core.fencing.MailboxWatcher;
 import org.systole.core.fencing.SbdWatch;
 import org.systole.core.fencing.Watchdog;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.sync.ClockRounds;
 import org.systole.core.registry.Offers;
@@ -32,7 +34,7 @@ import org.systole.support.DaemonThreads;
 import org.systole.support.PeriodicExecutor;
 
 /** What lets other nodes fence this one without a power switch: its watchdog and its mailboxes on shared disks. */
-final class LocalFencing implements MailboxWatcher.Host, AutoCloseable {
+final class LocalFencing implements NodeServices.Service, MailboxWatcher.Host, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalFencing.class);
 
     /** A node without a watchdog reads no mailbox. It only reports SBD devices that cannot fence it. */
@@ -142,5 +144,12 @@ final class LocalFencing implements MailboxWatcher.Host, AutoCloseable {
         drivers.forget(driverListener);
         timer.shutdownNow();
         readers.shutdown(); // interrupting a read would block until the disk responds
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onStart(this::start);
+        services.reportProblems(ProblemCode.FENCE_DEVICE, () -> problems().toList());
+        services.onClose(this::close);
     }
 }

@@ -20,13 +20,14 @@ import org.systole.core.fencing.FencingWorker;
 import org.systole.core.node.operation.ClaimGuard;
 import org.systole.core.node.operation.LocalOperations;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.registry.AgentDocument;
 import org.systole.core.registry.Offers;
 import org.systole.core.secret.DeclaredSecrets;
 import org.systole.core.state.ClusterState;
 
 /** The plug-ins of this node and what calls them. */
-public final class PlugIns implements AutoCloseable {
+public final class PlugIns implements NodeServices.Service, AutoCloseable {
     private static final String DRIVER = "stonith:";
     private static final Duration DESCRIPTION_LIMIT = Duration.ofSeconds(15);
 
@@ -141,5 +142,11 @@ public final class PlugIns implements AutoCloseable {
         fencing.close();
         alerts.close();
         secrets.close();
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onState(secrets::applied);
+        services.onClose(this::close);
     }
 }

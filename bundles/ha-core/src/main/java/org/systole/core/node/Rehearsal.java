@@ -15,6 +15,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.console.Patience;
 import org.systole.core.controller.ImaginedLoss;
 import org.systole.core.host.Processors;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
@@ -26,7 +27,7 @@ import org.systole.support.DaemonThreads;
  *
  * <p>Has a thread and a policy of its own, sees only snapshots, and changes nothing.
  */
-final class Rehearsal implements AutoCloseable {
+final class Rehearsal implements NodeServices.Service, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Rehearsal.class);
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
@@ -121,5 +122,11 @@ final class Rehearsal implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onStart(this::start);
+        services.onClose(this::close);
     }
 }

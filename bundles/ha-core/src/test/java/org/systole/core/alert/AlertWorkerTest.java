@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ class AlertWorkerTest {
     private final List<Notifier.Request> sent = new CopyOnWriteArrayList<>();
     private final List<Long> times = new CopyOnWriteArrayList<>();
     private final Offers<Notifier> notifiers = new Offers<>("notifier", Notifier.TYPE);
+    private final AtomicBoolean down = new AtomicBoolean(true);
     private final AlertWorker worker = new AlertWorker(notifiers);
 
     /** Refuses whom it does not know. */
@@ -39,6 +41,9 @@ class AlertWorkerTest {
             times.add(System.nanoTime());
             if (request.recipient().equals("busy") && sent.size() == 1) {
                 return new Delivery.TryAgain("too many requests", Duration.ofMillis(1500));
+            }
+            if (request.recipient().equals("down") && down.get()) {
+                return new Delivery.TryAgain("connection refused");
             }
             if (request.recipient().equals("overloaded") && sent.size() <= 5) {
                 return new Delivery.TryAgain("too many requests", Duration.ofSeconds(1));
@@ -292,5 +297,27 @@ class AlertWorkerTest {
                 .hasSizeLessThan(10_000)
                 .startsWith("<\"gr\u00f6\u00dfer\"> ")
                 .endsWith("\ud83d\ude00..."));
+    }
+
+    @Test
+    @Tag("slow")
+    void aRecipientThatWasDownGetsAllEventsInOrder() throws Xml.Malformed {
+        notifiers.add(bell, Map.of(Notifier.TYPE, "bell"));
+        Element alerts = Xml.parse(
+                "test",
+                "<configuration><alerts><alert id='a' path='bell'><recipient id='r' value='down'/></alert></alerts></configuration>");
+        worker.announce(event(1, ClusterEvent.Kind.NODE_LOST, "node1"), alerts);
+        worker.announce(event(2, ClusterEvent.Kind.NODE_JOINED, "node1"), alerts);
+
+        await().atMost(Duration.ofSeconds(50)).until(() -> sent.size() >= 6);
+        assertThat(titles("down")).containsOnly("node.lost 1");
+        assertThat(worker.problems()).singleElement().asString().contains("connection refused");
+
+        down.set(false);
+        worker.test(alerts, "", true);
+        await().untilAsserted(() -> assertThat(titles("down"))
+                .filteredOn(title -> title.startsWith("node."))
+                .endsWith("node.lost 1", "node.joined 2"));
+        assertThat(worker.problems()).isEmpty();
     }
 }

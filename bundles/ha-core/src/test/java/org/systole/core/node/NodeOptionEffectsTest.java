@@ -29,6 +29,7 @@ import org.systole.api.fencing.FencingDriver;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.Notifier;
 import org.systole.core.executor.OperationLedger;
+import org.systole.core.model.Problem;
 import org.systole.core.registry.Offers;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
@@ -141,7 +142,7 @@ class NodeOptionEffectsTest {
         start(option("fencing-enabled", true) + option("stonith-watchdog-timeout", "3O"), resources(1));
 
         await().atMost(LIMIT).until(() -> agent.running.size() == 1);
-        assertThat(node.snapshot().problems())
+        assertThat(Problem.causes(node.snapshot().problems()))
                 .anySatisfy(problem -> assertThat(problem).contains("contradicts", "--delete --name stonith-enabled"))
                 .anySatisfy(problem -> assertThat(problem).contains("stonith-watchdog-timeout=\"3O\""));
     }

@@ -38,6 +38,7 @@ import org.systole.core.command.PlanRecords.Made;
 import org.systole.core.command.Steps;
 import org.systole.core.executor.OperationLedger;
 import org.systole.core.host.Packed;
+import org.systole.core.model.Problem;
 import org.systole.core.node.rpc.VerbCodec;
 import org.systole.core.registry.Offers;
 import org.systole.core.request.Answer;
@@ -153,7 +154,7 @@ class RunningNodeTest {
     void aNodeWithoutSpaceHasNoQuorumSaysSoAndRecovers() {
         link.full(true);
         await().atMost(LONG).until(() -> !node.snapshot().quorate());
-        assertThat(node.snapshot().problems()).anySatisfy(problem -> assertThat(problem)
+        assertThat(Problem.causes(node.snapshot().problems())).anySatisfy(problem -> assertThat(problem)
                 .contains(
                         "no quorum",
                         "no space is left for the Raft log",
@@ -164,7 +165,7 @@ class RunningNodeTest {
 
         link.full(false);
         await().atMost(LONG).until(() -> node.snapshot().quorate());
-        assertThat(node.snapshot().problems()).isEmpty();
+        assertThat(Problem.causes(node.snapshot().problems())).isEmpty();
         assertThat(demo.calls).doesNotContain("stop");
     }
 
@@ -177,7 +178,8 @@ class RunningNodeTest {
                 .isFalse();
         assertThat(left.code()).isEqualTo(74);
         assertThat(left.why()).contains("Input/output error");
-        assertThat(node.snapshot().problems()).anyMatch(problem -> problem.contains("Input/output error"));
+        assertThat(Problem.causes(node.snapshot().problems()))
+                .anyMatch(problem -> problem.contains("Input/output error"));
     }
 
     private static Verb mode(String value, boolean force) throws Xml.Malformed {

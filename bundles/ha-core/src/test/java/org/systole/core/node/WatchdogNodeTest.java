@@ -20,6 +20,7 @@ import org.systole.api.fencing.FencingDriver;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.Notifier;
 import org.systole.core.executor.OperationLedger;
+import org.systole.core.model.Problem;
 import org.systole.core.registry.Offers;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
@@ -77,14 +78,14 @@ class WatchdogNodeTest {
         begin(device);
         await().atMost(LONG).until(this::isCountedOn);
         assertThat(device).content().startsWith("F");
-        assertThat(node.snapshot().problems()).isEmpty();
+        assertThat(Problem.causes(node.snapshot().problems())).isEmpty();
     }
 
     @Test
     void oneThatCannotBeOpenedIsNotAndThatIsAProblem() {
         begin(base);
         await().atMost(LONG).until(() -> !node.snapshot().problems().isEmpty());
-        assertThat(node.snapshot().problems()).singleElement().satisfies(problem -> assertThat(problem)
+        assertThat(Problem.causes(node.snapshot().problems())).singleElement().satisfies(problem -> assertThat(problem)
                 .contains("watchdog " + base, "cannot be opened", "it is not used for fencing"));
         await().atMost(LONG).until(() -> node.snapshot().agents().containsKey(SELF));
         assertThat(isCountedOn()).isFalse();

@@ -3,6 +3,7 @@ package org.systole.management.bean;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.systole.api.cluster.ClusterProblem;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.ClusterView.ResourceView;
@@ -72,11 +73,12 @@ final class ClusterBean implements ClusterMXBean {
 
     @Override
     public int getHealthCode() {
-        ClusterView now = view.get();
-        boolean critical = !now.quorate()
-                || now.nodes().stream().anyMatch(NodeView::unclean)
-                || now.resources().stream().anyMatch(r -> r.failed() || r.blocked());
-        return critical ? 2 : now.problems().isEmpty() ? 0 : 1;
+        return view.get().health().code();
+    }
+
+    @Override
+    public List<ClusterProblem> getProblemDetails() {
+        return view.get().health().details();
     }
 
     @Override

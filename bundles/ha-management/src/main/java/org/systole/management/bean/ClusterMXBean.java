@@ -1,6 +1,7 @@
 package org.systole.management.bean;
 
 import java.util.List;
+import org.systole.api.cluster.ClusterProblem;
 
 /** The cluster as a whole. */
 @Description("The cluster as this node sees it")
@@ -46,6 +47,9 @@ public interface ClusterMXBean {
 
     @Description("Current problems, most severe first")
     List<String> getProblems();
+
+    @Description("Current and acknowledged problems, each with code, severity, subject, cause and remedy")
+    List<ClusterProblem> getProblemDetails();
 
     @Description("Failed operations")
     List<String> getFailures();

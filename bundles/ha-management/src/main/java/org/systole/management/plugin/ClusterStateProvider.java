@@ -1,8 +1,10 @@
 package org.systole.management.plugin;
 
+import java.util.List;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.systole.api.cluster.ClusterProblem;
 import org.systole.api.cluster.ClusterStateService;
 import org.systole.api.cluster.ClusterStatus;
 import org.systole.core.console.ClusterView;
@@ -19,11 +21,20 @@ public final class ClusterStateProvider implements ClusterStateService {
 
     @Override
     public ClusterStatus status() {
+        return statusOf(view());
+    }
+
+    @Override
+    public List<ClusterProblem> problems() {
+        return view().health().details();
+    }
+
+    private ClusterView view() {
         Console present = console;
         try {
-            return statusOf(present == null ? ClusterView.unknown("the node is not running", 0) : present.view());
+            return present == null ? ClusterView.unknown("the node is not running", 0) : present.view();
         } catch (IllegalStateException e) {
-            return statusOf(ClusterView.unknown(String.valueOf(e.getMessage()), 0));
+            return ClusterView.unknown(String.valueOf(e.getMessage()), 0);
         }
     }
 

@@ -10,6 +10,9 @@ import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.ClusterView.PlanView;
 import org.systole.core.console.ClusterView.ResourceView;
 import org.systole.core.console.Console;
+import org.systole.core.model.ClusterHealth;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Votes;
 
 /** A console with a view that tests set, and a record of the commands run. */
 public final class FakeConsole implements Console {
@@ -97,7 +100,8 @@ public final class FakeConsole implements Console {
                 fencing,
                 List.of(),
                 new PlanView(true, List.of(), List.of(), List.of()),
-                quorate ? List.of() : List.of("no quorum"));
+                new ClusterHealth(quorate ? List.of() : List.of(ProblemCode.NO_QUORUM.of("", "no quorum")), List.of()),
+                new Votes((int) nodes.stream().filter(NodeView::present).count(), nodes.size()));
     }
 
     public FakeConsole show(ClusterView other) {

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
@@ -58,7 +57,7 @@ final class StatusDetails {
     private ClusterReport report() {
         return ClusterReport.of(
                 cib,
-                new ClusterReport.Surroundings("systole", "", Map.of(), List.of()),
+                new ClusterReport.Surroundings("systole", "", agent -> "", List.of()),
                 new EvaluationTime(now, RuleZone.UTC));
     }
 }

@@ -360,7 +360,7 @@ public record NodeRecord(
     }
 
     /** Whether it can be lost without a doubt about what it runs: it only votes, and nothing is left of before. */
-    boolean harmless() {
+    public boolean harmless() {
         return witness() && idle();
     }
 

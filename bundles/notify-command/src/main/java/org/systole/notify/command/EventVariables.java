@@ -51,6 +51,8 @@ final class EventVariables {
                     QUORUM_LOST,
                     CONFIGURATION_CHANGED,
                     COORDINATOR_CHANGED,
+                    PROBLEM_RAISED,
+                    PROBLEM_CLEARED,
                     NETWORK_LOST,
                     NETWORK_BACK -> "attribute";
         };

@@ -18,7 +18,7 @@ enum Format {
                     "id", event.id(),
                     "time", event.time(),
                     "kind", event.kind().key(),
-                    "severity", Severity.of(event.kind()),
+                    "severity", Severity.of(event),
                     "node", event.node(),
                     "resource", event.resource(),
                     "title", event.title(),

@@ -2,9 +2,12 @@ package org.systole.web.show;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.core.console.ClusterView;
@@ -13,8 +16,9 @@ import org.systole.core.console.ClusterView.ResourceView;
 import org.systole.core.console.Insight.Cause;
 import org.systole.core.console.Insight.Overview;
 import org.systole.core.console.Insight.Presence;
-import org.systole.core.console.Insight.Problem;
 import org.systole.core.console.Order;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.support.Json;
 
 /**
@@ -28,6 +32,23 @@ import org.systole.support.Json;
 record Board(Map<String, String> open, Map<String, String> closed, boolean forGuests) {
     /** Words of agents are cut after this; the page of the resource has them in full. */
     private static final int LONGEST = 300;
+
+    /** The causes of other problems may quote a device, a file or a plug-in. */
+    private static final Set<ProblemCode> OPEN = EnumSet.of(
+            ProblemCode.NO_QUORUM,
+            ProblemCode.NODE_UNCLEAN,
+            ProblemCode.NODE_OFFLINE,
+            ProblemCode.NODE_STANDBY,
+            ProblemCode.MAINTENANCE,
+            ProblemCode.RESOURCE_MULTIPLE_ACTIVE,
+            ProblemCode.RESOURCE_FAILED,
+            ProblemCode.RESOURCE_STOPPED,
+            ProblemCode.RESOURCE_CHANGING,
+            ProblemCode.INSTANCE_FAILED,
+            ProblemCode.NO_PRIMARY,
+            ProblemCode.FAILOVER_NO_QUORUM,
+            ProblemCode.FAILOVER_NO_TARGET,
+            ProblemCode.LEFTOVER_CONSTRAINT);
 
     Board {
         open = Collections.unmodifiableMap(open);
@@ -51,7 +72,8 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
         open.put(
                 "nodes",
                 Json.HTML_SAFE.write(view.nodes().stream().map(Board::node).toList()));
-        open.put("problems", Json.HTML_SAFE.write(problems(overview, false)));
+        open.put("problems", problems(view.health().problems(), view, false));
+        open.put("acknowledged", problems(view.health().acknowledged(), view, false));
         open.put("doing", Json.HTML_SAFE.write(view.plan().steps()));
         List<String> roots = new ArrayList<>();
         for (ResourceView resource : view.resources()) {
@@ -62,7 +84,8 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
         }
         open.put("resources", Json.HTML_SAFE.write(roots));
         Map<String, String> closed = new HashMap<>();
-        closed.put("problems", Json.HTML_SAFE.write(problems(overview, true)));
+        closed.put("problems", problems(view.health().problems(), view, true));
+        closed.put("acknowledged", problems(view.health().acknowledged(), view, true));
         closed.put(
                 "failures",
                 Json.HTML_SAFE.write(view.failures().stream().map(Board::cut).toList()));
@@ -77,14 +100,24 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
 
     private static Map<String, Object> cluster(ClusterView view) {
         return Json.object(
-                "name", view.cluster(),
-                "node", view.node(),
-                "version", view.version(),
-                "coordinator", view.coordinator(),
-                "quorate", view.quorate(),
-                "maintenance", view.maintenance(),
-                "online", view.nodes().stream().filter(NodeView::online).count(),
-                "needed", view.votes().needed());
+                "name",
+                view.cluster(),
+                "node",
+                view.node(),
+                "version",
+                view.version(),
+                "coordinator",
+                view.coordinator(),
+                "quorate",
+                view.quorate(),
+                "maintenance",
+                view.maintenance(),
+                "online",
+                view.nodes().stream().filter(NodeView::online).count(),
+                "tolerated",
+                Math.max(0, view.votes().toleratedFailures()),
+                "needed",
+                view.votes().needed());
     }
 
     private static Map<String, Object> node(NodeView node) {
@@ -98,18 +131,39 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
                 "running", node.resources().size());
     }
 
-    private static List<Object> problems(Overview overview, boolean administrator) {
-        List<Object> out = new ArrayList<>();
-        for (Problem problem : overview.problems()) {
-            boolean shown = administrator || problem.open();
-            out.add(Json.object(
-                    "critical", problem.critical(),
-                    "object", problem.object(),
-                    "sentence", shown ? problem.sentence() : problem.object() + " cannot participate in the cluster",
-                    "advice", shown ? problem.advice() : "Log in to see the reason.",
-                    "remedies", problem.remedies().stream().map(Board::order).toList()));
-        }
-        return out;
+    private static String problems(List<Problem> problems, ClusterView view, boolean administrator) {
+        return Json.HTML_SAFE.write(problems.stream()
+                .map(problem -> {
+                    boolean shown = administrator || OPEN.contains(problem.code());
+                    return Json.object(
+                            "code",
+                            problem.code().key(),
+                            "critical",
+                            problem.code().critical(),
+                            "object",
+                            problem.subject(),
+                            "sentence",
+                            shown ? problem.cause() : "problem " + problem.id(),
+                            "advice",
+                            shown ? problem.remedy() : "Log in to see the reason.",
+                            "remedies",
+                            remedy(problem, view).stream().map(Board::order).toList());
+                })
+                .toList());
+    }
+
+    private static Optional<Order> remedy(Problem problem, ClusterView view) {
+        Optional<String> subject = Optional.of(problem.subject()).filter(name -> !name.isEmpty());
+        return switch (problem.code()) {
+            case MAINTENANCE -> Optional.of(
+                    subject.map(node -> Order.node(node, "resume")).orElse(Order.cluster("resume")));
+            case NODE_UNCLEAN -> subject.filter(node -> view.votes().margin() >= 0)
+                    .map(node -> Order.node(node, "confirmDown"));
+            case NODE_STANDBY -> subject.map(node -> Order.node(node, "online"));
+            case RESOURCE_FAILED, INSTANCE_FAILED -> subject.map(id -> Order.resource(id, "cleanup", ""));
+            case LEFTOVER_CONSTRAINT -> subject.map(id -> Order.resource(id, "clear", ""));
+            default -> Optional.empty();
+        };
     }
 
     static Map<String, Object> order(Order order) {

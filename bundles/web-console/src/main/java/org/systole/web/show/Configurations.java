@@ -4,12 +4,10 @@ import java.util.List;
 import java.util.Map;
 import org.systole.core.console.ClusterView.FencingView;
 import org.systole.core.console.Insight.Change;
-import org.systole.core.console.Insight.Covered;
-import org.systole.core.console.Insight.Fencing;
 import org.systole.core.console.Insight.Finding;
-import org.systole.core.console.Insight.Guard;
 import org.systole.core.console.Insight.Review;
 import org.systole.core.console.Insight.Text;
+import org.systole.core.controller.FencingReport;
 import org.systole.support.Json;
 
 /** The configuration, its past and its fencing devices as JSON. */
@@ -51,7 +49,7 @@ public final class Configurations {
     }
 
     /** @param history newest first */
-    public static String of(Fencing fencing, List<FencingView> history) {
+    public static String of(FencingReport fencing, List<FencingView> history) {
         return Json.HTML_SAFE.write(Json.object(
                 "enabled", fencing.enabled(),
                 "nodes", fencing.nodes().stream().map(Configurations::covered).toList(),
@@ -59,22 +57,31 @@ public final class Configurations {
                 "history", history.stream().map(Configurations::fencing).toList()));
     }
 
-    private static Map<String, Object> covered(Covered c) {
+    private static Map<String, Object> covered(FencingReport.Target c) {
         return Json.object(
                 "node", c.node(),
-                "proved", c.proved(),
+                "proved", c.verified(),
                 "devices", c.devices().stream().map(Configurations::guard).toList());
     }
 
-    private static Map<String, Object> guard(Guard g) {
+    private static Map<String, Object> guard(FencingReport.DeviceUse g) {
         return Json.object(
-                "level", g.level(),
-                "device", g.device(),
-                "type", g.type(),
-                "drivers", g.drivers(),
-                "provedBy", g.provedBy(),
-                "provedAt", g.provedAt(),
-                "failures", g.failures());
+                "level",
+                g.level(),
+                "device",
+                g.device(),
+                "type",
+                g.type(),
+                "outlets",
+                g.outlets(),
+                "drivers",
+                g.executors(),
+                "provedBy",
+                g.passed().stream().map(r -> r.node().value()).toList(),
+                "provedAt",
+                g.passed().stream().mapToLong(r -> r.at()).max().orElse(0),
+                "failures",
+                g.failed().stream().map(r -> r.node() + ": " + r.said()).toList());
     }
 
     private static Map<String, Object> fencing(FencingView f) {

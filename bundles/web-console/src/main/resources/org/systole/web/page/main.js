@@ -38,7 +38,7 @@ function verdict() {
   fill(byId("facts"),
     fact("Nodes online", `${cluster.online} of ${nodes}`),
     fact("Quorum", cluster.quorate ? `yes, needs ${cluster.needed}` : `no, needs ${cluster.needed}`),
-    fact("Can lose", cluster.quorate ? plural(Math.max(0, cluster.online - cluster.needed), "more node") : "no nodes"),
+    fact("Can lose", cluster.quorate ? plural(cluster.tolerated, "more node") : "no nodes"),
     fact("Coordinator", cluster.coordinator || "none"),
     change?.by ? fact("Last change by", change.by) : "");
 }
@@ -61,8 +61,11 @@ function problems() {
   const failures = part("failures") ?? [];
   const said = failures.length > 0 && el("details", {},
     el("summary", {}, plural(failures.length, "failed operation")), el("ul", {}, failures.slice(0, 50).map((f) => el("li", { class: "words" }, f))));
-  fill(byId("problems"), cards, more || "", said || "");
-  byId("problems").hidden = found.length + failures.length === 0;
+  const acknowledged = part("acknowledged") ?? [];
+  const accepted = acknowledged.length > 0 && el("details", {},
+    el("summary", {}, plural(acknowledged.length, "acknowledged problem")), el("ul", {}, acknowledged.slice(0, 50).map((p) => el("li", {}, p.sentence))));
+  fill(byId("problems"), cards, more || "", accepted || "", said || "");
+  byId("problems").hidden = found.length + acknowledged.length + failures.length === 0;
 }
 
 function doing() {
@@ -77,7 +80,7 @@ function changed(names) {
   const shown = Boolean(part("cluster"));
   for (const id of ["services", "nodes"]) byId(id).hidden = !shown;
   if (!shown || any("cluster", "nodes", "problems", "change", "session")) verdict();
-  if (any("problems", "failures")) problems();
+  if (any("problems", "acknowledged", "failures")) problems();
   if (any("doing")) doing();
   if (any("nodes", "resource")) matrix.draw();
   if (any("nodes", "cluster")) drawNodes();

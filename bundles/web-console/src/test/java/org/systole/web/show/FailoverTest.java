@@ -44,7 +44,8 @@ class FailoverTest {
                 List.of(),
                 List.of(),
                 nothing.plan(),
-                List.of());
+                nothing.health(),
+                nothing.votes());
     }
 
     private void at(long second, String type, String object) {

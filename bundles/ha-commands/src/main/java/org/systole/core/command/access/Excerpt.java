@@ -11,7 +11,14 @@ import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ClusterAccess.FencingRecord;
 import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.LazyStatus;
+import org.systole.core.console.PluginView;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Votes;
+import org.systole.core.status.AssumedCluster;
+import org.systole.core.status.StatusModel;
 
 /**
  * What is left of a snapshot for somebody who may read only a part of its document. With a resource that is hidden its
@@ -34,26 +41,38 @@ final class Excerpt {
         Excerpt excerpt = new Excerpt(hidden);
         Element left = excerpt.withoutTraces(readable);
         boolean sayable = excerpt.state(excerpt.withoutTraces(whole.cib())).equals(excerpt.state(left));
-        return sayable
-                ? excerpt.reported(whole, left, caller).withTime(whole.time())
-                : new Snapshot(
-                        whole.self(),
-                        left,
-                        new Leadership(whole.leadership().term(), Optional.empty(), false),
-                        whole.quorate(),
-                        new TreeSet<>(Set.of(whole.self())),
-                        Optional.empty(),
-                        new TreeMap<>(),
-                        List.of(),
-                        List.of(),
-                        Optional.of("permission denied: " + caller
-                                + " may read only a part of the cluster's state, so a status report would"
-                                + " be incorrect; use cibadmin --query to print the readable part."));
+        // Problems and the reasons for fencings may name anything.
+        Problem omitted = ProblemCode.STATUS_INCOMPLETE
+                .of("", caller + " may read only a part of the configuration; the rest is omitted")
+                .withRemedy("Read the status as a user who may read all of it.");
+        StatusModel.Input input = new StatusModel.Input(
+                left,
+                whole.evaluationTime(),
+                sayable
+                        ? whole.votes()
+                        : new Votes(1, Math.max(1, AssumedCluster.members(left).size())),
+                List.of(omitted),
+                sayable ? whole.agents() : new TreeMap<>(),
+                Optional.empty());
+        String refusal = "permission denied: " + caller
+                + " may read only a part of the cluster's state, so a status report would"
+                + " be incorrect; use cibadmin --query to print the readable part.";
+        return new Snapshot(
+                whole.self(),
+                left,
+                sayable ? whole.leadership() : new Leadership(whole.leadership().term(), Optional.empty(), false),
+                whole.quorate(),
+                sayable ? whole.present() : new TreeSet<>(Set.of(whole.self())),
+                Optional.empty(),
+                PluginView.NONE,
+                whole.keepsResources(),
+                sayable
+                        ? new LazyStatus(input, excerpt.fencing(whole))
+                        : new LazyStatus(input, List.of(), left, Optional.of(refusal)));
     }
 
-    /** Sentences may speak of anything, so those of the cluster are left out. */
-    private Snapshot reported(Snapshot whole, Element left, String caller) {
-        List<FencingRecord> fencing = whole.fencing().stream()
+    private List<FencingRecord> fencing(Snapshot whole) {
+        return whole.fencing().stream()
                 .map(f -> new FencingRecord(
                         f.target(),
                         f.how(),
@@ -65,18 +84,6 @@ final class Excerpt {
                         f.started(),
                         f.ended()))
                 .toList();
-        String sentence = caller + " may read only a part of the configuration; the rest is omitted";
-        return new Snapshot(
-                whole.self(),
-                left,
-                whole.leadership(),
-                whole.quorate(),
-                whole.present(),
-                Optional.empty(),
-                whole.agents(),
-                fencing,
-                List.of(sentence),
-                Optional.empty());
     }
 
     private static boolean isResource(Element element) {

@@ -23,7 +23,7 @@ final class Chronicle {
     private record Entry(long at, String text) {}
 
     static ExitCode print(Session session) {
-        ClusterReport report = Reports.of(session.snapshot());
+        ClusterReport report = session.snapshot().report();
         List<Entry> entries = new ArrayList<>();
         report.nodes().forEach(n -> n.history().forEach(h -> h.operations().stream()
                 .filter(o -> o.failed() || !o.task().equals("monitor"))

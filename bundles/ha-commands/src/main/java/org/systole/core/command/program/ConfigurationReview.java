@@ -18,7 +18,6 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ConfigurationVersions.Version;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.console.Insight.Change;
-import org.systole.core.console.Insight.Fencing;
 import org.systole.core.console.Insight.Finding;
 import org.systole.core.console.Insight.Review;
 import org.systole.core.console.Insight.Text;
@@ -55,15 +54,6 @@ public final class ConfigurationReview {
                 .map(v -> new Change(
                         ConfigurationHistory.name(v.version()), v.at(), v.user(), v.client(), v.reason(), v.what()))
                 .toList();
-    }
-
-    /** See {@link org.systole.core.console.Insight#fencing}. */
-    public Fencing fencing() {
-        return new FencingCoverage(
-                        cluster.snapshot(),
-                        cluster.fencing().reports(),
-                        cluster.clock().instant().getEpochSecond())
-                .told();
     }
 
     /** See {@link org.systole.core.console.Insight#review}. */

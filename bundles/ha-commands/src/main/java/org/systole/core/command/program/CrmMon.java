@@ -1,5 +1,6 @@
 package org.systole.core.command.program;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.systole.cib.report.Show;
 import org.systole.cib.report.Show.Part;
 import org.systole.cib.report.TextReport;
 import org.systole.cib.report.XmlReport;
+import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
@@ -26,6 +28,7 @@ import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.model.Problem;
 
 /** {@code crm_mon}: the state of the cluster, once or again and again. */
 final class CrmMon implements Command {
@@ -107,7 +110,7 @@ final class CrmMon implements Command {
             }
         }
         String format = format(words);
-        ClusterReport all = Reports.of(session.snapshot());
+        ClusterReport all = session.snapshot().report();
         if (words.has("simple-status")) {
             return simple(session, all);
         }
@@ -169,7 +172,7 @@ final class CrmMon implements Command {
     /** Who chooses sections wants no more than these. */
     private static String remarks(Session session, ClusterReport report) {
         boolean chosen = session.words().has("include") || session.words().has("exclude");
-        return chosen ? "" : Reports.remarks(session.snapshot(), report);
+        return chosen ? "" : remarks(session.snapshot());
     }
 
     private static String page(Parsed words, String text) throws UsageError {
@@ -198,6 +201,17 @@ final class CrmMon implements Command {
         return parts;
     }
 
+    /** Lines below the text report: what it has no place for. */
+    private static String remarks(Snapshot snapshot) {
+        List<String> lines = new ArrayList<>(Problem.causes(snapshot.problems()));
+        snapshot.report()
+                .leftovers()
+                .forEach(id -> lines.add("constraint " + id
+                        + " is left over from a move or ban; crm_resource --clear -r RESOURCE removes it"));
+        snapshot.plan().ifPresent(p -> lines.addAll(p.warnings()));
+        return lines.isEmpty() ? "" : "\nRemarks:\n  * " + String.join("\n  * ", lines) + "\n";
+    }
+
     private static long interval(Parsed words) throws UsageError {
         String given = words.value("interval").orElse("5");
         String number = given.replaceFirst("s(ec)?$", "");
@@ -208,7 +222,8 @@ final class CrmMon implements Command {
     }
 
     private static ExitCode simple(Session session, ClusterReport report) {
-        List<String> problems = Reports.problems(session.snapshot(), report);
+        List<String> problems =
+                Problem.causes(session.snapshot().status().health().problems());
         long online =
                 report.nodes().stream().filter(ClusterReport.NodeLine::online).count();
         session.println(

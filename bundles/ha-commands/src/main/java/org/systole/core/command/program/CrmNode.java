@@ -52,7 +52,7 @@ final class CrmNode implements Command {
         }
         Snapshot snapshot = session.snapshot();
         switch (asked.get(0)) {
-            case "list" -> Reports.of(snapshot).nodes().forEach(n -> session.println(line(n)));
+            case "list" -> snapshot.report().nodes().forEach(n -> session.println(line(n)));
             case "name" -> session.println(snapshot.self().value());
             case "cluster-id" -> session.println(new ResourceTree(snapshot.cib())
                     .node(snapshot.self().value())

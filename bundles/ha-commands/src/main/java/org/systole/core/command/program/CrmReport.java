@@ -176,7 +176,7 @@ final class CrmReport implements Command {
             archive.add(name + "/analysis.txt", "");
             archive.add(name + "/events.txt", "");
             String status = TextReport.of(
-                    Reports.of(session.snapshot()),
+                    session.snapshot().report(),
                     new Show(
                             EnumSet.of(Show.Part.INACTIVE),
                             session.clock().instant(),

@@ -63,7 +63,7 @@ final class CrmVerify implements Command {
         }
         if (words.has("live-check")) {
             List<Finding> findings = new ArrayList<>(live(session));
-            findings.addAll(unproved(session));
+            findings.addAll(FailoverFindings.ofCluster(session, findings));
             findings.addAll(DrbdHandlerCheck.findings(session.cib(), DrbdHandlerCheck.CIBADMIN));
             Loading live = withBudget(session, new Loading.Loaded(session.cib(), List.of(), findings));
             return saved(
@@ -75,7 +75,8 @@ final class CrmVerify implements Command {
         if (repaired.isPresent()) {
             return repair(session, source, text, repaired.get());
         }
-        Loading loading = withBudget(session, CibFile.load(source, text, Known.NOTHING.at(time(session))));
+        Loading loading = withBudget(
+                session, FailoverFindings.addTo(CibFile.load(source, text, Known.NOTHING.at(time(session))), session));
         return saved(session, loading, Verdict.of(source, loading, verbose(words), words.has("strict")));
     }
 
@@ -84,19 +85,6 @@ final class CrmVerify implements Command {
             Texts.write(session.terminal(), session.words().need("save-xml"), Xml.print(loaded.cib()));
         }
         return print(session, verdict);
-    }
-
-    /** Fencing that nobody has proved: what no configuration can tell. */
-    private static List<Finding> unproved(Session session) {
-        return FencingCoverage.unproved(session).stream()
-                .map(sentence -> new Finding(
-                        Finding.Severity.WARNING,
-                        "fencing-not-proved",
-                        session.cib().location(),
-                        "",
-                        sentence,
-                        "run: systole fencing drill"))
-                .toList();
     }
 
     /** With what the configurations of PVFS2 file systems say, where they can be read, and fencing drivers. */

@@ -74,7 +74,7 @@ final class Crmadmin implements Command {
     }
 
     private static Optional<String> leading(Snapshot now) {
-        return Reports.of(now).nodes().stream()
+        return now.report().nodes().stream()
                 .filter(NodeLine::coordinator)
                 .map(NodeLine::name)
                 .findFirst();
@@ -82,7 +82,7 @@ final class Crmadmin implements Command {
 
     /** In the words of the field's controller: who coordinates is idle, or carries out a plan. */
     private static String state(Session session, Snapshot now, String node) throws Refusal {
-        NodeLine line = Reports.of(now).nodes().stream()
+        NodeLine line = now.report().nodes().stream()
                 .filter(n -> n.name().equals(node))
                 .findFirst()
                 .orElseThrow();
@@ -93,7 +93,7 @@ final class Crmadmin implements Command {
             return "S_NOT_DC";
         }
         // What fails again and again is never done with, and who waits for all the rest must not wait for it.
-        Set<String> failed = Reports.of(now).instances().stream()
+        Set<String> failed = now.report().instances().stream()
                 .filter(Instance::failed)
                 .map(i -> i.id().replaceFirst(":[0-9]+$", ""))
                 .collect(Collectors.toSet());
@@ -107,7 +107,7 @@ final class Crmadmin implements Command {
         if (!type.isEmpty() && !List.of(type.split(",")).contains("cluster") && !type.equals("all")) {
             return;
         }
-        Reports.of(now)
+        now.report()
                 .nodes()
                 .forEach(n -> session.println(
                         export

@@ -15,8 +15,12 @@ final class Diagnosis {
 
     static ExitCode print(Session session) {
         Snapshot snapshot = session.snapshot();
-        ClusterReport report = Reports.of(snapshot);
-        List<String> found = new ArrayList<>(Reports.problems(snapshot, report));
+        ClusterReport report = snapshot.report();
+        List<String> found = new ArrayList<>();
+        snapshot.status()
+                .healthWithForecasts()
+                .problems()
+                .forEach(p -> found.add(Status.line(p) + "\n  " + p.remedy()));
         report.failures()
                 .forEach(f ->
                         found.add(f.operation().task() + " of " + f.resource() + " on " + f.node() + " failed with '"

@@ -44,7 +44,7 @@ record DraftSubmitter(Session session) {
 
     /** A deleted resource has lost its constraints, so it would stop while its dependents still use it. */
     private void requireStopped(Set<String> deleted) throws Refusal {
-        for (ClusterReport.Instance instance : Reports.of(session.snapshot()).instances()) {
+        for (ClusterReport.Instance instance : session.snapshot().report().instances()) {
             if (instance.active()
                     && !instance.agent().startsWith("stonith")
                     && deleted.contains(ObjectCommand.resourceId(instance))) {

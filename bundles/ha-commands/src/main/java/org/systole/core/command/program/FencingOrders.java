@@ -12,6 +12,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.model.Problem;
 import org.systole.core.request.Verb;
 
 /** Fencing by hand: asks for it, and waits for what comes of it. */
@@ -98,7 +99,7 @@ final class FencingOrders {
                 .reduce((a, b) -> b)
                 .map(f -> "latest attempt: " + FencingHistory.line(f, FencingHistory.show(session)))
                 .orElse("no attempt was made");
-        String problems = String.join("\n", session.snapshot().problems());
+        String problems = String.join("\n", Problem.causes(session.snapshot().problems()));
         throw new Refusal(
                 ExitCode.TIMEOUT,
                 "fencing of " + node + " was not confirmed within " + patience.toSeconds()

@@ -44,12 +44,12 @@ public final class Insights {
     public Insights(Snapshot snapshot, Session.Forecast forecast) {
         this.snapshot = snapshot;
         this.forecast = forecast;
-        this.report = Reports.of(snapshot);
+        this.report = snapshot.report();
     }
 
     /** @param taken milliseconds since the epoch */
     public Overview overview(long taken) {
-        ClusterView view = Views.of(snapshot, report, taken);
+        ClusterView view = Views.of(snapshot, taken);
         Whereabouts whereabouts = new Whereabouts(report, List.of());
         SortedMap<String, SortedMap<String, Presence>> places = new TreeMap<>();
         for (Item item : report.resources()) {
@@ -68,7 +68,7 @@ public final class Insights {
             }
         }
         boolean open = !Access.inForce(snapshot.cib());
-        return new Overview(view, open, Problems.of(snapshot, report), places);
+        return new Overview(view, open, places);
     }
 
     private static SortedMap<String, Presence> presences(List<Instance> instances, int all, Whereabouts whereabouts) {
@@ -116,28 +116,12 @@ public final class Insights {
 
     /** The node that the whole of it runs on; empty if it is nowhere or on several. */
     private static Optional<String> node(Item item) {
-        List<String> nodes = item.instances().stream()
-                .flatMap(i -> i.places().stream())
-                .map(Place::node)
-                .distinct()
-                .toList();
+        List<String> nodes = item.nodes();
         return nodes.size() == 1 && !(item instanceof Clone) ? Optional.of(nodes.get(0)) : Optional.empty();
     }
 
     private static Cause cause(Plan.Reason r) {
         return new Cause(r.resource().value(), r.node(), r.rule(), r.object(), r.score(), r.sentence());
-    }
-
-    /** See {@link org.systole.core.console.Insight#ifLost}. */
-    public SortedMap<String, List<String>> ifLost(String node) {
-        Plan plan = forecast.plan(snapshot, StatusEdits.down(snapshot.cib(), node));
-        SortedMap<String, List<String>> out = new TreeMap<>();
-        report.resources().stream()
-                .filter(i -> node(i).filter(node::equals).isPresent())
-                .forEach(i -> out.put(
-                        i.id(),
-                        snapshot.keepsQuorumWithout(node) ? List.copyOf(Whereabouts.places(i, plan)) : List.of()));
-        return out;
     }
 
     /** See {@link org.systole.core.console.Insight#story}. */

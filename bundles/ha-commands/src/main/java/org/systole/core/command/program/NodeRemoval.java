@@ -45,7 +45,7 @@ final class NodeRemoval {
         if (session.snapshot().present().contains(uname)) {
             throw new Refusal(ExitCode.UNSAFE, uname + " is still a member; drain it first: systole drain " + uname);
         }
-        boolean mayRun = Reports.of(session.snapshot()).nodes().stream()
+        boolean mayRun = session.snapshot().report().nodes().stream()
                 .anyMatch(n -> n.name().equals(uname.value()) && (n.online() || n.unclean()));
         if (mayRun) {
             throw new Refusal(

@@ -134,9 +134,9 @@ final class ObjectCommand {
 
     private void warnIfUnmanaged(Element resource) {
         ClusterAccess.Snapshot snapshot = session.snapshot();
-        if (snapshot.excerpt().isEmpty()) {
+        if (!snapshot.source().isRefused()) {
             List<String> ids = ResourceTree.primitivesIn(resource);
-            Reports.of(snapshot).instances().stream()
+            snapshot.report().instances().stream()
                     .filter(instance -> !instance.managed())
                     .map(ObjectCommand::resourceId)
                     .filter(ids::contains)

@@ -23,6 +23,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.request.Verb;
+import org.systole.core.status.PlacementForecast;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
@@ -221,7 +222,7 @@ public final class PlanForecast implements Session.Forecast {
                                 + " would unfence it, unless the coordinator finds that it may still run resources."));
             }
             return new Planned(() -> new Change(
-                    StatusEdits.down(cib, request.node().value()),
+                    PlacementForecast.withNodeDown(cib, request.node().value()),
                     "Node " + request.node() + " would be fenced (" + request.how()
                             + "); its resources would be lost there.",
                     Optional.of(request.node())));
@@ -230,7 +231,7 @@ public final class PlanForecast implements Session.Forecast {
         @Override
         public Preview confirmDown(Verb.ConfirmDown request) {
             return new Planned(() -> new Change(
-                    StatusEdits.down(cib, request.node().value()),
+                    PlacementForecast.withNodeDown(cib, request.node().value()),
                     "Node " + request.node() + " would be marked as safely down."));
         }
 

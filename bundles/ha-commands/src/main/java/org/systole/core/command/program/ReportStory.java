@@ -16,8 +16,7 @@ import org.systole.core.command.NodeReports.Part;
 import org.systole.core.command.NodeReports.Wanted;
 import org.systole.core.command.PlanRecords.Made;
 import org.systole.core.command.session.Session;
-import org.systole.core.console.Insight.Problem;
-import org.systole.core.console.Order;
+import org.systole.core.model.Problem;
 
 /** The page that a report opens with: how it is, what to do, what happened when, and who is missing. */
 final class ReportStory {
@@ -91,28 +90,18 @@ final class ReportStory {
 
     private void cluster(Show show) {
         Snapshot snapshot = session.snapshot();
-        ClusterReport report = Reports.of(snapshot);
+        ClusterReport report = snapshot.report();
         head("CURRENT STATUS");
         page.append(Status.text(session));
-        List<Problem> problems = Problems.of(snapshot, report);
+        List<Problem> problems = snapshot.status().healthWithForecasts().problems();
         if (!problems.isEmpty()) {
             head("RECOMMENDED ACTIONS");
-            problems.forEach(this::remedy);
+            problems.forEach(problem -> page.append("  ! " + problem.cause() + "\n      " + problem.remedy() + "\n"));
         }
         head("FENCING AND RECOVERY");
         List<String> times = FailoverTimes.of(report, plans, snapshot.fencing(), wanted.from(), wanted.to(), show);
         page.append(times.isEmpty() ? "  none in this period\n" : "");
         times.forEach(line -> page.append("  ").append(line).append('\n'));
-    }
-
-    private void remedy(Problem problem) {
-        page.append("  ! ").append(problem.sentence()).append('\n');
-        if (!problem.advice().isEmpty()) {
-            page.append("      ").append(problem.advice()).append('\n');
-        }
-        for (Order order : problem.remedies()) {
-            page.append("      ").append(order.line()).append('\n');
-        }
     }
 
     /** What the nodes told their operators, in the order of their clocks. */

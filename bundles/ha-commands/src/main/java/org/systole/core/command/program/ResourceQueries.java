@@ -23,7 +23,7 @@ final class ResourceQueries {
     private ResourceQueries() {}
 
     static ExitCode list(Session session) {
-        ClusterReport report = Reports.of(session.snapshot());
+        ClusterReport report = session.snapshot().report();
         Show show = new Show(
                 EnumSet.of(Show.Part.INACTIVE),
                 session.clock().instant(),
@@ -34,7 +34,7 @@ final class ResourceQueries {
     }
 
     static ExitCode listRaw(Session session) {
-        Reports.of(session.snapshot()).instances().stream()
+        session.snapshot().report().instances().stream()
                 .map(Instance::id)
                 .distinct()
                 .forEach(session::println);
@@ -45,7 +45,7 @@ final class ResourceQueries {
     static List<Instance> instances(Session session, String id) throws Refusal {
         Element resource = new ResourceTree(session.cib()).resource(id);
         List<String> members = ResourceTree.primitivesIn(resource);
-        return Reports.of(session.snapshot()).instances().stream()
+        return session.snapshot().report().instances().stream()
                 .filter(i -> i.id().equals(id) || members.contains(i.id().replaceFirst(":[0-9]+$", "")))
                 .toList();
     }
@@ -88,7 +88,7 @@ final class ResourceQueries {
                 EnumSet.noneOf(Show.Part.class),
                 session.clock().instant(),
                 session.clock().getZone());
-        for (ClusterReport.NodeLine line : Reports.of(session.snapshot()).nodes()) {
+        for (ClusterReport.NodeLine line : session.snapshot().report().nodes()) {
             if (node.isPresent() && !node.get().equals(line.name())) {
                 continue;
             }

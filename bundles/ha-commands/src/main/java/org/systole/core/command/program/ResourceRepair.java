@@ -74,7 +74,7 @@ final class ResourceRepair {
         if (everything || session.words().has("force")) {
             return asked;
         }
-        TreeSet<String> failed = failed(Reports.of(session.snapshot()));
+        TreeSet<String> failed = failed(session.snapshot().report());
         // An instance of a globally unique clone is named after its primitive, with a number.
         return given.isEmpty()
                 ? List.copyOf(failed)

@@ -3,12 +3,11 @@ package org.systole.core.command.program;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
@@ -22,8 +21,11 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
 import org.systole.core.command.session.Session;
+import org.systole.core.model.ClusterHealth;
+import org.systole.core.model.Problem;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.status.StatusModel.Forecast;
 import org.systole.policy.Plan;
 
 /** The first screen: a verdict, what is wrong, where things are and why, and where they would go. */
@@ -32,36 +34,48 @@ final class Status {
     private final Snapshot snapshot;
     private final ClusterReport report;
     private final Whereabouts whereabouts;
-    private final Map<String, Plan> withoutNode = new TreeMap<>();
+    private final ClusterHealth health;
+    private final Map<String, Forecast> forecasts = new LinkedHashMap<>();
 
     private Status(Session session) {
         this.session = session;
         this.snapshot = session.planned();
-        this.report = Reports.of(snapshot);
+        this.report = snapshot.report();
+        this.health = snapshot.status().healthWithForecasts();
+        snapshot.status()
+                .onlineNodes()
+                .forEach(node -> forecasts.put(node, snapshot.status().ifLost(node)));
         this.whereabouts =
                 new Whereabouts(report, snapshot.plan().map(Plan::reasons).orElse(List.of()));
     }
 
     static ExitCode print(Session session) {
         Status status = new Status(session);
-        List<String> problems = Reports.problems(status.snapshot, status.report);
-        session.print(status.text(problems));
-        return problems.isEmpty() ? ExitCode.OK : ExitCode.ERROR;
+        session.print(status.text());
+        return status.health.problems().isEmpty() ? ExitCode.OK : ExitCode.ERROR;
     }
 
     /** What is printed. */
     static String text(Session session) {
-        Status status = new Status(session);
-        return status.text(Reports.problems(status.snapshot, status.report));
+        return new Status(session).text();
     }
 
-    private String text(List<String> problems) {
-        StringBuilder text = new StringBuilder(verdict(problems)).append('\n');
-        problems.forEach(p -> text.append("  ! ").append(p).append('\n'));
+    static String line(Problem problem) {
+        return problem.cause() + " [" + problem.code().severity() + " " + problem.id() + "]";
+    }
+
+    private String text() {
+        StringBuilder text = new StringBuilder(verdict()).append('\n');
+        health.problems().forEach(p -> text.append("  ! " + line(p) + "\n"));
+        health.acknowledged().forEach(p -> text.append("  acknowledged: " + line(p) + "\n"));
         text.append(table())
                 .append("NODES  ")
                 .append(report.nodes().stream().map(this::node).collect(Collectors.joining("  ")))
                 .append('\n');
+        forecasts.keySet().stream()
+                .collect(Collectors.groupingBy(
+                        node -> forecasts.get(node).summary(), LinkedHashMap::new, Collectors.joining(" or ")))
+                .forEach((summary, nodes) -> text.append("LOSS   of " + nodes + " is " + summary + "\n"));
         doing().forEach(l -> text.append("DOING  ").append(l).append('\n'));
         snapshot.present().forEach(node -> text.append(restartNote(node)));
         return text.append(upgradeNote()).toString();
@@ -90,21 +104,16 @@ final class Status {
         return updated.isEmpty() ? "" : "NOTE   restart " + node + " to use the updated " + updated + "\n";
     }
 
-    private String verdict(List<String> problems) {
+    private String verdict() {
         String name = report.summary().options().getOrDefault("cluster-name", "cluster");
         long online = report.nodes().stream().filter(NodeLine::online).count();
         int nodes = report.nodes().size();
-        String health = !snapshot.quorate()
-                ? "NO QUORUM"
-                : problems.isEmpty()
-                        ? "HEALTHY"
-                        : "DEGRADED (" + problems.size() + (problems.size() == 1 ? " problem)" : " problems)");
         ClusterReport.LastChange change = report.summary().lastChange();
         String by = change.user().isEmpty() ? "" : " by " + change.user() + " with " + change.client();
         return String.format(
                 "%s  %s   online %d/%d (quorum needs %d)   coordinator %s   config %s%s",
                 name.toUpperCase(Locale.ROOT),
-                health,
+                health.verdict(),
                 online,
                 nodes,
                 snapshot.votes().needed(),
@@ -125,8 +134,10 @@ final class Status {
 
     private List<String> row(Item item) {
         List<Instance> instances = item.instances();
-        List<String> on = instances.stream()
+        List<String> on = item.nodes();
+        List<String> primaries = instances.stream()
                 .flatMap(i -> i.places().stream())
+                .filter(p -> p.role().equals("Promoted"))
                 .map(ClusterReport.Place::node)
                 .distinct()
                 .toList();
@@ -134,10 +145,14 @@ final class Status {
         return List.of(
                 item.id(),
                 report.isUnknown(instances) ? "unknown" : state(item, instances),
-                on.isEmpty() ? "-" : String.join(" ", on),
+                on.isEmpty()
+                        ? "-"
+                        : on.stream()
+                                .map(n -> primaries.contains(n) ? n + " (promoted)" : n)
+                                .collect(Collectors.joining(" ")),
                 single ? since(instances, on.get(0)) : "-",
                 single ? whyHere(item, on.get(0)) : "-",
-                single ? next(item, on.get(0)) : "-");
+                single ? next(item, on.get(0)) : primaries.size() == 1 ? next(item, primaries.get(0)) : "-");
     }
 
     private static String state(Item item, List<Instance> instances) {
@@ -148,6 +163,10 @@ final class Status {
                 .findFirst()
                 .map(n -> " (" + n + ")")
                 .orElse("");
+        if (active > 0
+                && instances.stream().flatMap(i -> i.places().stream()).allMatch(p -> p.unclean() && !p.failed())) {
+            return "unknown";
+        }
         if (instances.stream().anyMatch(Instance::failed)) {
             return "FAILED";
         }
@@ -201,11 +220,9 @@ final class Status {
 
     /** Where the planner would put it if the node were fenced now. */
     private String next(Item item, String node) {
-        if (!snapshot.keepsQuorumWithout(node)) {
-            return "nowhere (no quorum)";
-        }
-        Plan plan = withoutNode.computeIfAbsent(node, n -> session.planFor(StatusEdits.down(snapshot.cib(), n)));
-        SortedSet<String> places = Whereabouts.places(item, plan);
+        List<String> places = Optional.ofNullable(forecasts.get(node))
+                .map(forecast -> forecast.destinations().get(item.id()))
+                .orElse(List.of("-"));
         return places.isEmpty() ? "nowhere" : String.join(" ", places);
     }
 

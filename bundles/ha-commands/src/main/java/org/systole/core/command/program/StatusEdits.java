@@ -27,15 +27,6 @@ final class StatusEdits {
         });
     }
 
-    /** With a node certainly down and running nothing. */
-    static Element down(Element cib, String node) {
-        return state(cib, node, state -> Element.of("node_state", "id", state.id(), "uname", node)
-                .with("in_ccm", "false")
-                .with("crmd", "offline")
-                .with("join", "down")
-                .with("expected", "down"));
-    }
-
     /** With something else known of a ticket. */
     static Element ticket(Element cib, TicketChange change) {
         Element status = cib.childOrEmpty("status");

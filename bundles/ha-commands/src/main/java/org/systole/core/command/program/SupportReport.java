@@ -188,7 +188,7 @@ final class SupportReport {
                 session.clock().getZone());
         archive.folder(name + "/cluster");
         text("cluster/cib.xml", Xml.print(Secrets.masked(snapshot.cib())));
-        text("cluster/crm_mon.txt", TextReport.of(Reports.of(snapshot), show));
+        text("cluster/crm_mon.txt", TextReport.of(snapshot.report(), show));
         text(
                 "cluster/fencings.txt",
                 snapshot.fencing().stream()

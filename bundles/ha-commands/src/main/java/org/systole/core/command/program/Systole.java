@@ -30,6 +30,8 @@ final class Systole implements Command {
 
     static {
         VERBS.put("status", Status::print);
+        VERBS.put("acknowledge", AcknowledgeCommand::add);
+        VERBS.put("unacknowledge", AcknowledgeCommand::remove);
         VERBS.put("why", Systole::why);
         VERBS.put("move", PlannedMove::run);
         VERBS.put("standby", session -> standby(session, true));
@@ -69,6 +71,8 @@ final class Systole implements Command {
                         "fence-device TYPE ...       operate a fence device manually; see fence-device --help",
                         "agent CLASS:PROVIDER:TYPE ACTION...   call a resource agent manually; see agent --help",
                         "status                      show cluster health and pending actions",
+                        "acknowledge [PROBLEM [for=TIME]]   accept an intended problem, or list the accepted ones",
+                        "unacknowledge PROBLEM       count that problem again",
                         "why RESOURCE [NODE]         explain where a resource runs, or why it is stopped",
                         "resource create | update | delete | enable | disable | show | list   see resource --help",
                         "group create | update | delete | show | list   resources that run together, in order",
@@ -208,7 +212,7 @@ final class Systole implements Command {
                     + session.words().operands().get(1) + " or --all");
         }
         String self = session.snapshot().self().value();
-        List<String> online = Reports.of(session.snapshot()).nodes().stream()
+        List<String> online = session.snapshot().report().nodes().stream()
                 .filter(NodeLine::online)
                 .map(NodeLine::name)
                 .sorted(Comparator.comparing(self::equals))

@@ -1,12 +1,15 @@
 package org.systole.core.command.program;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
@@ -44,12 +47,7 @@ public final class Views {
 
     /** @param taken milliseconds since the epoch */
     public static ClusterView of(Snapshot snapshot, long taken) {
-        return of(snapshot, Reports.of(snapshot), taken);
-    }
-
-    /** @param report of the same snapshot */
-    static ClusterView of(Snapshot snapshot, ClusterReport report, long taken) {
-        return new Views(snapshot, report).view(taken);
+        return new Views(snapshot, snapshot.report()).view(taken);
     }
 
     private ClusterView view(long taken) {
@@ -77,7 +75,7 @@ public final class Views {
                                         : ", " + f.operation().reason()))
                         .toList(),
                 plan(),
-                Reports.problems(snapshot, report),
+                snapshot.status().health(),
                 snapshot.votes());
     }
 
@@ -124,111 +122,68 @@ public final class Views {
     private List<ResourceView> resources() {
         List<ResourceView> out = new ArrayList<>();
         for (Item item : report.resources()) {
-            item.accept(new Item.Visitor<Void>() {
-                @Override
-                public Void instance(Instance instance) {
-                    out.add(primitive(instance.id(), "", List.of(instance)));
-                    return null;
-                }
-
-                @Override
-                public Void group(Group group) {
-                    out.add(group(group, ""));
-                    group.members().forEach(m -> out.add(primitive(m.id(), group.id(), List.of(m))));
-                    return null;
-                }
-
-                private ResourceView group(Group group, String parent) {
-                    List<String> members =
-                            group.members().stream().map(Instance::id).toList();
-                    return collection(group, "group", parent, members);
-                }
-
-                @Override
-                public Void clone(Clone clone) {
-                    out.add(collection(clone, "clone", "", List.of(clone.child())));
-                    addCopies(clone, out);
-                    return null;
-                }
-            });
+            if (item instanceof Clone clone) {
+                out.add(resource(clone, "clone", "", List.of(clone.child())));
+                Group copies = new Group(clone.child(), clone.managed(), clone.disabled(), clone.instances());
+                add(copies, clone.ofGroup(), clone.id(), out);
+            } else {
+                add(item, item instanceof Group, "", out);
+            }
         }
         return out;
     }
 
     /** The copies of an anonymous clone have no names of their own, so they show as one. */
-    private void addCopies(Clone clone, List<ResourceView> out) {
-        String parent = clone.id();
-        if (clone.ofGroup()) {
-            List<Instance> all = clone.instances();
-            Group together = new Group(clone.child(), clone.managed(), clone.disabled(), all);
-            List<String> ids = all.stream().map(Instance::id).distinct().toList();
-            out.add(collection(together, "group", parent, ids));
-            parent = clone.child();
+    private void add(Item item, boolean isGroup, String parent, List<ResourceView> out) {
+        Map<String, List<Instance>> byId = item.instances().stream()
+                .collect(Collectors.groupingBy(Instance::id, LinkedHashMap::new, Collectors.toList()));
+        if (isGroup) {
+            out.add(resource(item, "group", parent, List.copyOf(byId.keySet())));
         }
-        String around = parent;
-        List<Instance> instances = clone.instances();
-        instances.stream()
-                .map(Instance::id)
-                .distinct()
-                .forEach(id -> out.add(primitive(
-                        id,
-                        around,
-                        instances.stream().filter(i -> i.id().equals(id)).toList())));
+        byId.forEach((id, copies) -> {
+            Instance first = firstActive(copies);
+            out.add(resource(
+                    new Group(id, first.managed(), first.disabled(), copies),
+                    "primitive",
+                    isGroup ? item.id() : parent,
+                    List.of()));
+        });
     }
 
-    private ResourceView primitive(String id, String parent, List<Instance> copies) {
-        Instance first = copies.stream().filter(Instance::active).findFirst().orElse(copies.get(0));
-        return new ResourceView(
-                id,
-                "primitive",
-                parent,
-                first.agent(),
-                report.isUnknown(copies) ? ResourceView.UNKNOWN : first.role(),
-                nodes(copies),
-                first.managed(),
-                first.disabled(),
-                copies.stream().anyMatch(Instance::failed),
-                copies.stream().anyMatch(Instance::blocked),
-                first.note(),
-                failCount(id),
-                List.of());
+    private static Instance firstActive(List<Instance> copies) {
+        return copies.stream().filter(Instance::active).findFirst().orElse(copies.get(0));
     }
 
-    private ResourceView collection(Item item, String kind, String parent, List<String> members) {
+    private ResourceView resource(Item item, String kind, String parent, List<String> members) {
         List<Instance> all = item.instances();
+        Optional<Instance> primitive = kind.equals("primitive") ? Optional.of(firstActive(all)) : Optional.empty();
         long active = all.stream().filter(Instance::active).count();
         String role = active == 0 ? "Stopped" : active == all.size() || kind.equals("clone") ? "Started" : "Partial";
+        String note = all.stream()
+                .map(Instance::note)
+                .filter(n -> !n.isEmpty())
+                .findFirst()
+                .orElse("");
         return new ResourceView(
                 item.id(),
                 kind,
                 parent,
-                "",
-                report.isUnknown(all) ? ResourceView.UNKNOWN : role,
-                nodes(all),
+                primitive.map(Instance::agent).orElse(""),
+                report.isUnknown(all)
+                        ? ResourceView.UNKNOWN
+                        : primitive.map(Instance::role).orElse(role),
+                item.nodes().stream().sorted().toList(),
                 item.managed(),
                 item.disabled(),
                 all.stream().anyMatch(Instance::failed),
                 all.stream().anyMatch(Instance::blocked),
-                all.stream()
-                        .map(Instance::note)
-                        .filter(n -> !n.isEmpty())
-                        .findFirst()
-                        .orElse(""),
+                primitive.map(Instance::note).orElse(note),
                 all.stream()
                         .map(Instance::id)
                         .distinct()
                         .mapToLong(this::failCount)
                         .sum(),
                 members);
-    }
-
-    private static List<String> nodes(List<Instance> instances) {
-        return instances.stream()
-                .flatMap(i -> i.places().stream())
-                .map(ClusterReport.Place::node)
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     private long failCount(String id) {

@@ -5,11 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.systole.api.model.NodeId;
-import org.systole.api.model.ResourceId;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
@@ -70,14 +66,5 @@ final class Whereabouts {
     private static long weight(Plan.Reason reason) {
         String score = reason.score().replace("+", "");
         return score.equals("INFINITY") ? 1_000_000 : score.matches("[0-9]{1,7}") ? Long.parseLong(score) : 0;
-    }
-
-    /** Where the plan puts it. */
-    static SortedSet<String> places(Item item, Plan plan) {
-        SortedSet<String> places = new TreeSet<>();
-        item.instances().forEach(i -> plan.placement().getOrDefault(new ResourceId(i.id()), new TreeSet<>()).stream()
-                .map(NodeId::value)
-                .forEach(places::add));
-        return places;
     }
 }

@@ -21,6 +21,7 @@ import org.systole.core.command.Steps;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
+import org.systole.core.model.Problem;
 import org.systole.policy.Plan;
 
 /** Says why a resource is where it is, and why it is not elsewhere: the reasons of the plan, by node. */
@@ -33,7 +34,7 @@ final class Why {
     private Why(Snapshot snapshot, Session.Forecast forecast) {
         this.snapshot = snapshot;
         this.decisive = new Decisive(snapshot, forecast);
-        this.report = Reports.of(snapshot);
+        this.report = snapshot.report();
         this.tree = new ResourceTree(snapshot.cib());
     }
 
@@ -171,7 +172,7 @@ final class Why {
         if (snapshot.plan().isEmpty()) {
             out.add("This node has not computed a plan yet; reasons are shown once it has.");
         }
-        out.addAll(snapshot.problems());
+        out.addAll(Problem.causes(snapshot.problems()));
         return out;
     }
 

@@ -14,6 +14,7 @@ import org.systole.core.command.program.Insights;
 import org.systole.core.command.program.PlanForecast;
 import org.systole.core.console.Insight;
 import org.systole.core.console.PluginView;
+import org.systole.core.controller.FencingReport;
 
 /** Answers from the node's newest snapshot; made when the first bundle asks for it. */
 @Component(service = Insight.class)
@@ -70,7 +71,7 @@ public final class NodeInsight implements Insight {
 
     @Override
     public SortedMap<String, List<String>> ifLost(String node) {
-        return now().insights().ifLost(node);
+        return cluster.snapshot().status().ifLost(node).destinations();
     }
 
     @Override
@@ -99,7 +100,7 @@ public final class NodeInsight implements Insight {
     }
 
     @Override
-    public Fencing fencing() {
-        return configuration.fencing();
+    public FencingReport fencing() {
+        return cluster.snapshot().status().readiness().fencingReport();
     }
 }

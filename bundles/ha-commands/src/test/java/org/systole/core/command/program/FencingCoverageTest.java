@@ -3,6 +3,7 @@ package org.systole.core.command.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -20,18 +21,27 @@ import org.systole.cib.Xml;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.FencingTools;
+import org.systole.core.command.LazyStatus;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
-import org.systole.core.console.Insight.Covered;
-import org.systole.core.console.Insight.Fencing;
-import org.systole.core.console.Insight.Guard;
+import org.systole.core.console.PluginView;
+import org.systole.core.controller.FailoverReadiness;
+import org.systole.core.controller.FencingReport;
 import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.Position;
+import org.systole.core.model.View;
+import org.systole.core.model.Votes;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Applier;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.DeviceReports;
+import org.systole.core.state.Entry;
+import org.systole.core.status.StatusModel;
 
 /** As in the founding example, the spare node5 has no device. */
 class FencingCoverageTest {
@@ -71,9 +81,28 @@ class FencingCoverageTest {
         return new DeviceReport("pdu", new NodeId(node), digest(), ok, read, said, at);
     }
 
-    private static ClusterAccess.Snapshot snapshot() {
-        TreeMap<NodeId, SortedSet<String>> agents = new TreeMap<>();
-        NODES.forEach(n -> agents.put(n, new TreeSet<>(List.of("stonith:apc"))));
+    private ClusterAccess.Snapshot snapshot() {
+        Incarnation life = new Incarnation("uuid", "boot", 1);
+        TreeMap<NodeId, Incarnation> members = new TreeMap<>();
+        List<Entry> entries = new ArrayList<>(List.of(new Entry.Seed("id", cib(), NODES, 1)));
+        for (NodeId node : NODES) {
+            members.put(node, life);
+            entries.add(new Entry.Joined(0, node, life, 1));
+            entries.add(new Entry.Agents(node, life, new TreeSet<>(List.of("stonith:apc")), 1));
+        }
+        reports.all().forEach(report -> entries.add(new Entry.DevicesProved(report.node(), life, List.of(report), 1)));
+        ClusterState state = ClusterState.empty();
+        for (Entry entry : entries) {
+            state = Applier.apply(state, new Position(0, 1), entry).state();
+        }
+        FailoverReadiness readiness = new FailoverReadiness(state, new View(1, members), 1);
+        StatusModel.Input input = new StatusModel.Input(
+                cib(),
+                state.evaluationTime(),
+                new Votes(3, 3),
+                List.of(),
+                new TreeMap<>(),
+                Optional.of(() -> readiness));
         return new ClusterAccess.Snapshot(
                 NODES.get(0),
                 cib(),
@@ -81,9 +110,9 @@ class FencingCoverageTest {
                 true,
                 new TreeSet<>(NODES),
                 Optional.empty(),
-                agents,
-                List.of(),
-                List.of());
+                PluginView.NONE,
+                true,
+                new LazyStatus(input, List.of()));
     }
 
     private ExitCode check() {
@@ -175,22 +204,21 @@ class FencingCoverageTest {
     @Test
     void tellsTheSameToThoseWhoReadNoLines() {
         reports = new DeviceReports(List.of(report("node2", false, "wrong password"), report("node5", true, "")), 0);
-        long now = FakeCluster.CLOCK.instant().getEpochSecond();
 
-        Fencing fencing = new FencingCoverage(snapshot(), reports, now).told();
+        FencingReport fencing = snapshot().status().readiness().fencingReport();
 
         assertThat(fencing.enabled()).isTrue();
-        assertThat(fencing.nodes()).extracting(Covered::node).containsExactly("node1", "node2", "node5");
-        assertThat(fencing.nodes()).extracting(Covered::proved).containsExactly(true, true, false);
+        assertThat(fencing.nodes()).extracting(FencingReport.Target::node).containsExactly("node1", "node2", "node5");
+        assertThat(fencing.nodes()).extracting(FencingReport.Target::verified).containsExactly(true, true, false);
         assertThat(fencing.nodes().get(0).devices())
-                .containsExactly(new Guard(
+                .containsExactly(new FencingReport.DeviceUse(
                         1,
                         "pdu",
                         "apc",
+                        List.of("1"),
                         List.of("node2", "node5"),
-                        List.of("node5"),
-                        now - 40,
-                        List.of("node2: wrong password")));
+                        reports.all().subList(1, 2),
+                        reports.all().subList(0, 1)));
         assertThat(fencing.nodes().get(2).devices()).isEmpty();
         assertThat(fencing.problems()).singleElement().asString().startsWith("node5 has no fence device");
     }

@@ -13,9 +13,9 @@ import org.systole.core.console.Insight.Constraint;
 import org.systole.core.console.Insight.Operation;
 import org.systole.core.console.Insight.Overview;
 import org.systole.core.console.Insight.Presence;
-import org.systole.core.console.Insight.Problem;
 import org.systole.core.console.Insight.Story;
 import org.systole.core.console.Order;
+import org.systole.core.model.Problem;
 
 class InsightsTest {
     private static Insights of(FakeCluster cluster) {
@@ -35,10 +35,11 @@ class InsightsTest {
     }
 
     private static Problem problem(Overview overview, String sentence) {
-        return overview.problems().stream()
-                .filter(p -> p.sentence().equals(sentence))
+        return overview.view().health().problems().stream()
+                .filter(p -> p.cause().equals(sentence))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(sentence + " is not in " + overview.problems()));
+                .orElseThrow(() -> new AssertionError(
+                        sentence + " is not in " + overview.view().health().problems()));
     }
 
     @Test
@@ -54,19 +55,20 @@ class InsightsTest {
                 .isPositive();
         assertThat(overview.places().get("server1")).containsOnlyKeys("node2");
         assertThat(overview.open()).isTrue();
-        assertThat(overview.problems()).isEmpty();
+        assertThat(overview.view().health().problems()).isEmpty();
     }
 
     @Test
     void eachProblemComesWithWhatMendsIt() {
         Overview overview = overview(damaged());
 
-        assertThat(problem(overview, "fs1 failed").remedies()).containsExactly(Order.resource("fs1", "cleanup", ""));
-        assertThat(problem(overview, "fs1 failed").critical()).isTrue();
-        assertThat(problem(overview, "node node2 is UNCLEAN (offline)").remedies())
-                .containsExactly(Order.node("node2", "confirmDown"));
-        assertThat(overview.problems())
-                .allMatch(p -> !p.advice().isEmpty() || !p.remedies().isEmpty());
+        assertThat(problem(overview, "fs1 failed").remedy())
+                .endsWith(Order.resource("fs1", "cleanup", "").line());
+        assertThat(problem(overview, "fs1 failed").code().critical()).isTrue();
+        assertThat(problem(overview, "node node2 is UNCLEAN (offline)").remedy())
+                .endsWith(Order.node("node2", "confirmDown").line());
+        assertThat(overview.view().health().problems())
+                .allMatch(p -> !p.remedy().isEmpty());
     }
 
     @Test
@@ -81,7 +83,8 @@ class InsightsTest {
                 .orElseThrow();
 
         Cause cause = of(cluster).causes().get("server1");
-        List<String> next = of(cluster).ifLost("node2").get("server1");
+        List<String> next =
+                cluster.snapshot().status().ifLost("node2").destinations().get("server1");
 
         assertThat(row).contains(cause.rule().toLowerCase(Locale.ROOT)).contains(cause.score());
         assertThat(row.strip()).endsWith(String.join(" ", next));

@@ -78,9 +78,9 @@ class LeftAloneViewTest {
     void theStatusNamesEachReasonOnce() {
         assertThat(run("systole", "status").lines().filter(l -> l.startsWith("  ! ")))
                 .containsExactly(
-                        "  ! far is stopped (remote nodes are not managed)",
-                        "  ! store is stopped (bundles are not managed)",
-                        "  ! web is stopped");
+                        "  ! far is stopped (remote nodes are not managed) [critical resource-stopped:far]",
+                        "  ! store is stopped (bundles are not managed) [critical resource-stopped:store]",
+                        "  ! web is stopped [critical resource-stopped:web]");
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.status.PlacementForecast;
 
 /** What is typed to change the nodes as a whole; node1 is certainly down. */
 class NodesCommandsTest {
@@ -34,7 +35,7 @@ class NodesCommandsTest {
         present.forEach(node -> said.put(node, new TreeSet<>(List.of(NodeRecord.pace(new Pace(500, 3000))))));
         return cluster.with(new Snapshot(
                 NODE2,
-                StatusEdits.down(s.cib(), "node1"),
+                PlacementForecast.withNodeDown(s.cib(), "node1"),
                 s.leadership(),
                 true,
                 present,

@@ -33,6 +33,7 @@ import org.systole.core.command.LostMajority;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
@@ -176,7 +177,7 @@ public final class FakeCluster implements ClusterAccess {
                 s.plan(),
                 s.agents(),
                 s.fencing(),
-                List.of("2 of 5 nodes are here, 3 are needed")));
+                List.of(ProblemCode.RECOVERY_BLOCKED.of("", "2 of 5 nodes are here, 3 are needed"))));
     }
 
     /** The answer to the next thing asked. */

@@ -12,13 +12,16 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ClusterAccess;
+import org.systole.core.command.LazyStatus;
 import org.systole.core.command.PluginJars;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.program.PlanForecast;
 import org.systole.core.console.PluginView;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.plugin.PluginJar;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
+import org.systole.core.status.StatusModel;
 
 /** A cluster with the plug-in "demo", whose rollouts end at once. */
 public final class FakePluginCluster implements ClusterAccess, PluginJars {
@@ -62,12 +65,29 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
                         copy("node2", "active", ""),
                         copy("node3", "unresolved", "needs x")),
                 new PluginView.Dependents(List.of("web"), List.of("pager"), List.of()));
-        return base.withPlugins(new PluginView(
+        PluginView view = new PluginView(
                 available,
                 List.of("node1", "node2", "node3", "node4"),
                 List.of(demo),
                 rollouts,
-                List.of("demo differs")));
+                List.of("demo differs"));
+        StatusModel.Input input = new StatusModel.Input(
+                base.cib(),
+                base.evaluationTime(),
+                base.votes(),
+                ProblemCode.PLUGIN.each("", view.problems()),
+                base.agents(),
+                Optional.empty());
+        return new Snapshot(
+                base.self(),
+                base.cib(),
+                base.leadership(),
+                true,
+                base.present(),
+                base.plan(),
+                view,
+                true,
+                new LazyStatus(input, List.of()));
     }
 
     @Override

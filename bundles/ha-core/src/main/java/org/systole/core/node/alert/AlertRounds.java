@@ -31,6 +31,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;
@@ -45,7 +46,7 @@ import org.systole.support.PeriodicExecutor;
  * coordinator sends them and lets the others know how far it has come; a new one first asks what they have heard.
  * Nothing of the cluster waits for it, and without alerts it does nothing.
  */
-public final class AlertRounds implements AutoCloseable {
+public final class AlertRounds implements NodeServices.Service, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AlertRounds.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -276,5 +277,14 @@ public final class AlertRounds implements AutoCloseable {
     public void close() {
         thread.shutdown();
         keep();
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onStart(this::start);
+        services.onQuery(Dispatch.ALERTS, this::answer);
+        services.onRequest(AlertForwarding.KIND, (from, body) -> forwarding.answer(body));
+        services.reportProblems(worker::problems);
+        services.onClose(this::close);
     }
 }

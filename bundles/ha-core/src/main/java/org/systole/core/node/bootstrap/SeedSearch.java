@@ -20,11 +20,12 @@ import org.systole.cib.Element;
 import org.systole.cib.load.InitialOptions;
 import org.systole.core.controller.Event;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.settings.NodeSettings;
 
 /** Looks for the configuration a new cluster begins with: among the files that were placed by hand on its nodes. */
-public final class SeedSearch {
+public final class SeedSearch implements NodeServices.Service {
     private static final Logger log = LoggerFactory.getLogger(SeedSearch.class);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
 
@@ -76,5 +77,10 @@ public final class SeedSearch {
                     InitialOptions.apply(best, settings.nodes().size()),
                     UUID.randomUUID().toString()));
         });
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onQuery(Dispatch.SEED, body -> own());
     }
 }

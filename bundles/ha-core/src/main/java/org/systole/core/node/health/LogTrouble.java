@@ -9,11 +9,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.controller.Event;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.replication.ReplicatedLog.Listener;
 import org.systole.core.settings.NodeSettings;
 
 /** What the log tells besides entries: who leads, and that this node cannot keep it any more. */
-public final class LogTrouble implements Listener {
+public final class LogTrouble implements NodeServices.Service, Listener {
     private static final Logger log = LoggerFactory.getLogger(LogTrouble.class);
 
     /** How long a node whose log failed stops what it runs before it leaves anyway. */
@@ -101,5 +103,11 @@ public final class LogTrouble implements Listener {
     /** Why the node has to end, if it does for this. */
     public Optional<String> failure() {
         return failed ? problem : Optional.empty();
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.reportProblems(
+                ProblemCode.NODE_STALLED, () -> problem().stream().toList());
     }
 }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Problem;
 
 /**
  * The latest report of each member, received directly or through the leader. A report stays valid across elections and
@@ -18,13 +19,13 @@ final class RecentReports {
     static final Duration MAX_AGE = Duration.ofSeconds(10);
 
     /** The problems that a member had {@code age} ago. */
-    record Report(Duration age, List<String> problems) {
+    record Report(Duration age, List<Problem> problems) {
         Report olderBy(Duration delay) {
             return new Report(age.plus(delay), problems);
         }
     }
 
-    private record Stored(Incarnation incarnation, long createdNanos, List<String> problems) {}
+    private record Stored(Incarnation incarnation, long createdNanos, List<Problem> problems) {}
 
     private final SortedMap<NodeId, Stored> reports = new TreeMap<>();
     private final LongSupplier nanoTime;

@@ -2,7 +2,6 @@ package org.systole.core.node.health;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,11 @@ import org.systole.api.model.NodeId;
 import org.systole.core.controller.Event;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.node.health.RecentReports.Report;
+import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
@@ -39,7 +42,7 @@ import org.systole.support.PeriodicExecutor;
  * So the leader learns who does not keep up, and every node shows the problems of every other. An answer also
  * confirms that the member is not lost, which its watchdog depends on. Thread-safe.
  */
-public final class StatusExchange implements AutoCloseable {
+public final class StatusExchange implements NodeServices.Service, AutoCloseable {
     static final Duration INTERVAL = Duration.ofSeconds(2);
 
     /** With the interval and the time for the log's answer, this stays within the watchdog's margin. */
@@ -52,7 +55,7 @@ public final class StatusExchange implements AutoCloseable {
 
     private final Supplier<NodeSnapshot> now;
     private final LongSupplier appliedIndex;
-    private final Supplier<List<String>> ownProblems;
+    private final Supplier<List<Problem>> ownProblems;
     private final BiFunction<NodeId, byte[], CompletableFuture<byte[]>> ask;
     private final Consumer<Event> controller;
     private final ScheduledExecutorService timer = new PeriodicExecutor(EssentialThread.factory("systole-status"));
@@ -75,7 +78,7 @@ public final class StatusExchange implements AutoCloseable {
     public StatusExchange(
             Supplier<NodeSnapshot> now,
             LongSupplier appliedIndex,
-            Supplier<List<String>> ownProblems,
+            Supplier<List<Problem>> ownProblems,
             BiFunction<NodeId, byte[], CompletableFuture<byte[]>> ask,
             Consumer<Event> controller) {
         this(now, appliedIndex, ownProblems, ask, controller, System::nanoTime);
@@ -84,7 +87,7 @@ public final class StatusExchange implements AutoCloseable {
     StatusExchange(
             Supplier<NodeSnapshot> now,
             LongSupplier appliedIndex,
-            Supplier<List<String>> ownProblems,
+            Supplier<List<Problem>> ownProblems,
             BiFunction<NodeId, byte[], CompletableFuture<byte[]>> ask,
             Consumer<Event> controller,
             LongSupplier nanoTime) {
@@ -234,13 +237,17 @@ public final class StatusExchange implements AutoCloseable {
                         .toList());
     }
 
-    private List<String> localProblems(NodeSnapshot snapshot) {
-        List<String> all = new ArrayList<>(ownProblems.get());
+    private List<Problem> localProblems(NodeSnapshot snapshot) {
+        List<Problem> all = new ArrayList<>(ownProblems.get());
         if (roundsWithoutStep >= MemberProgress.MAX_ROUNDS) {
-            all.add("the controller has been blocked for several seconds, so this node does nothing");
+            all.add(ProblemCode.NODE_STALLED.of(
+                    snapshot.self(), "the controller has been blocked for several seconds, so this node does nothing"));
         } else if (snapshot.quorate() && !snapshot.leadership().self() && isLagging()) {
-            all.add(snapshot.self() + " is more than " + ReplicationLag.LIMIT.toSeconds()
-                    + " s behind the coordinator in applying the Raft log; check its CPU load, disk and network");
+            all.add(
+                    ProblemCode.NODE_STALLED.of(
+                            snapshot.self(),
+                            snapshot.self() + " is more than " + ReplicationLag.LIMIT.toSeconds()
+                                    + " s behind the coordinator in applying the Raft log; check its CPU load, disk and network"));
         }
         return all;
     }
@@ -296,31 +303,30 @@ public final class StatusExchange implements AutoCloseable {
     }
 
     /** This node's own problems, followed by those of other nodes that it does not have itself. */
-    public List<String> problems(NodeSnapshot snapshot) {
-        List<String> all = localProblems(snapshot);
+    public List<Problem> problems(NodeSnapshot snapshot) {
+        List<Problem> all = localProblems(snapshot);
         if (snapshot.quorate() && !hasJoined(snapshot, snapshot.self())) {
             all.add(notJoined(snapshot.self()));
         }
-        Map<String, List<String>> nodesByText = new LinkedHashMap<>();
+        List<Problem> own =
+                Stream.concat(all.stream(), snapshot.problems().stream()).toList();
         synchronized (this) {
             if (snapshot.leadership().equals(leadership) && roundsWithoutAnswer >= MemberProgress.MAX_ROUNDS) {
-                all.add("the coordinator " + leadership.leader().orElseThrow() + " does not respond to "
-                        + snapshot.self() + ", so this status may be out of date");
+                all.add(outdated("the coordinator " + leadership.leader().orElseThrow() + " does not respond to "
+                        + snapshot.self()));
             }
-            reports.all(snapshot.view().members()).forEach((node, report) -> report.problems().stream()
-                    .filter(text -> !all.contains(text) && !snapshot.problems().contains(text))
-                    .forEach(text -> nodesByText
-                            .computeIfAbsent(text, key -> new ArrayList<>())
-                            .add(node.value())));
+            reports.all(snapshot.view().members()).entrySet().stream()
+                    .flatMap(report -> report.getValue().problems().stream()
+                            .filter(problem -> !isAmong(own, problem))
+                            .map(problem -> fromAnotherNode(report.getKey(), problem)))
+                    .distinct()
+                    .forEach(all::add);
         }
-        nodesByText.forEach((text, nodes) -> all.add("reported by " + String.join(", ", nodes) + ": " + text));
-        // Any other problem already keeps the status from being healthy, and is more specific.
-        if (snapshot.quorate() && all.isEmpty() && snapshot.problems().isEmpty()) {
+        if (snapshot.quorate() && all.stream().noneMatch(problem -> problem.code() == ProblemCode.STATUS_INCOMPLETE)) {
             List<String> missing = Stream.concat(withoutReport(snapshot).stream(), absentMembers(snapshot))
                     .toList();
             if (!missing.isEmpty()) {
-                all.add(snapshot.self() + " has no recent status report of " + String.join(", ", missing)
-                        + ", so this status may be out of date");
+                all.add(outdated(snapshot.self() + " has no recent status report of " + String.join(", ", missing)));
             } else {
                 snapshot.view().members().keySet().stream()
                         .filter(node -> snapshot.state().node(node).online() && !hasJoined(snapshot, node))
@@ -330,8 +336,26 @@ public final class StatusExchange implements AutoCloseable {
         return all;
     }
 
-    private static String notJoined(NodeId node) {
-        return node + " has not joined the cluster yet, so this status may be out of date";
+    /** Earlier versions report only the text. */
+    private static boolean isAmong(List<Problem> own, Problem problem) {
+        return problem.code() == ProblemCode.OTHER
+                ? Problem.causes(own).contains(problem.cause())
+                : own.contains(problem);
+    }
+
+    /** A node's problem with itself may call it "this node". */
+    private static Problem fromAnotherNode(NodeId node, Problem problem) {
+        return problem.subject().equals(node.value())
+                ? problem.withCause("reported by " + node + ": " + problem.cause())
+                : problem;
+    }
+
+    private static Problem notJoined(NodeId node) {
+        return outdated(node + " has not joined the cluster yet");
+    }
+
+    private static Problem outdated(String reason) {
+        return ProblemCode.STATUS_INCOMPLETE.of("", reason + ", so this status may be out of date");
     }
 
     /** The coordinator declares these lost only after an election, or at the end of a cold start. */
@@ -350,5 +374,12 @@ public final class StatusExchange implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onStart(this::start);
+        services.onRequest(Dispatch.STATUS, this::answer);
+        services.onClose(this::close);
     }
 }

@@ -3,12 +3,15 @@ package org.systole.core.node.health;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.node.health.RecentReports.Report;
 import org.systole.core.state.DiagnosticText;
 
@@ -30,19 +33,24 @@ record StatusReport(long appliedIndex, SortedMap<NodeId, Report> nodes) {
                         "age-ms",
                         String.valueOf(report.age().toMillis()))
                 .withChildren(truncate(node, report.problems()).stream()
-                        .map(text -> Element.of("problem", "text", DiagnosticText.sanitize(text)))
+                        .map(problem -> Element.of("problem", "text", DiagnosticText.sanitize(problem.cause()))
+                                .with("code", problem.code().key())
+                                .with("subject", problem.subject()))
                         .toList())));
         Element status =
                 Element.of("status", "applied", String.valueOf(appliedIndex)).withChildren(children);
         return Xml.compact(status).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static List<String> truncate(NodeId node, List<String> problems) {
+    private static List<Problem> truncate(NodeId node, List<Problem> problems) {
         if (problems.size() <= MAX_PROBLEMS_PER_NODE) {
             return problems;
         }
-        List<String> kept = new ArrayList<>(problems.subList(0, MAX_PROBLEMS_PER_NODE - 1));
-        kept.add((problems.size() - kept.size()) + " more problems; run 'systole status' on " + node);
+        List<Problem> sorted =
+                problems.stream().sorted(Comparator.comparing(Problem::code)).toList();
+        List<Problem> kept = new ArrayList<>(sorted.subList(0, MAX_PROBLEMS_PER_NODE - 1));
+        kept.add(ProblemCode.STATUS_INCOMPLETE.of(
+                node, (problems.size() - kept.size()) + " more problems; run 'systole status' on " + node));
         return kept;
     }
 
@@ -60,6 +68,10 @@ record StatusReport(long appliedIndex, SortedMap<NodeId, Report> nodes) {
     private static Report report(Element node) {
         return new Report(
                 Duration.ofMillis(Long.parseLong(node.attribute("age-ms", "0"))),
-                node.children("problem").map(line -> line.attribute("text", "")).toList());
+                node.children("problem")
+                        .map(line -> ProblemCode.parse(line.attribute("code", ""))
+                                .orElse(ProblemCode.OTHER)
+                                .of(line.attribute("subject", node.attribute("name", "")), line.attribute("text", "")))
+                        .toList());
     }
 }

@@ -20,6 +20,7 @@ import org.systole.core.command.AuditTrail;
 import org.systole.core.heartbeat.Lookouts;
 import org.systole.core.membership.Membership;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.support.DaemonThreads;
 import org.systole.support.PeriodicExecutor;
 
@@ -29,7 +30,7 @@ import org.systole.support.PeriodicExecutor;
  * made known by asking, and a node that was away finds out by the same question. Nothing of the cluster waits for it.
  * In a large view only the first three ask and are asked when they meet, and whoever has changes of its own to tell.
  */
-public final class AuditRounds implements AuditTrail, AutoCloseable {
+public final class AuditRounds implements NodeServices.Service, AuditTrail, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AuditRounds.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -217,5 +218,12 @@ public final class AuditRounds implements AuditTrail, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onJoin(this::start);
+        services.onRequest(Dispatch.AUDIT, this::answer);
+        services.onClose(this::close);
     }
 }

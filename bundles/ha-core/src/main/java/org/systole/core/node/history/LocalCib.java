@@ -25,7 +25,9 @@ import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.legacy.LegacyImport;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.node.bootstrap.Seeds;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.state.ClusterState;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
@@ -38,7 +40,7 @@ import org.systole.support.PeriodicExecutor;
  * sha256sum}, so that a copy that was torn or edited is noticed, told, and written again. A hand-placed {@code cib.xml}
  * that is higher than what the cluster has is told as well, and not taken. Works on a thread of its own.
  */
-public final class LocalCib implements AutoCloseable {
+public final class LocalCib implements NodeServices.Service, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LocalCib.class);
     private static final long LOOK_SECONDS = 3;
 
@@ -254,5 +256,13 @@ public final class LocalCib implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onStart(this::start);
+        services.onState(this::applied);
+        services.reportProblems(ProblemCode.SETTINGS, this::problems);
+        services.onClose(this::close);
     }
 }

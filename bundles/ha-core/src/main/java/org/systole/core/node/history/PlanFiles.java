@@ -23,6 +23,8 @@ import org.systole.cib.Xml;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PlanRecords.Made;
 import org.systole.core.host.Packed;
+import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 
@@ -31,7 +33,7 @@ import org.systole.support.AtomicFile.Durability;
  * fenced {@code pe-warn-N.bz2}; an index with times, causes and actions; and a log in Pacemaker's words. Of one thread
  * at a time, but for reading.
  */
-public final class PlanFiles {
+public final class PlanFiles implements NodeServices.Service {
     /** Larger than this all inputs together never are. */
     private static final long LARGEST = 128L << 20;
 
@@ -208,5 +210,10 @@ public final class PlanFiles {
             }
         });
         return List.copyOf(all.values());
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onRequest(Dispatch.PLANS, (from, body) -> MergedPlans.answer(this, body));
     }
 }

@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import org.systole.core.command.PlanRecords.Made;
 import org.systole.core.controller.PlanCause;
 import org.systole.core.controller.PlanRequest;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord;
@@ -24,7 +25,7 @@ import org.systole.support.DaemonThreads;
  * Sees every plan this node makes and every operation it carries out, and has those that are news written, on a thread
  * of its own. Nobody waits for it: what it cannot keep up with, or cannot write, is left out.
  */
-public final class PlanKeeper implements AutoCloseable {
+public final class PlanKeeper implements NodeServices.Service, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PlanKeeper.class);
     private static final int WAITING = 64;
     private static final long PATIENCE_SECONDS = 3;
@@ -157,5 +158,11 @@ public final class PlanKeeper implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onState(this::applied);
+        services.onClose(this::close);
     }
 }

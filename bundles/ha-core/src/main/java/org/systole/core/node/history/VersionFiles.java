@@ -33,6 +33,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.change.Alterations;
 import org.systole.core.command.ConfigurationVersions;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.state.ClusterState;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
@@ -44,7 +45,7 @@ import org.systole.support.DaemonThreads;
  * once more, and finds these versions written. The cluster does not depend on them: what cannot be written is told and
  * left out.
  */
-public final class VersionFiles implements ConfigurationVersions, AutoCloseable {
+public final class VersionFiles implements NodeServices.Service, ConfigurationVersions, AutoCloseable {
     /** So many are kept. */
     static final int KEPT = 1000;
 
@@ -257,5 +258,11 @@ public final class VersionFiles implements ConfigurationVersions, AutoCloseable 
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onState(this::applied);
+        services.onClose(this::close);
     }
 }

@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.systole.cib.change.NodesChange.Replace;
 import org.systole.core.command.Invitations;
 import org.systole.core.joining.Reception;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
@@ -20,7 +21,7 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.transport.Ports;
 
 /** Lets machines join at this node, one at a time. */
-public final class Hosting implements Invitations, AutoCloseable {
+public final class Hosting implements NodeServices.Service, Invitations, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Hosting.class);
 
     private final NodeSettings settings;
@@ -74,5 +75,10 @@ public final class Hosting implements Invitations, AutoCloseable {
             }
         });
         open = Optional.empty();
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onClose(this::close);
     }
 }

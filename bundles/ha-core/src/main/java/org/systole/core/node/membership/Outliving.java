@@ -22,6 +22,7 @@ import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.node.rpc.ClusterLink;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
@@ -32,7 +33,7 @@ import org.systole.core.state.NodeRecord;
  * smaller list of voters first, which lets one lead; that one puts the list into the log, and then takes out the nodes
  * that were given up, by the entries by which any other node that is certainly down is taken out.
  */
-public final class Outliving implements LostMajority {
+public final class Outliving implements NodeServices.Service, LostMajority {
     private static final Logger log = LoggerFactory.getLogger(Outliving.class);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -244,5 +245,10 @@ public final class Outliving implements LostMajority {
             Thread.currentThread().interrupt();
             throw new Refused("the node is stopping");
         }
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onQuery(Dispatch.OUTLIVE, this::answer);
     }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.systole.api.model.NodeId;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
@@ -19,7 +20,7 @@ import org.systole.core.request.Verb;
  * nobody leads; what is said meanwhile takes its place, and is seen here at once. One request at a time is on its way
  * for an attribute, so that the newest value is written last.
  */
-public final class AgentAttributes implements AutoCloseable {
+public final class AgentAttributes implements NodeServices.Service, AutoCloseable {
     /** What an agent waits for the cluster at most, while there is one. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -161,5 +162,10 @@ public final class AgentAttributes implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onClose(this::close);
     }
 }

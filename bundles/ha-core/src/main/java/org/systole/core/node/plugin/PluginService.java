@@ -23,6 +23,7 @@ import org.systole.core.controller.Event;
 import org.systole.core.host.Processors;
 import org.systole.core.model.Incarnation;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
@@ -34,7 +35,7 @@ import org.systole.core.state.Roll;
 import org.systole.support.DaemonThreads;
 
 /** Connects the jar store, the transfer and the reconciler to a running node, and owns the reconciler's thread. */
-public final class PluginService implements PluginJars, AutoCloseable {
+public final class PluginService implements NodeServices.Service, PluginJars, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PluginService.class);
 
     /** Changes wake the thread at once; this is the interval of retries. */
@@ -224,5 +225,13 @@ public final class PluginService implements PluginJars, AutoCloseable {
         launcher.removeListener(wake);
         thread.interrupt();
         transfer.close();
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onStart(this::start);
+        services.onStep(this::onStep);
+        services.onRequest(Dispatch.JARS, this::answer);
+        services.onClose(this::close);
     }
 }

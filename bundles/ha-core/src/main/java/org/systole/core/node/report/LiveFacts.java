@@ -42,7 +42,7 @@ public final class LiveFacts {
         line(text, "log level", now.state().level());
         line(text, "cluster time", java.time.Instant.ofEpochSecond(now.time()));
         line(text, "own clock", java.time.Instant.now());
-        shown.problems().forEach(problem -> line(text, "problem", problem));
+        shown.problems().forEach(problem -> line(text, "problem", problem.cause()));
         return text.toString();
     }
 

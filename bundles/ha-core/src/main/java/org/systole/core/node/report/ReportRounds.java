@@ -13,13 +13,14 @@ import java.util.concurrent.TimeUnit;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.NodeReports;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.report.NodeFolder;
 import org.systole.core.report.PartCodec;
 import org.systole.core.report.PreparedParts;
 import org.systole.core.report.PreparedParts.Ready;
 
 /** Fetches from each node what it has for a report, and answers when others do. */
-public final class ReportRounds implements NodeReports {
+public final class ReportRounds implements NodeServices.Service, NodeReports {
     /** How long one node may keep the others waiting. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -107,5 +108,10 @@ public final class ReportRounds implements NodeReports {
     @Override
     public String masked(String text) {
         return own.redaction().text(text);
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onRequest(Dispatch.REPORTS, (from, body) -> answer(body));
     }
 }

@@ -5,17 +5,17 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.replication.ReplicatedLog;
 import org.systole.core.state.ClusterState;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
 
 /** What connects this node with the others: one messenger, one membership, one log. */
-public interface ClusterLink extends AutoCloseable {
+public interface ClusterLink extends NodeServices.Service, AutoCloseable {
     Messenger messenger();
 
     Membership membership();
@@ -53,14 +53,10 @@ public interface ClusterLink extends AutoCloseable {
         return Optional.of("this link has no voters");
     }
 
-    /** What is wrong with the ways to the others, in sentences for an operator. */
-    default List<String> problems() {
-        return List.of();
-    }
-
-    /** Answers a member that told about its keys. */
-    default CompletableFuture<byte[]> answerKeys(byte[] report) {
-        return CompletableFuture.failedFuture(new IOException("this link has no keys"));
+    @Override
+    default void register(NodeServices services) {
+        services.onState(this::applied);
+        services.onClose(this::close);
     }
 
     /** Leaves the view until a new life begins; returns at once. */

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionException;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.replication.ReplicatedLog;
 import org.systole.core.replication.ReplicatedLog.NotAccepted;
 import org.systole.core.state.Entry;
@@ -20,7 +21,7 @@ import org.systole.core.transport.Messenger;
  * Gets entries and questions to the leader, wherever it is, and tells honestly what came of them: only a refusal by
  * the log or the state is a no; everything else that is not a yes is unknown.
  */
-public final class Dispatch {
+public final class Dispatch implements NodeServices.Service {
     /** First byte of a message: what follows it. */
     public static final byte ENTRY = 'E';
 
@@ -114,5 +115,10 @@ public final class Dispatch {
         return cause instanceof IOException || cause.getMessage() != null
                 ? String.valueOf(cause.getMessage())
                 : cause.toString();
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onRequest(ENTRY, (from, body) -> propose(body).thenApply(Dispatch::encode));
     }
 }

@@ -1,23 +1,33 @@
 package org.systole.core.node.snapshot;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.FencingRecord;
+import org.systole.core.command.LazyStatus;
 import org.systole.core.command.Measures;
+import org.systole.core.console.PluginView;
+import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.controller.NodeController;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
+import org.systole.core.state.Brake;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.RenderedCib;
+import org.systole.core.status.Acknowledgement;
+import org.systole.core.status.StatusModel;
 import org.systole.core.transport.LostNetwork;
 import org.systole.policy.Plan;
 
@@ -36,11 +46,12 @@ public record NodeSnapshot(
         Leadership leadership,
         boolean quorate,
         Optional<Plan> plan,
-        List<String> problems,
+        List<Problem> problems,
         long time,
         Votes votes,
         ClusterState displayed,
-        boolean membersMissing) {
+        boolean membersMissing,
+        boolean keepsResources) {
     /** Of a node that has done nothing without a majority. */
     public NodeSnapshot(
             NodeId self,
@@ -49,10 +60,10 @@ public record NodeSnapshot(
             Leadership leadership,
             boolean quorate,
             Optional<Plan> plan,
-            List<String> problems,
+            List<Problem> problems,
             long time,
             Votes votes) {
-        this(self, state, view, leadership, quorate, plan, problems, time, votes, state, false);
+        this(self, state, view, leadership, quorate, plan, problems, time, votes, state, false, quorate);
     }
 
     public static NodeSnapshot of(NodeId self, NodeController controller) {
@@ -63,11 +74,12 @@ public record NodeSnapshot(
                 controller.leadership(),
                 controller.quorate(),
                 controller.plan(),
-                controller.statusProblems(),
+                controller.problems(),
                 controller.time(),
                 controller.votes(),
                 controller.displayedState(),
-                controller.hasMissingMembers());
+                controller.hasMissingMembers(),
+                controller.keepsResources());
     }
 
     /** Whether an online node is running an operation other than a recurring monitor. */
@@ -87,7 +99,20 @@ public record NodeSnapshot(
                 && membersMissing == other.membersMissing
                 && view.equals(other.view)
                 && leadership.equals(other.leadership)
-                && problems.equals(other.problems);
+                && keepsResources == other.keepsResources
+                && problems.equals(other.problems)
+                && (time == other.time || expiring() == other.expiring());
+    }
+
+    /** Counts what leaves the status by time alone: acknowledgements, and the fencings that the circuit breaker sees. */
+    public long expiring() {
+        return Acknowledgement.parse(state.options().get(Acknowledgement.OPTION, ""), Instant.ofEpochSecond(time))
+                        .size()
+                + Stream.concat(
+                                state.fencing().brake().cuts().stream().map(Brake.Cut::at),
+                                state.fencingHistory().stream().map(Fencing::ended))
+                        .filter(at -> at > time - Brake.SECONDS)
+                        .count();
     }
 
     /** What is measured beside: the networks that were found lost, and this node's clock against cluster time. */
@@ -98,7 +123,7 @@ public record NodeSnapshot(
     }
 
     /** The form that commands read; made on the reader's thread. */
-    ClusterAccess.Snapshot forCommands(List<String> local, RenderedCib rendered) {
+    ClusterAccess.Snapshot forCommands(List<Problem> local, RenderedCib rendered, PluginView plugins) {
         TreeMap<NodeId, java.util.SortedSet<String>> agents = new TreeMap<>();
         state.nodes().values().stream()
                 .filter(n -> !n.agents().isEmpty())
@@ -107,20 +132,26 @@ public record NodeSnapshot(
                         state.fencingHistory().stream(), state.fencings().values().stream())
                 .map(NodeSnapshot::record)
                 .toList();
-        List<String> all = java.util.stream.Stream.concat(local.stream(), problems.stream())
+        List<Problem> all = Stream.of(local, problems, ProblemCode.PLUGIN.each("", plugins.problems()))
+                .flatMap(List::stream)
                 .toList();
+        StatusModel.Input input = new StatusModel.Input(
+                cib(rendered),
+                state.evaluationTime(time),
+                votes,
+                all,
+                agents,
+                Optional.of(() -> new FailoverReadiness(state, view, time)));
         return new ClusterAccess.Snapshot(
-                        self,
-                        cib(rendered),
-                        leadership,
-                        quorate,
-                        new TreeSet<>(view.members().keySet()),
-                        plan,
-                        agents,
-                        fencing,
-                        all)
-                .withVotes(votes)
-                .withTime(Optional.of(state.evaluationTime(state.time())));
+                self,
+                input.cib(),
+                leadership,
+                quorate,
+                new TreeSet<>(view.members().keySet()),
+                plan,
+                plugins,
+                keepsResources,
+                new LazyStatus(input, fencing));
     }
 
     /** The log still names the previous coordinator right after an election, and while there is no quorum. */

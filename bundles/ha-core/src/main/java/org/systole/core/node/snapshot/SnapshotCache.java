@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.model.Problem;
 import org.systole.core.node.plugin.view.PluginViews;
 import org.systole.core.state.RenderedCib;
 
@@ -14,14 +15,14 @@ public final class SnapshotCache {
 
     private final RenderedCib rendered = new RenderedCib();
     private final PluginViews plugins = new PluginViews();
-    private final Function<NodeSnapshot, List<String>> localProblems;
+    private final Function<NodeSnapshot, List<Problem>> localProblems;
     private final LongSupplier nanoTime;
     private volatile Cached cached;
 
-    private record Cached(NodeSnapshot source, List<String> problems, Snapshot snapshot, long collectedAt) {}
+    private record Cached(NodeSnapshot source, List<Problem> problems, Snapshot snapshot, long collectedAt) {}
 
     /** @param localProblems collects the problems that the controller does not know of */
-    public SnapshotCache(Function<NodeSnapshot, List<String>> localProblems, LongSupplier nanoTime) {
+    public SnapshotCache(Function<NodeSnapshot, List<Problem>> localProblems, LongSupplier nanoTime) {
         this.localProblems = localProblems;
         this.nanoTime = nanoTime;
     }
@@ -29,7 +30,7 @@ public final class SnapshotCache {
     /** Returns the snapshot with the problems of this moment. */
     public Snapshot current(NodeSnapshot source) {
         long begun = nanoTime.getAsLong();
-        List<String> problems = localProblems.apply(source);
+        List<Problem> problems = localProblems.apply(source);
         Cached last = cached;
         boolean same =
                 last != null && last.source().shows(source) && last.problems().equals(problems);
@@ -45,11 +46,12 @@ public final class SnapshotCache {
         return recent && last.source().shows(source) ? last.snapshot() : current(source);
     }
 
-    private Snapshot render(NodeSnapshot source, List<String> problems) {
+    private Snapshot render(NodeSnapshot source, List<Problem> problems) {
         synchronized (rendered) {
-            return source.forCommands(problems, rendered)
-                    .withPlugins(
-                            plugins.of(source.state(), source.view().members().keySet()));
+            return source.forCommands(
+                    problems,
+                    rendered,
+                    plugins.of(source.state(), source.view().members().keySet()));
         }
     }
 }

@@ -25,6 +25,7 @@ import org.systole.core.controller.Event;
 import org.systole.core.heartbeat.Lookouts;
 import org.systole.core.membership.Membership;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.state.NodeRecord;
 import org.systole.support.DaemonThreads;
 import org.systole.support.PeriodicExecutor;
@@ -37,7 +38,7 @@ import org.systole.support.PeriodicExecutor;
  * <p>In a large view the first member asks all, and the others ask it for what it has read. While it does not tell
  * them, they ask for themselves.
  */
-public final class ClockRounds implements AutoCloseable {
+public final class ClockRounds implements NodeServices.Service, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ClockRounds.class);
     private static final Duration EVERY = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -185,5 +186,12 @@ public final class ClockRounds implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onJoin(this::start);
+        services.onQuery(Dispatch.CLOCK, this::answer);
+        services.onClose(this::close);
     }
 }

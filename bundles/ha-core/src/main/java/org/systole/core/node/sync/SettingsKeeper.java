@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.api.text.FileText;
 import org.systole.cib.change.NodesChange.Pace;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.settings.NodeLines;
 import org.systole.core.settings.TimeLines;
 import org.systole.core.state.ClusterState;
@@ -34,7 +36,7 @@ import org.systole.support.DaemonThreads;
  * Keeps this node's {@code ha.cf}, where it begins, and the names for pcs true when nodes come and go or watch each
  * other by other times. Only the lines that say so change; the file as it was stays beside it.
  */
-public final class SettingsKeeper implements AutoCloseable {
+public final class SettingsKeeper implements NodeServices.Service, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SettingsKeeper.class);
 
     private static final long CALM_MILLIS = 1000;
@@ -135,5 +137,12 @@ public final class SettingsKeeper implements AutoCloseable {
     @Override
     public void close() {
         ExecutorShutdown.finishDueTasks(thread);
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onState(this::applied);
+        services.reportProblems(ProblemCode.SETTINGS, () -> problem().stream().toList());
+        services.onClose(this::close);
     }
 }

@@ -16,15 +16,18 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.systole.api.agent.AgentTemplate;
+import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
+import org.systole.cib.view.Alert;
 import org.systole.cib.view.Bundle;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.EvaluationTime;
@@ -73,10 +76,18 @@ public final class ChangeCheck {
     private final LocalCheck local;
     private final Dispatch dispatch;
 
+    private volatile Function<String, List<Parameter>> notifiers = type -> List.of();
+
     public ChangeCheck(NodeId self, LocalCheck local, Dispatch dispatch) {
         this.self = self;
         this.local = local;
         this.dispatch = dispatch;
+    }
+
+    /** The same, which also checks alerts against the parameters of each type of notifier. */
+    public ChangeCheck withNotifiers(Function<String, List<Parameter>> parameters) {
+        notifiers = parameters;
+        return this;
     }
 
     /**
@@ -124,10 +135,38 @@ public final class ChangeCheck {
         if (NEVER.contains(request.operation())) {
             return CompletableFuture.completedFuture(Verdict.NOTHING);
         }
-        return CompletableFuture.supplyAsync(() -> sheets(now, request), threads)
-                .thenCompose(this::ask)
+        return CompletableFuture.supplyAsync(
+                        () -> CibChanges.draft(cib(now), request).childOrEmpty("configuration"), threads)
+                .thenComposeAsync(
+                        draft -> ask(sheets(now, request, draft)).thenApply(verdict -> withAlerts(verdict, now, draft)),
+                        threads)
                 .exceptionally(e -> new Verdict(
                         List.of(), List.of("the agents could not validate this change: " + Dispatch.messageOf(e))));
+    }
+
+    private Verdict withAlerts(Verdict verdict, NodeSnapshot now, Element draft) {
+        if (draft.child("alerts").equals(now.state().configuration().child("alerts"))) {
+            return verdict;
+        }
+        List<String> refusals = missingAlertParameters(draft, now);
+        refusals.removeAll(missingAlertParameters(now.state().configuration(), now));
+        refusals.addAll(verdict.refusals());
+        return new Verdict(refusals, verdict.warnings());
+    }
+
+    private List<String> missingAlertParameters(Element configuration, NodeSnapshot now) {
+        List<String> missing = new ArrayList<>();
+        for (Alert alert : Alert.allOf(configuration, RuleContext.at(Instant.ofEpochSecond(now.time())))) {
+            notifiers.apply(alert.notifierType()).stream()
+                    .filter(parameter -> parameter.required()
+                            && alert.recipients().stream().anyMatch(recipient -> recipient
+                                    .parameters()
+                                    .getOrDefault(parameter.name(), parameter.defaultValue())
+                                    .isBlank()))
+                    .forEach(parameter -> missing.add("Alert " + alert.id() + " lacks the required parameter "
+                            + parameter.name() + " (" + parameter.description() + ")"));
+        }
+        return missing;
     }
 
     private synchronized Element cib(NodeSnapshot now) {
@@ -135,13 +174,12 @@ public final class ChangeCheck {
     }
 
     /** What to ask each node. */
-    private Map<NodeId, List<Question>> sheets(NodeSnapshot now, CibRequest request) {
-        Element cib = cib(now);
-        Element draft = CibChanges.draft(cib, request).childOrEmpty("configuration");
+    private Map<NodeId, List<Question>> sheets(NodeSnapshot now, CibRequest request, Element draft) {
         if (CHECKED.stream()
                 .allMatch(s -> draft.child(s).equals(now.state().configuration().child(s)))) {
             return Map.of();
         }
+        Element cib = cib(now);
         Brain.Edited edited = new PolicyBrain().edit(cib, request);
         boolean same = edited.code() != 0
                 || edited.cib().childOrEmpty("configuration").equals(cib.childOrEmpty("configuration"));

@@ -25,6 +25,8 @@ import org.systole.api.model.NodeId;
 import org.systole.core.executor.OperationRunner;
 import org.systole.core.fencing.config.FencingParameters;
 import org.systole.core.fencing.config.FencingParameters.Problem;
+import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.validation.ParameterCheck.Finding;
 import org.systole.core.node.validation.ParameterCheck.Question;
 import org.systole.core.node.validation.ParameterCheck.Sheet;
@@ -36,7 +38,7 @@ import org.systole.support.DaemonThreads;
  * scripts. Those of a fencing device are held against what its driver knows; the device is not asked. What is not
  * answered when the time is up is left out.
  */
-public final class LocalCheck implements AutoCloseable {
+public final class LocalCheck implements NodeServices.Service, AutoCloseable {
     /** At once; a thousand resources may be asked about, beside services that work. */
     private static final int THREADS = 4;
 
@@ -160,5 +162,12 @@ public final class LocalCheck implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onRequest(Dispatch.CHECK, (from, body) -> check(ParameterCheck.sheet(body))
+                .thenApply(ParameterCheck::encode));
+        services.onClose(this::close);
     }
 }

@@ -9,6 +9,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.node.health.RecentReports.Report;
 
 class RecentReportsTest {
@@ -31,11 +33,13 @@ class RecentReportsTest {
 
     @Test
     void anOlderReportDoesNotReplaceANewerOne() {
-        reports.add(NODE, INCARNATION, new Report(Duration.ofSeconds(1), List.of("first")));
-        reports.add(NODE, INCARNATION, new Report(Duration.ofSeconds(1), List.of("second")));
-        reports.add(NODE, INCARNATION, new Report(Duration.ofSeconds(2), List.of("older")));
+        reports.add(NODE, INCARNATION, new Report(Duration.ofSeconds(1), List.of(ProblemCode.DISK.of("", "first"))));
+        reports.add(NODE, INCARNATION, new Report(Duration.ofSeconds(1), List.of(ProblemCode.DISK.of("", "second"))));
+        reports.add(NODE, INCARNATION, new Report(Duration.ofSeconds(2), List.of(ProblemCode.DISK.of("", "older"))));
 
-        assertThat(reports.all(MEMBERS).get(NODE).problems()).containsExactly("second");
+        assertThat(reports.all(MEMBERS).get(NODE).problems())
+                .extracting(Problem::cause)
+                .containsExactly("second");
     }
 
     @Test

@@ -19,6 +19,8 @@ import org.systole.core.controller.Event;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.node.snapshot.NodeSnapshot;
@@ -56,7 +58,12 @@ class StatusExchangeTest {
         Node(NodeId name) {
             this.name = name;
             this.exchange = new StatusExchange(
-                    this::snapshot, () -> applied, () -> problems, this::ask, events::add, () -> nanos);
+                    this::snapshot,
+                    () -> applied,
+                    () -> ProblemCode.DISK.each(name, problems),
+                    this::ask,
+                    events::add,
+                    () -> nanos);
         }
 
         private CompletableFuture<byte[]> ask(NodeId to, byte[] report) {
@@ -90,7 +97,7 @@ class StatusExchangeTest {
         }
 
         List<String> shown() {
-            return exchange.problems(snapshot());
+            return Problem.causes(exchange.problems(snapshot()));
         }
     }
 
@@ -133,8 +140,10 @@ class StatusExchangeTest {
 
         rounds(2);
 
-        assertThat(leader.shown()).containsExactly("disk full", "reported by n2, n3: bad <bundle>");
-        assertThat(second.shown()).containsExactly("bad <bundle>", "reported by n1: disk full");
+        assertThat(leader.shown())
+                .containsExactly("disk full", "reported by n2: bad <bundle>", "reported by n3: bad <bundle>");
+        assertThat(second.shown())
+                .containsExactly("bad <bundle>", "reported by n1: disk full", "reported by n3: bad <bundle>");
         nodes.forEach(node -> node.problems.clear());
         rounds(2);
         assertThat(nodes).allMatch(node -> node.shown().isEmpty());

@@ -1,5 +1,6 @@
 package org.systole.core.node.health;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -9,6 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.node.health.RecentReports.Report;
 
 class StatusReportTest {
@@ -30,12 +33,21 @@ class StatusReportTest {
         List<String> problems =
                 IntStream.rangeClosed(1, 30).mapToObj(n -> "problem " + n).toList();
 
-        StatusReport received =
-                StatusReport.decode(of(new Report(Duration.ZERO, problems)).encode());
+        StatusReport received = StatusReport.decode(of(new Report(Duration.ZERO, ProblemCode.DISK.each(NODE, problems)))
+                .encode());
 
         assertThat(received.nodes().get(NODE).problems())
+                .extracting(Problem::cause)
                 .hasSize(20)
                 .endsWith("problem 19", "11 more problems; run 'systole status' on n2");
         assertThat(StatusReport.decode(received.encode())).isEqualTo(received);
+    }
+
+    @Test
+    void aProblemOfAnEarlierVersionHasTheCodeOther() {
+        byte[] sent = "<status><node name='n2'><problem text='disk full'/></node></status>".getBytes(UTF_8);
+
+        assertThat(StatusReport.decode(sent).nodes().get(NODE).problems())
+                .containsExactly(ProblemCode.OTHER.of(NODE, "disk full"));
     }
 }

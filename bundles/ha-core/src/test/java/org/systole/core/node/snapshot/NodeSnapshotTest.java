@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.core.console.PluginView;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
@@ -33,7 +34,9 @@ class NodeSnapshotTest {
                 List.of(),
                 100,
                 new Votes(1, 1));
-        return snapshot.forCommands(List.of(), new RenderedCib()).cib().attribute("dc-uuid", "none");
+        return snapshot.forCommands(List.of(), new RenderedCib(), PluginView.NONE)
+                .cib()
+                .attribute("dc-uuid", "none");
     }
 
     @Test

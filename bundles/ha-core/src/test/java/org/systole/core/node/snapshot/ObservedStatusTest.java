@@ -15,6 +15,7 @@ import org.systole.cib.Xml;
 import org.systole.core.command.program.Views;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.ClusterView.NodeView;
+import org.systole.core.console.PluginView;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
@@ -80,7 +81,7 @@ class ObservedStatusTest {
                 List.of(),
                 100,
                 new Votes(1, 2));
-        return Views.of(snapshot.forCommands(List.of(), new RenderedCib()), 0);
+        return Views.of(snapshot.forCommands(List.of(), new RenderedCib(), PluginView.NONE), 0);
     }
 
     @Test
@@ -105,7 +106,8 @@ class ObservedStatusTest {
                 100,
                 new Votes(1, 1),
                 state,
-                membersMissing);
+                membersMissing,
+                true);
     }
 
     @Test

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.state.ClusterState;
@@ -22,7 +24,7 @@ class SnapshotCacheTest {
     private final SnapshotCache cache = new SnapshotCache(
             source -> {
                 collections++;
-                return problems;
+                return ProblemCode.DISK.each("", problems);
             },
             () -> nanos);
 
@@ -46,7 +48,9 @@ class SnapshotCacheTest {
 
         problems = List.of("the disk hangs");
 
-        assertThat(cache.current(source(true)).problems()).containsExactly("the disk hangs");
+        assertThat(cache.current(source(true)).problems())
+                .extracting(Problem::cause)
+                .containsExactly("the disk hangs");
     }
 
     @Test
@@ -59,7 +63,9 @@ class SnapshotCacheTest {
 
         nanos++;
 
-        assertThat(cache.polled(source(true)).problems()).containsExactly("the disk hangs");
+        assertThat(cache.polled(source(true)).problems())
+                .extracting(Problem::cause)
+                .containsExactly("the disk hangs");
     }
 
     @Test
@@ -70,7 +76,7 @@ class SnapshotCacheTest {
         Snapshot next = cache.polled(source(false));
 
         assertThat(next.quorate()).isFalse();
-        assertThat(next.problems()).containsExactly("no quorum");
+        assertThat(next.problems()).extracting(Problem::cause).containsExactly("no quorum");
     }
 
     @Test

@@ -1,0 +1,44 @@
+package org.systole.cib.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.systole.cib.PacemakerTools;
+
+/** The classes agree with what Debian's fence agents say of themselves. */
+@Tag("slow")
+class DebianFenceAgentsTest {
+    @Test
+    @Timeout(300)
+    void everyInstalledAgentIsClassified(@TempDir Path directory) throws IOException {
+        assumeTrue(Files.exists(Path.of("/usr/sbin/fence_dummy")), "needs fence-agents");
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(Path.of("/usr/sbin"), "fence_*")) {
+            List<String> agents = new ArrayList<>();
+            found.forEach(agent -> agents.add(agent.getFileName().toString()));
+            agents.removeIf(type ->
+                    type.equals("fence_ack_manual") || FenceAgentClass.of(type, Map.of()) == FenceAgentClass.EVIDENCE);
+            assertThat(agents).hasSizeGreaterThan(70).allSatisfy(type -> {
+                String metadata = PacemakerTools.run(directory, "/usr/sbin/" + type, "-o", "metadata")
+                        .output();
+                assertThat(FenceAgentClass.of(type, Map.of()) == FenceAgentClass.POWER)
+                        .as(type)
+                        .isEqualTo(
+                                metadata.contains("<action name=\"reboot\"") && !metadata.contains("automatic=\"1\""));
+                assertThat(FenceAgentClass.lacksStatus(type))
+                        .as(type)
+                        .isNotEqualTo(metadata.contains("<action name=\"status\""));
+            });
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package org.systole.core.controller;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.systole.api.model.NodeId;
+import org.systole.core.controller.FencingReadiness.Coverage;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.model.View;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.TwoNodeMode;
+
+/**
+ * Whether the cluster would keep quorum and fence a node that failed now. It asks the controller's own decisions about
+ * a view without that node, and makes no plan. Immutable.
+ */
+public final class FailoverReadiness {
+    private final ClusterState state;
+    private final View view;
+    private final long at;
+    private final FencingReadiness fencing;
+
+    /** Takes the cluster time in seconds since the epoch. */
+    public FailoverReadiness(ClusterState state, View view, long at) {
+        this.state = state;
+        this.view = view;
+        this.at = at;
+        this.fencing = new FencingReadiness(state);
+    }
+
+    public static Problem maintenanceMode() {
+        return ProblemCode.MAINTENANCE.of("", "the cluster is in maintenance mode");
+    }
+
+    /** What the coordinator would know, whichever of the other nodes that is. */
+    private Knowledge without(NodeId lost) {
+        SortedMap<NodeId, Incarnation> others = new TreeMap<>(view.members());
+        others.remove(lost);
+        NodeId self =
+                state.coordinator().filter(others::containsKey).orElse(others.isEmpty() ? lost : others.firstKey());
+        Knowledge known = new Knowledge(
+                ControllerSettings.of(self, List.copyOf(state.nodes().keySet()), Duration.ZERO),
+                new PolicyBrain(),
+                others.get(self));
+        known.state = state;
+        known.view = new View(view.number() + 1, others);
+        return known;
+    }
+
+    /** What happens from the failure of the node until its services may start elsewhere. */
+    public Coverage ifLost(NodeId lost) {
+        return state.options().maintenance() ? Coverage.none(maintenanceMode()) : outsideMaintenance(lost);
+    }
+
+    private Coverage outsideMaintenance(NodeId lost) {
+        Knowledge known = without(lost);
+        Optional<Problem> obstacle = quorum(known);
+        if (obstacle.isPresent()) {
+            return Coverage.none(obstacle.get());
+        }
+        String detection =
+                "detected in " + state.node(lost).deadtime().plusMillis(999).toSeconds() + " s, ";
+        if (!state.fencingEnabled() || (state.node(lost).harmless() && known.inMajority())) {
+            return new Coverage(Optional.empty(), true, detection + "not fenced");
+        }
+        if (state.fencing().held(lost, state, at).isPresent()) {
+            return Coverage.none(breaker("the next failed node"));
+        }
+        Coverage coverage = fencing.of(lost, known);
+        return coverage.obstacle().isPresent()
+                ? coverage
+                : new Coverage(
+                        Optional.empty(),
+                        coverage.verified(),
+                        detection + coverage.method() + (coverage.verified() ? "" : " (no device check yet)"));
+    }
+
+    private Optional<Problem> quorum(Knowledge known) {
+        if (known.inMajority()) {
+            return Optional.empty();
+        }
+        if (known.view.members().isEmpty()) {
+            return Optional.of(ProblemCode.FAILOVER_NO_QUORUM.of("", "no other node is online"));
+        }
+        if (TwoNodeMode.isActive(state)) {
+            boolean hasVote = known.voters().contains(known.self()) && TwoNodeMode.holdsVote(known.me());
+            return new TakeoverFencing(known)
+                    .whyNoTakeover(known.me(), hasVote)
+                    .map(cause -> ProblemCode.TWO_NODE.of("", cause));
+        }
+        return Optional.of(
+                state.nodes().size() == 2
+                        ? ProblemCode.TWO_NODE.of("", TwoNodeQuorum.NO_FAILOVER)
+                        : ProblemCode.FAILOVER_NO_QUORUM.of(
+                                "",
+                                "one more failure would leave fewer than the " + known.majority()
+                                        + " votes that quorum needs"));
+    }
+
+    private static Problem breaker(String target) {
+        return ProblemCode.CIRCUIT_BREAKER.of(
+                "",
+                "after several fencings within ten minutes, the circuit breaker would delay the fencing of " + target);
+    }
+
+    /** Whether each node could be fenced, regardless of maintenance mode and of a majority. */
+    public FencingReport fencingReport() {
+        List<FencingReport.Target> targets = new ArrayList<>();
+        Set<String> problems = new LinkedHashSet<>(Problem.causes(fencing.problems()));
+        for (NodeRecord record : state.nodes().values()) {
+            NodeId node = record.node();
+            if (!record.witness() && !state.roll().witnesses().contains(node)) {
+                Knowledge known = without(node);
+                Coverage coverage = quorum(known)
+                        .filter(problem -> TwoNodeMode.isActive(state)
+                                && !fencing.devices(node).isEmpty())
+                        .map(Coverage::none)
+                        .orElseGet(() -> fencing.of(node, known));
+                targets.add(new FencingReport.Target(node.value(), coverage.verified(), fencing.devices(node)));
+                if (!coverage.verified()) {
+                    problems.add(coverage.obstacle()
+                            .map(Problem::cause)
+                            .orElse("no device check has verified that " + node
+                                    + " can be fenced; run: systole fencing drill"));
+                }
+            }
+        }
+        return new FencingReport(state.fencingEnabled(), targets, List.copyOf(problems));
+    }
+
+    /** A single node promises no failover, and a cluster without resources needs no fencing yet. */
+    public List<Problem> problems() {
+        boolean needsFencing = state.fencingEnabled()
+                && !state.configuration().childOrEmpty("resources").children().isEmpty();
+        List<Problem> all = new ArrayList<>(needsFencing ? fencing.problems() : List.of());
+        for (NodeRecord node : state.nodes().values()) {
+            if (node.online() && state.nodes().size() > 1) {
+                Optional<Problem> obstacle = outsideMaintenance(node.node()).obstacle();
+                obstacle.filter(problem -> problem.code() != ProblemCode.FAILOVER_NO_FENCING || needsFencing)
+                        .ifPresent(all::add);
+                if (obstacle.isEmpty()
+                        && needsFencing
+                        && state.fencing()
+                                .brake()
+                                .holdsRunning(node.node(), state, at)
+                                .isPresent()) {
+                    all.add(breaker("a node whose stop fails"));
+                }
+            }
+        }
+        return all.stream().distinct().toList();
+    }
+}

@@ -1,0 +1,144 @@
+package org.systole.core.status;
+
+import java.lang.ref.SoftReference;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.systole.cib.Element;
+import org.systole.cib.report.ClusterReport;
+import org.systole.cib.report.ClusterReport.Clone;
+import org.systole.cib.report.ClusterReport.Instance;
+import org.systole.cib.report.ClusterReport.Item;
+import org.systole.cib.view.EvaluationTime;
+import org.systole.policy.Action.Operation;
+import org.systole.policy.Action.ResourceAction;
+import org.systole.policy.ClusterSnapshot;
+import org.systole.policy.Plan;
+import org.systole.policy.Scheduler;
+import org.systole.policy.SnapshotInput;
+
+/** Where the scheduler would run each service once a node is down. Each answer costs a plan. Thread-safe. */
+public final class PlacementForecast {
+    private final SnapshotInput input;
+    private final Map<String, SortedMap<String, List<String>>> cache = new TreeMap<>();
+
+    /** Holds only the parsed CIB, which the plans for all nodes share. */
+    private SoftReference<ClusterSnapshot> parsed = new SoftReference<>(null);
+
+    PlacementForecast(Element cib, EvaluationTime time) {
+        this.input = new SnapshotInput(cib, true, time.instant(), time.zone());
+    }
+
+    /** The CIB with a node certainly down and running nothing. */
+    public static Element withNodeDown(Element cib, String node) {
+        return cib.replacing(cib.childOrEmpty("status")
+                .mapChildren(state -> state.attribute("uname", state.id()).equals(node)
+                        ? state.withChildren(List.of())
+                                .with("in_ccm", "false")
+                                .with("crmd", "offline")
+                                .with("join", "down")
+                                .with("expected", "down")
+                        : state));
+    }
+
+    /**
+     * The top-level resources that run on the node or would be affected, with their nodes afterwards: those of the
+     * primary for a promotable clone, and none if a part of the resource would stop.
+     */
+    synchronized SortedMap<String, List<String>> without(String node, ClusterReport report) {
+        return cache.computeIfAbsent(node, lost -> {
+            ClusterSnapshot snapshot = ClusterSnapshot.of(input.with(withNodeDown(input.cib(), lost)), parsed.get());
+            parsed = new SoftReference<>(snapshot);
+            Places before = new Places(report, "");
+            Places after = new Places(report, lost);
+            after.execute(new Scheduler().plan(snapshot));
+            SortedMap<String, List<String>> destinations = new TreeMap<>();
+            for (Item item : report.resources()) {
+                List<String> ids = item.instances().stream()
+                        .filter(i -> i.active() && !i.disabled() && !i.orphaned())
+                        .map(Instance::id)
+                        .distinct()
+                        .toList();
+                boolean promoted = item instanceof Clone clone
+                        && clone.needsPrimary()
+                        && !before.of(ids, true).isEmpty();
+                List<String> nodes = after.of(ids, promoted);
+                if (!ids.isEmpty() && (item.nodes().contains(lost) || !nodes.equals(before.of(ids, promoted)))) {
+                    destinations.put(item.id(), nodes);
+                }
+            }
+            return Collections.unmodifiableSortedMap(destinations);
+        });
+    }
+
+    /** For each instance id, its nodes and the operation that last took effect there. */
+    private static final class Places {
+        private final Map<String, Map<String, Operation>> nodes = new TreeMap<>();
+
+        Places(ClusterReport report, String lost) {
+            report.instances().forEach(instance -> instance.places().stream()
+                    .filter(place -> !place.node().equals(lost))
+                    .forEach(place -> of(instance.id())
+                            .put(
+                                    place.node(),
+                                    place.role().startsWith("Promot") ? Operation.PROMOTE : Operation.MONITOR)));
+        }
+
+        private Map<String, Operation> of(String id) {
+            return nodes.computeIfAbsent(id, key -> new TreeMap<>());
+        }
+
+        List<String> of(List<String> ids, boolean promoted) {
+            if (ids.stream().anyMatch(id -> of(id).isEmpty())) {
+                return List.of();
+            }
+            List<String> found = select(ids, last -> !promoted || last == Operation.PROMOTE);
+            // An agent sets its promotion score only when it has started.
+            return found.isEmpty() ? select(ids, Operation.START::equals) : found;
+        }
+
+        private List<String> select(List<String> ids, Predicate<Operation> filter) {
+            return ids.stream()
+                    .flatMap(id -> of(id).entrySet().stream())
+                    .filter(place -> filter.test(place.getValue()))
+                    .map(Map.Entry::getKey)
+                    .distinct()
+                    .sorted()
+                    .toList();
+        }
+
+        void execute(Plan plan) {
+            List<ResourceAction> actions = runnable(plan);
+            for (Operation operation : List.of(
+                    Operation.DEMOTE, Operation.STOP, Operation.MIGRATE_FROM, Operation.START, Operation.PROMOTE)) {
+                actions.stream()
+                        .filter(action -> action.operation() == operation)
+                        .forEach(action -> of(action.resource().value())
+                                .compute(
+                                        action.node().value(),
+                                        (node, last) -> operation == Operation.STOP ? null : operation));
+            }
+        }
+
+        private static List<ResourceAction> runnable(Plan plan) {
+            BitSet blocked = new BitSet();
+            for (int count = -1; count != blocked.cardinality(); ) {
+                count = blocked.cardinality();
+                plan.steps().stream()
+                        .filter(step -> !step.blocked().isEmpty()
+                                || step.after().stream().anyMatch(blocked::get))
+                        .forEach(step -> blocked.set(step.id()));
+            }
+            return plan.steps().stream()
+                    .filter(step -> !blocked.get(step.id()))
+                    .map(Plan.Step::action)
+                    .filter(ResourceAction.class::isInstance)
+                    .map(ResourceAction.class::cast)
+                    .toList();
+        }
+    }
+}

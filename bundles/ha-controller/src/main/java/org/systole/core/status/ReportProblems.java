@@ -1,0 +1,136 @@
+package org.systole.core.status;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.systole.cib.Element;
+import org.systole.cib.report.ClusterReport;
+import org.systole.cib.report.ClusterReport.Clone;
+import org.systole.cib.report.ClusterReport.Instance;
+import org.systole.cib.report.ClusterReport.Item;
+import org.systole.cib.report.ClusterReport.NodeLine;
+import org.systole.core.controller.FailoverReadiness;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Votes;
+
+/** The problems that the states of nodes and resources show. */
+final class ReportProblems {
+    /** In these roles a resource does not serve its clients. */
+    private static final List<String> TRANSITIONS = List.of("Starting", "Stopping", "Promoting", "Demoting");
+
+    private final ClusterReport report;
+    private final Votes votes;
+    private final List<Problem> found = new ArrayList<>();
+
+    private ReportProblems(ClusterReport report, Votes votes) {
+        this.report = report;
+        this.votes = votes;
+    }
+
+    static List<Problem> of(ClusterReport report, Votes votes, Element configuration) {
+        ReportProblems problems = new ReportProblems(report, votes);
+        problems.cluster();
+        report.nodes().stream()
+                .filter(node -> !node.state().equals("online"))
+                .map(problems::node)
+                .forEach(problems.found::add);
+        report.resources().forEach(problems::resource);
+        configuration.childOrEmpty("constraints").children().stream()
+                .filter(constraint -> report.leftovers().contains(constraint.id()))
+                .forEach(constraint -> problems.found.add(ProblemCode.LEFTOVER_CONSTRAINT.of(
+                        constraint.attribute("rsc", ""),
+                        "leftover constraint " + constraint.id() + " (crm_resource --clear removes it)")));
+        return problems.found;
+    }
+
+    private void cluster() {
+        if (!report.summary().quorate()) {
+            found.add(ProblemCode.NO_QUORUM
+                    .of("", "no quorum")
+                    .withRemedy("No resources are started until " + votes.needed() + " of " + votes.expected()
+                            + " nodes can communicate: start the nodes that are down, or repair the network."));
+        }
+        if (report.summary().maintenance()) {
+            found.add(FailoverReadiness.maintenanceMode());
+        }
+    }
+
+    private Problem node(NodeLine node) {
+        String name = node.name();
+        String cause = "node " + name + " is " + node.state();
+        if (node.unclean()) {
+            Problem unclean = ProblemCode.NODE_UNCLEAN.of(name, cause);
+            return votes.margin() < 0
+                    ? unclean
+                    : unclean.withRemedy("It may still be running its resources, so they start elsewhere only"
+                            + " after it is fenced. If fencing cannot work, power it off manually,"
+                            + " verify that it is off, and only then run: stonith_admin --confirm " + name);
+        }
+        if (!node.online() || node.pending()) {
+            return ProblemCode.NODE_OFFLINE
+                    .of(name, cause)
+                    .withRemedy(
+                            node.online()
+                                    ? "It is joining the cluster."
+                                    : "Start it: systemctl start systole on " + name + ".");
+        }
+        return node.standby()
+                ? ProblemCode.NODE_STANDBY.of(name, cause)
+                : ProblemCode.MAINTENANCE
+                        .of(name, cause)
+                        .withRemedy("To end it: crm_attribute -N " + name + " -n maintenance -v false");
+    }
+
+    private void resource(Item item) {
+        List<Instance> instances = item.instances();
+        List<String> active =
+                instances.stream().filter(Instance::active).map(Instance::id).toList();
+        instances.forEach(instance -> instance(instance, active.contains(instance.id())));
+        if (item instanceof Clone clone
+                && clone.needsPrimary()
+                && instances.stream().anyMatch(i -> i.active() && !i.disabled())
+                && instances.stream().noneMatch(instance -> instance.role().startsWith("Promot"))) {
+            found.add(ProblemCode.NO_PRIMARY.of(clone.id(), clone.id() + " has no promoted instance"));
+        }
+        instances.stream()
+                .filter(i -> !i.active() && !i.disabled() && active.contains(i.id()))
+                .map(Instance::id)
+                .distinct()
+                .forEach(id -> report.nodes().forEach(node -> missingInstance(id, node, instances)));
+    }
+
+    private void instance(Instance instance, boolean activeSomewhere) {
+        String id = instance.id();
+        String primitive = instance.primitive();
+        if (instance.failed()) {
+            found.add(ProblemCode.RESOURCE_FAILED.of(primitive, id + " failed"));
+        } else if (!activeSomewhere && !instance.disabled()) {
+            found.add(ProblemCode.RESOURCE_STOPPED.of(
+                    primitive, id + " is stopped" + (instance.note().isEmpty() ? "" : " (" + instance.note() + ")")));
+        } else if (TRANSITIONS.contains(instance.role()) && !instance.disabled()) {
+            found.add(ProblemCode.RESOURCE_CHANGING.of(
+                    primitive, id + " is " + instance.role().toLowerCase(Locale.ROOT)));
+        }
+        if (instance.places().size() > 1) {
+            boolean migrates =
+                    instance.places().stream().anyMatch(place -> place.role().equals("Migrating"));
+            found.add((migrates ? ProblemCode.RESOURCE_CHANGING : ProblemCode.RESOURCE_MULTIPLE_ACTIVE)
+                    .of(primitive, id + " is active on " + instance.places().size() + " nodes"));
+        }
+    }
+
+    /** A clone may have more instances than nodes that may run it. Only a failure makes a stopped one a problem. */
+    private void missingInstance(String id, NodeLine node, List<Instance> instances) {
+        if (node.state().equals("online")
+                && node.history().stream()
+                        .anyMatch(history -> history.resource().equals(id)
+                                && !history.failCount().matches("0?"))
+                && instances.stream()
+                        .filter(i -> i.id().equals(id))
+                        .flatMap(i -> i.places().stream())
+                        .noneMatch(place -> place.node().equals(node.name()))) {
+            found.add(ProblemCode.INSTANCE_FAILED.of(id, id + " is stopped on " + node.name() + " after a failure"));
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package org.systole.core.status;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.cib.report.ClusterReport;
+import org.systole.cib.report.ClusterReport.Item;
+import org.systole.cib.report.ClusterReport.NodeLine;
+import org.systole.cib.verify.AlertFault;
+import org.systole.cib.view.Alert;
+import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.RuleContext;
+import org.systole.core.controller.FailoverReadiness;
+import org.systole.core.controller.FencingReadiness.Coverage;
+import org.systole.core.model.ClusterHealth;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Votes;
+
+/** Nodes, services, problems and failover readiness at one moment. Immutable, apart from a cache of forecasts. */
+public final class StatusModel {
+    /** One cause, such as a standby node, can leave thousands of services without a target. */
+    private static final int MAX_WITHOUT_TARGET = 10;
+
+    private final Input input;
+    private final ClusterReport report;
+    private final List<Acknowledgement> acknowledgements;
+    private final Optional<FailoverReadiness> live;
+    private final ClusterHealth health;
+    private final PlacementForecast placement;
+
+    /**
+     * What the status is computed from.
+     *
+     * @param reported the problems that the members have reported
+     * @param agents what each node offers
+     * @param readiness empty where only a CIB is known
+     */
+    public record Input(
+            Element cib,
+            EvaluationTime time,
+            Votes votes,
+            List<Problem> reported,
+            SortedMap<NodeId, SortedSet<String>> agents,
+            Optional<Supplier<FailoverReadiness>> readiness) {}
+
+    /**
+     * What would follow if a node failed now.
+     *
+     * @param obstacle why nothing would be recovered
+     * @param method how the failure is detected and the node is fenced, and how long that takes
+     * @param destinations the affected resources with their nodes afterwards, or none
+     */
+    public record Forecast(
+            Optional<Problem> obstacle,
+            String method,
+            SortedMap<String, List<String>> destinations,
+            List<String> lostServices) {
+        public boolean survived() {
+            return obstacle.isEmpty() && lostServices.isEmpty();
+        }
+
+        public String summary() {
+            return obstacle.map(problem -> "not survived: " + problem.cause())
+                    .orElseGet(() -> survived()
+                            ? "survived" + (method.isEmpty() ? "" : ": " + method)
+                            : "not survived by " + String.join(", ", lostServices));
+        }
+    }
+
+    /** Takes the report of the input's CIB, in which secrets may be masked. */
+    public StatusModel(Input input, ClusterReport report) {
+        this.input = input;
+        this.report = report;
+        this.live = input.readiness().map(Supplier::get);
+        this.placement = new PlacementForecast(input.cib(), input.time());
+        this.acknowledgements = Acknowledgement.parse(
+                report.summary().options().getOrDefault(Acknowledgement.OPTION, ""),
+                input.time().instant());
+        Element configuration = input.cib().childOrEmpty("configuration");
+        List<Problem> all = new ArrayList<>(ReportProblems.of(report, input.votes(), configuration));
+        all.addAll(input.reported());
+        if (outage(all).isEmpty()) {
+            live.ifPresent(readiness -> all.addAll(readiness.problems()));
+        }
+        AlertFault.undeliverable(
+                        Alert.allOf(
+                                configuration,
+                                RuleContext.at(
+                                        input.time().instant(), input.time().zone())),
+                        input.agents())
+                .forEach(finding -> all.add(
+                        ProblemCode.ALERT_FAILING.of(finding.object(), finding.sentence() + "; " + finding.fix())));
+        this.health = ClusterHealth.of(all, this::isAcknowledged);
+    }
+
+    /** Until these are over, nothing is recovered and nothing can be forecast. */
+    private static Optional<Problem> outage(List<Problem> problems) {
+        return problems.stream()
+                .filter(problem ->
+                        problem.code() == ProblemCode.NO_QUORUM || problem.code() == ProblemCode.NODE_UNCLEAN)
+                .findFirst();
+    }
+
+    private boolean isAcknowledged(Problem problem) {
+        return acknowledgements.stream().anyMatch(entry -> entry.covers(problem));
+    }
+
+    public ClusterReport report() {
+        return report;
+    }
+
+    public List<Acknowledgement> acknowledgements() {
+        return acknowledgements;
+    }
+
+    /** Cheap, because it takes the services without a failover target from the coordinator's latest report. */
+    public ClusterHealth health() {
+        return health;
+    }
+
+    /** The same with forecasts of this moment, which cost a plan for each node that is online. */
+    public ClusterHealth healthWithForecasts() {
+        List<Problem> all = new ArrayList<>(health.all()
+                .filter(problem -> problem.code() != ProblemCode.FAILOVER_NO_TARGET)
+                .toList());
+        if (live.isPresent()) {
+            all.addAll(withoutTarget());
+        }
+        return ClusterHealth.of(all, this::isAcknowledged);
+    }
+
+    private List<Problem> withoutTarget() {
+        ClusterHealth found = ClusterHealth.of(
+                onlineNodes().stream()
+                        .flatMap(node -> ifLost(node).lostServices().stream()
+                                .map(id -> ProblemCode.FAILOVER_NO_TARGET.of(
+                                        id, id + " would not be recovered if " + node + " failed")))
+                        .toList(),
+                this::isAcknowledged);
+        List<Problem> shown = new ArrayList<>(found.acknowledged());
+        found.problems().stream().limit(MAX_WITHOUT_TARGET).forEach(shown::add);
+        int more = found.problems().size() - MAX_WITHOUT_TARGET;
+        if (more > 0) {
+            shown.add(ProblemCode.FAILOVER_NO_TARGET.of("", "further services without a failover target: " + more));
+        }
+        return shown;
+    }
+
+    public List<String> onlineNodes() {
+        return report.nodes().stream()
+                .filter(node -> node.online() && node.type().equals("member"))
+                .map(NodeLine::name)
+                .toList();
+    }
+
+    /** That of the running cluster, or else of one that is assumed from the configuration. */
+    public FailoverReadiness readiness() {
+        return live.orElseGet(
+                () -> AssumedCluster.of(input.cib(), input.time().instant().getEpochSecond()));
+    }
+
+    /** Costs a plan the first time, unless quorum or fencing already prevents the failover. */
+    public Forecast ifLost(String node) {
+        Coverage coverage = outage(health.problems())
+                .map(Coverage::none)
+                .or(() -> live.map(readiness -> readiness.ifLost(new NodeId(node))))
+                .orElseGet(() -> input.votes().margin() > 0
+                        ? new Coverage(Optional.empty(), false, "")
+                        : Coverage.none(ProblemCode.FAILOVER_NO_QUORUM.of("", "no quorum would be left")));
+        SortedMap<String, List<String>> destinations = new TreeMap<>();
+        if (coverage.obstacle().isPresent()) {
+            report.resources().stream()
+                    .filter(item -> item.nodes().contains(node))
+                    .forEach(item -> destinations.put(item.id(), List.of()));
+            return new Forecast(coverage.obstacle(), "", destinations, List.of());
+        }
+        if (report.node(node).filter(line -> line.running() > 0).isPresent()) {
+            destinations.putAll(placement.without(node, report));
+        }
+        List<String> lost = report.resources().stream()
+                .filter(item -> List.of().equals(destinations.get(item.id())))
+                .filter(item -> item.instances().stream()
+                        .anyMatch(instance -> !instance.agent().startsWith("stonith:")))
+                .map(Item::id)
+                .toList();
+        return new Forecast(Optional.empty(), coverage.method(), destinations, lost);
+    }
+}

@@ -1,0 +1,231 @@
+package org.systole.core.node;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.systole.core.controller.ControllerSettings;
+import org.systole.core.controller.Effect;
+import org.systole.core.controller.Event;
+import org.systole.core.controller.NodeController;
+import org.systole.core.controller.PolicyBrain;
+import org.systole.core.executor.SignsOfLife;
+import org.systole.core.fencing.MachineReset;
+import org.systole.core.fencing.SbdWatch;
+import org.systole.core.membership.Membership;
+import org.systole.core.membership.StallWatchdog;
+import org.systole.core.node.alert.AlertRounds;
+import org.systole.core.node.bootstrap.SeedSearch;
+import org.systole.core.node.health.LogTrouble;
+import org.systole.core.node.health.Stalls;
+import org.systole.core.node.history.PlanFiles;
+import org.systole.core.node.history.PlanKeeper;
+import org.systole.core.node.rpc.ClusterLink;
+import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.rpc.OwnChanges;
+import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.node.sync.ClockRounds;
+import org.systole.core.node.sync.SettingsKeeper;
+import org.systole.core.node.sync.Tempo;
+import org.systole.core.request.Answer;
+import org.systole.core.settings.NodeSettings;
+import org.systole.core.thread.EssentialThread;
+import org.systole.support.PeriodicExecutor;
+
+/** Runs the controller on its thread, feeds it with events, and executes its effects. */
+final class ControllerRuntime {
+    private final NodeSettings settings;
+    private final ClusterLink link;
+    private final PlugIns plugIns;
+    private final boolean witness;
+    private final NodeServices services;
+    private final ScheduledExecutorService timer = new PeriodicExecutor(EssentialThread.factory("systole-watchdog"));
+    private final OwnChanges ownChanges = new OwnChanges(OwnChanges.PATIENCE);
+    private final NodeExit exit = new NodeExit(() -> ControllerRuntime.this.logTrouble.failure());
+    private final LogTrouble logTrouble;
+    private final PlanFiles planFiles;
+    private final SignsOfLife signs;
+    private final NodeEdge edge;
+    private final NodeLoop loop;
+    private final StallWatchdog watchdog;
+    private final NodeCapabilities capabilities;
+    private volatile NodeSnapshot now;
+    private List<String> updated = List.of();
+
+    ControllerRuntime(
+            NodeSettings settings,
+            ClusterLink link,
+            PlugIns plugIns,
+            Dispatch dispatch,
+            NodeServices services,
+            boolean witness,
+            Duration stepLimit) {
+        this.settings = settings;
+        this.link = link;
+        this.plugIns = plugIns;
+        this.witness = witness;
+        this.services = services;
+        services.onJoin(this::start);
+        services.onClose(this::close);
+        NodeController controller = new NodeController(
+                ControllerSettings.of(settings.self(), settings.nodes(), settings.initdead()),
+                new PolicyBrain(),
+                link.incarnation());
+        this.now = NodeSnapshot.of(settings.self(), controller);
+        this.logTrouble = services.add(new LogTrouble(settings, this::tell, timer, exit::fail));
+        this.planFiles = services.add(new PlanFiles(settings.base(), settings.self()));
+        LocalFencing fencing =
+                services.add(new LocalFencing(settings, plugIns, this::now, dispatch, this::publishCapabilities));
+        this.capabilities = new NodeCapabilities(settings, plugIns, driverTraits(), timings(), fencing);
+        this.signs = new SignsOfLife(plugIns.ledger(), resource -> ControllerRuntime.this.edge.look(resource));
+        this.edge = new NodeEdge(edgeParts(dispatch, fencing));
+        Stalls stalls = new Stalls(link, timer, this::tell, exit::fail);
+        Consumer<String> stalled = what -> stalls.begins(what, ControllerRuntime.this.loop.stackTrace());
+        this.watchdog = new StallWatchdog(stepLimit, System::nanoTime, stalled, stalls::ends);
+        this.loop = new NodeLoop(
+                controller,
+                this::execute,
+                this::afterStep,
+                ClockRounds::monotonicMillis,
+                () -> TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
+                new NodeLoop.Timing(settings.deadtime(), settings.watchdog().isPresent()),
+                watchdog);
+    }
+
+    private NodeEdge.Parts edgeParts(Dispatch dispatch, LocalFencing fencing) {
+        PlanKeeper plans = services.add(new PlanKeeper(planFiles));
+        SeedSearch seedSearch = services.add(new SeedSearch(settings, this::now, dispatch, this::tell));
+        return new NodeEdge.Parts(
+                dispatch,
+                plugIns.operations(settings.self(), signs, () -> now.state(), dispatch),
+                plugIns.fencing(),
+                new TakeoverExecutor(plugIns.fencing(), link, this::now),
+                MachineReset.local(),
+                fencing,
+                plugIns.alerts(),
+                this::now,
+                new Planner(new PolicyBrain(), this::tell, plans::made),
+                this::tell,
+                () -> inBackground(this::newIncarnation),
+                () -> inBackground(seedSearch::begin),
+                exit::leave);
+    }
+
+    private DriverTraits driverTraits() {
+        Supplier<SortedSet<String>> disks =
+                () -> SbdWatch.local().disksInBoot(link.incarnation().boot());
+        return services.add(new DriverTraits(
+                plugIns.fencing(), () -> now.state().configuration(), disks, this::publishCapabilities));
+    }
+
+    private Tempo timings() {
+        Tempo timings = new Tempo(settings, (keepalive, deadtime) -> {
+            link.use(keepalive, deadtime);
+            loop.pauseLimit(deadtime);
+        });
+        services.add(new SettingsKeeper(settings.self(), settings.base(), link::belonging, (pace, agreed) -> {
+            if (timings.take(pace, agreed)) {
+                publishCapabilities();
+            }
+        }));
+        return timings;
+    }
+
+    private void start(Membership membership) {
+        plugIns.start(settings.base(), this::publishCapabilities);
+        loop.start();
+        repeat(Duration.ofMillis(500), watchdog::check);
+        publishCapabilities();
+        membership.listen(view -> {
+            tell(new Event.ServiceNetwork(ServiceNetworkCheck.isUp(now.state())));
+            tell(new Event.ViewChanged(view));
+        });
+        membership.onDoubt(members -> tell(new Event.OutOfTouch(members)));
+    }
+
+    /** Replays the Raft log and joins the cluster. All services must have started. */
+    void startLog(AlertRounds alerts) {
+        LogMachine machine = new LogMachine((position, state) -> {
+            services.applied(state);
+            loop.tellState(new Event.StateAdvanced(position, state));
+        });
+        link.log().start(machine.telling(alerts::applied), logTrouble);
+    }
+
+    /** Runs a task that never blocks, until the node closes. */
+    void repeat(Duration interval, Runnable task) {
+        var unused =
+                timer.scheduleWithFixedDelay(task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static void inBackground(Runnable task) {
+        var unused = CompletableFuture.runAsync(task);
+    }
+
+    private void execute(Effect effect) {
+        if (!(effect instanceof Effect.FeedWatchdog && logTrouble.isBlocked())) {
+            effect.accept(edge);
+        }
+    }
+
+    private void afterStep(NodeController controller) {
+        now = NodeSnapshot.of(settings.self(), controller);
+        ownChanges.shows(controller.position().index(), controller.state().version());
+        services.stepped();
+    }
+
+    private void newIncarnation() {
+        try {
+            tell(new Event.LifeBegan(link.newLife()));
+        } catch (IOException e) {
+            exit.fail("cannot record a new incarnation of this node: " + e.getMessage());
+        }
+    }
+
+    synchronized void restartDue(List<String> products) {
+        updated = products;
+        publishCapabilities();
+    }
+
+    private synchronized void publishCapabilities() {
+        tell(new Event.AgentsChanged(capabilities.words(witness, link.incarnation(), updated)));
+    }
+
+    NodeSnapshot now() {
+        return now;
+    }
+
+    void tell(Event event) {
+        loop.tell(event);
+    }
+
+    CompletableFuture<Answer> expectAnswer(long ticket) {
+        return edge.expect(ticket);
+    }
+
+    OwnChanges ownChanges() {
+        return ownChanges;
+    }
+
+    PlanFiles planFiles() {
+        return planFiles;
+    }
+
+    CompletionStage<NodeExit.Left> left() {
+        return exit.left();
+    }
+
+    private void close() {
+        timer.shutdownNow();
+        loop.close();
+        signs.close();
+        edge.close();
+    }
+}

@@ -1,0 +1,138 @@
+package org.systole.core.node.service;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.systole.api.model.NodeId;
+import org.systole.core.membership.Membership;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.state.ClusterState;
+import org.systole.support.DaemonThreads;
+import org.systole.support.PeriodicExecutor;
+
+/** Services register here before the node starts. They start in that order, and close in the reverse order. */
+public final class NodeServices implements AutoCloseable {
+    private final NodeId self;
+    private final List<Consumer<Membership>> starts = new ArrayList<>();
+    private final List<Consumer<ClusterState>> stateListeners = new ArrayList<>();
+    private final List<Runnable> stepListeners = new ArrayList<>();
+    private final List<Supplier<List<Problem>>> problemSources = new ArrayList<>();
+    private final Map<Byte, RequestHandler> handlers = new TreeMap<>();
+    private final Deque<Runnable> shutdowns = new ArrayDeque<>();
+
+    /** A part of a node. */
+    public interface Service {
+        void register(NodeServices services);
+    }
+
+    /** Responds to one kind of request from other nodes. */
+    public interface RequestHandler {
+        CompletableFuture<byte[]> handle(NodeId from, byte[] body);
+    }
+
+    public NodeServices(NodeId self) {
+        this.self = self;
+    }
+
+    public <S extends Service> S add(S service) {
+        service.register(this);
+        return service;
+    }
+
+    public void onStart(Runnable start) {
+        onJoin(membership -> start.run());
+    }
+
+    /** The same for a service that follows the view. */
+    public void onJoin(Consumer<Membership> start) {
+        starts.add(start);
+    }
+
+    /** The listener is called for each applied entry, and must not block. */
+    public void onState(Consumer<ClusterState> listener) {
+        stateListeners.add(listener);
+    }
+
+    /** The listener is called after each step of the controller, and must not block. */
+    public void onStep(Runnable listener) {
+        stepListeners.add(listener);
+    }
+
+    public void onRequest(byte kind, RequestHandler handler) {
+        if (handlers.putIfAbsent(kind, handler) != null) {
+            throw new IllegalStateException("two services handle requests of kind " + kind);
+        }
+    }
+
+    /** The same for a response that needs no waiting. */
+    public void onQuery(byte kind, UnaryOperator<byte[]> handler) {
+        onRequest(kind, (from, body) -> CompletableFuture.completedFuture(handler.apply(body)));
+    }
+
+    public void reportProblems(Supplier<List<Problem>> source) {
+        problemSources.add(source);
+    }
+
+    /** The same for problems whose subject is this node. */
+    public void reportProblems(ProblemCode code, Supplier<List<String>> causes) {
+        reportProblems(() -> code.each(self, causes.get()));
+    }
+
+    /** Runs the task on a thread of its own while the node runs. */
+    public void repeat(String threadName, Duration interval, Runnable task) {
+        ScheduledExecutorService timer = new PeriodicExecutor(DaemonThreads.factory(threadName));
+        onStart(() -> {
+            var unused =
+                    timer.scheduleWithFixedDelay(task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+        });
+        onClose(timer::shutdownNow);
+    }
+
+    public void onClose(Runnable shutdown) {
+        shutdowns.push(shutdown);
+    }
+
+    public void start(Membership membership) {
+        starts.forEach(start -> start.accept(membership));
+    }
+
+    public void applied(ClusterState state) {
+        stateListeners.forEach(listener -> listener.accept(state));
+    }
+
+    public void stepped() {
+        stepListeners.forEach(Runnable::run);
+    }
+
+    public List<Problem> problems() {
+        return problemSources.stream().flatMap(source -> source.get().stream()).toList();
+    }
+
+    /** The first byte of a message is its kind. */
+    public CompletableFuture<byte[]> answer(NodeId from, byte[] message) {
+        if (message.length == 0 || !handlers.containsKey(message[0])) {
+            return CompletableFuture.failedFuture(
+                    new IOException((message.length == 0 ? "empty request" : "request of unknown kind " + message[0])
+                            + " from " + from));
+        }
+        return handlers.get(message[0]).handle(from, Arrays.copyOfRange(message, 1, message.length));
+    }
+
+    @Override
+    public void close() {
+        shutdowns.forEach(Runnable::run);
+    }
+}

@@ -1,0 +1,87 @@
+package org.systole.core.model;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+
+/** The kinds of problem, in the order of display. Their names are stable, and docs/problems.md explains each. */
+public enum ProblemCode {
+    NO_QUORUM(true, "Start the nodes that are down, or repair the network."),
+    NODE_UNCLEAN(true, "It may still be running its resources. Start it, or repair the network to it."),
+    FENCING_BLOCKED(true, "For the attempts so far, run: stonith_admin --history '*'"),
+    NODE_STALLED(true, "Check the CPU load, disk, network and log file of the node."),
+    RESOURCE_MULTIPLE_ACTIVE(true, "The cluster stops it there, unless it is unmanaged or has multiple-active=block."),
+    RESOURCE_FAILED(true, "Fix the cause, and run: crm_resource --cleanup --resource RESOURCE"),
+    RESOURCE_STOPPED(true, "To see the cause: systole why RESOURCE"),
+    NO_PRIMARY(true, "To see the promotion scores: crm_mon -1 -A"),
+    RECOVERY_BLOCKED(true, "To see the blocked steps: systole diagnose"),
+    SHARED_OUTLET(true, "Correct pcmk_host_map, or the address of the device."),
+    STATUS_INCOMPLETE(false, "If this lasts, read the status on another node."),
+    NODE_OFFLINE(false, "If this lasts, see the log file of the node."),
+    NODE_STANDBY(false, "To end it: systole online NODE"),
+    MAINTENANCE(false, "To end it: crm_attribute -n maintenance-mode -v false"),
+    RESOURCE_CHANGING(false, "It serves clients when the operation completes."),
+    INSTANCE_FAILED(false, "Fix the cause, and run: crm_resource --cleanup --resource RESOURCE"),
+    FAILOVER_NO_QUORUM(false, "Start the nodes that are down, or add a witness."),
+    FAILOVER_NO_FENCING(false, "To check the devices: systole fencing drill"),
+    FAILOVER_NO_TARGET(false, "Check its constraints, fail counts and agents with: systole why RESOURCE"),
+    TWO_NODE(false, "See docs/two-nodes.md."),
+    CIRCUIT_BREAKER(false, "Fix the common cause, and run: stonith_admin --release-brake --reason TEXT"),
+    FENCE_DEVICE(false, "To see the fencing levels: systole fencing check"),
+    ALERT_FAILING(false, "Fix the alert or its recipient, and run: systole notify test"),
+    NETWORK(false, "Check cables, switches and firewalls; docs/platform.md lists the ports."),
+    DISK(false, "Check the free space and the state of the node's file system."),
+    CLOCK(false, "Synchronize the clocks of the nodes."),
+    SETTINGS(false, "Correct the option or the file."),
+    PLUGIN(false, "To see the plug-ins of all nodes: systole plugin list"),
+    LEFTOVER_CONSTRAINT(false, "To remove it: crm_resource --clear -r RESOURCE"),
+    /** Reported by a node of another version, without a code that this version knows. */
+    OTHER(false, "Run systole status on that node.");
+
+    private final boolean critical;
+    private final String remedy;
+
+    ProblemCode(boolean critical, String remedy) {
+        this.critical = critical;
+        this.remedy = remedy;
+    }
+
+    public static Optional<ProblemCode> parse(String key) {
+        return Stream.of(values()).filter(code -> code.key().equals(key)).findFirst();
+    }
+
+    public String key() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether a service is down or its data is at risk. Otherwise only redundancy or monitoring is affected. */
+    public boolean critical() {
+        return critical;
+    }
+
+    public String severity() {
+        return critical ? "critical" : "warning";
+    }
+
+    /** With these, the rest of the status is uncertain. */
+    public boolean canBeAcknowledged() {
+        return this != NO_QUORUM && this != NODE_UNCLEAN && this != STATUS_INCOMPLETE;
+    }
+
+    /** A problem with the general remedy of this code. */
+    public Problem of(Object subject, String cause) {
+        return new Problem(
+                this,
+                subject.toString(),
+                cause,
+                subject.equals("")
+                        ? remedy
+                        : remedy.replaceAll("NODE|RESOURCE", Matcher.quoteReplacement(subject.toString())));
+    }
+
+    public List<Problem> each(Object subject, List<String> causes) {
+        return causes.stream().map(cause -> of(subject, cause)).toList();
+    }
+}

@@ -1,0 +1,192 @@
+package org.systole.itests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.systole.itests.chaos.NodeClocks;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.TestCluster;
+import org.systole.itests.platform.PlugInBuilder;
+import org.systole.testbed.Bed;
+
+/** Provokes every problem on a running cluster, and finds the same verdict in every interface. */
+@Tag("cluster")
+@Timeout(value = 25, unit = TimeUnit.MINUTES)
+class ProblemCodesIT {
+    private static final String BASE = "/var/lib/systole";
+    private static final String MAP = "systole stonith update power pcmk_host_map='node1:plug-node1;node2:plug-node2;";
+    private static final String FULL_MAP = MAP + "node3:plug-node3'";
+
+    private final Set<String> provoked = new TreeSet<>();
+    private TestCluster cluster;
+
+    @Test
+    void everyInterfaceShowsEveryProblem(@TempDir Path directory) throws Exception {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        try (TestCluster started = TestCluster.start(
+                "problem-codes", ClusterSpec.ofNodes(3).withDatabase().withSmallDisks(), SystoleStack::new)) {
+            cluster = started;
+            Files.copy(
+                    new PlugInBuilder(directory).fromResource("demo.status", "demo/StatusWriter.java"),
+                    cluster.bed().inside("node1", "/var/tmp/status.jar"));
+            repair("systole plugin install /var/tmp/status.jar");
+            configuration();
+            resources();
+            localFaults();
+            lostNodes();
+            assertThat(provoked).containsExactlyElementsOf(new StatusInterfaces(cluster).allCodes());
+        }
+    }
+
+    private void configuration() {
+        provoke("systole standby node3", "node-standby");
+        repair("systole acknowledge node-standby:node3 for=15s");
+        expect("node-standby");
+        repair("systole online node3");
+        provoke(
+                "for n in 1 3; do crm_resource -B -r service -N node$n; done",
+                "leftover-constraint",
+                "failover-no-target");
+        repair("crm_resource -U -r service");
+        provoke(MAP + "node3:plug-node2'", "shared-outlet");
+        repair(FULL_MAP);
+        provoke(
+                "systole stonith create spare fence_relay pcmk_host_map=node1:plug-node1; cibadmin -C -o configuration -X '<fencing-topology>"
+                        + "<fencing-level id=\"l\" target=\"node3\" index=\"1\" devices=\"spare\"/></fencing-topology>'",
+                "fence-device",
+                "failover-no-fencing");
+        repair("cibadmin -D -X '<fencing-level id=\"l\"/>'; systole stonith delete spare --force");
+        assertThat(cluster.run("node1", "systole alert create pager command").text())
+                .contains("lacks the required parameter");
+        provoke("systole alert create hook webhook recipient http://127.0.0.1:9/", "alert-failing");
+        repair("systole alert delete hook");
+    }
+
+    private void resources() {
+        provoke(
+                "for n in 1 3 2; do crm_resource -B --promoted -r database -N node$n; done",
+                "no-primary",
+                "resource-stopped");
+        repair("crm_resource -U -r database");
+        provoke("crm_resource --fail -r replica -N node3", "instance-failed");
+        repair("crm_resource --cleanup");
+        provoke(
+                "systole resource create slow ocf:heartbeat:Delay startdelay=15 stopdelay=0 mondelay=0",
+                "resource-changing");
+        repair("systole resource delete slow --force");
+        repair("systole resource create flag ocf:pacemaker:Dummy state=/run/flag; crm_resource --wait");
+        run("systole resource update flag meta is-managed=false");
+        cluster.bed().nodes().forEach(node -> cluster.require(node, "touch /run/flag"));
+        provoke("crm_resource --refresh -r flag", "resource-multiple-active");
+        provoke("crm_resource --wait; rm /run/flag", "resource-failed");
+        repair(
+                "systole resource update flag meta is-managed=true; crm_resource --wait; systole resource delete flag --force");
+        provoke(
+                "systole resource create twin Filesystem device=LABEL=label0 directory=/san/twin fstype=ext4 --force",
+                "recovery-blocked");
+        repair("systole resource delete twin --force");
+    }
+
+    private void localFaults() throws IOException {
+        cluster.require(
+                "node3",
+                "cd " + BASE
+                        + "; chmod 644 authkeys; echo text > deploy/broken.jar; fallocate -l $(($(df -m --output=avail var | tail -1) - 50))M var/filler");
+        expect("settings", "plugin", "disk");
+        cluster.require("node3", "cd " + BASE + "; chmod 600 authkeys; rm deploy/broken.jar var/filler");
+        LinkCuts links = new LinkCuts(cluster.bed());
+        links.only((from, to) -> from == 1 && to == 3);
+        expect("network");
+        links.only((from, to) -> false);
+        expect();
+        FrozenDirectory frozen = FrozenDirectory.freeze(cluster.bed(), "node3", BASE + "/var");
+        try (frozen) {
+            cluster.run("node1", "timeout 5 crm_attribute -N node1 -n note -v 1");
+            expect("node-stalled");
+        }
+        expect();
+        links.only((from, to) -> true);
+        expect("no-quorum");
+        links.only((from, to) -> false);
+        expect();
+    }
+
+    private void lostNodes() throws IOException {
+        run(MAP + "'; systole property set maintenance-mode=true");
+        cluster.cutPower("node3");
+        expect("maintenance", "status-incomplete");
+        provoke("systole property set maintenance-mode=false", "node-unclean", "fencing-blocked");
+        provoke(FULL_MAP, "node-offline", "failover-no-quorum");
+        cluster.restorePower("node3");
+        expect();
+        fenceForFailedStop();
+        expect();
+        fenceForFailedStop();
+        expect("circuit-breaker");
+        repair("stonith_admin --release-brake --reason test");
+
+        cluster.stack().stop("node3");
+        Released.LOG_FORMAT_4.install(cluster.bed(), "node3");
+        cluster.require("node3", "echo text > " + BASE + "/deploy/broken.jar");
+        NodeClocks.disableSharedMemory(cluster.bed().pid1("node3").orElseThrow());
+        NodeClocks.setOffset(cluster.bed(), "node3", 600);
+        cluster.bed().startNode("node3", NodeClocks.ENVIRONMENT);
+        expect("other", "clock");
+        cluster.stack().stop("node3");
+        provoke("systole remove node3 --keep; systole property set two-node=false", "two-node");
+    }
+
+    private void fenceForFailedStop() {
+        int before = cluster.fencings().size();
+        run(
+                "systole resource create stuck ocf:test:Daemon port=8001; crm_resource -M -r stuck -N node3 || true; crm_resource --wait");
+        cluster.require("node3", "touch /run/stuck.fail-stop");
+        run("crm_resource -U -r stuck; systole resource disable stuck");
+        await().atMost(TestCluster.LIMIT).until(() -> cluster.fencings().size() > before);
+        cluster.awaitSettled();
+        run("systole resource delete stuck");
+    }
+
+    private void run(String script) {
+        cluster.require("node1", script);
+    }
+
+    private void provoke(String script, String... codes) {
+        run(script);
+        expect(codes);
+    }
+
+    private void repair(String script) {
+        provoke(script);
+    }
+
+    /** Without codes, expects HEALTHY. */
+    private void expect(String... codes) {
+        await().atMost(Duration.ofSeconds(75))
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> {
+                    List<String> problems = new StatusInterfaces(cluster).agreedProblems();
+                    assertThat(problems.isEmpty())
+                            .as("%s has %s", problems, List.of(codes))
+                            .isEqualTo(codes.length == 0);
+                    Stream.of(codes)
+                            .forEach(code -> assertThat(problems).containsAnyOf("critical " + code, "warning " + code));
+                });
+        provoked.addAll(List.of(codes));
+    }
+}

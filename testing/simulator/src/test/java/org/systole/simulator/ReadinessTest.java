@@ -1,0 +1,51 @@
+package org.systole.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Simulates {@code -Dsimulation.forecasts=N} seeds, from {@code -Dsimulation.first}. */
+class ReadinessTest {
+    private static final long FIRST = Long.getLong("simulation.first", 1);
+    private static final long SEEDS = Long.getLong("simulation.forecasts", 100);
+
+    @Test
+    @Timeout(value = 6, unit = TimeUnit.HOURS)
+    void aFailureHasTheResultThatTheStatusForecast() {
+        List<String> kinds = LongStream.range(FIRST, FIRST + SEEDS)
+                .parallel()
+                .mapToObj(ReadinessTest::simulate)
+                .toList();
+        if (SEEDS >= 100) {
+            assertThat(kinds)
+                    .contains(
+                            "survived",
+                            "no target",
+                            "failover-no-fencing",
+                            "failover-no-quorum",
+                            "two-node",
+                            "maintenance");
+        }
+    }
+
+    private static String simulate(long seed) {
+        ReadinessSimulation simulation = new ReadinessSimulation(seed);
+        Simulation.Outcome outcome = simulation.run();
+        assertThat(outcome.violations())
+                .as(() -> Site.of(seed) + "\n" + String.join("\n", outcome.story()))
+                .isEmpty();
+        return simulation.forecastKind();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {267, 296})
+    void aServiceThatRestartsAfterAnotherKeepsItsNode(long seed) {
+        assertThat(simulate(seed)).isEqualTo("survived");
+    }
+}
