@@ -55,7 +55,7 @@
                 <simulation.fabrics>4</simulation.fabrics>
                 <simulation.pairs>8</simulation.pairs>
                 <simulation.sites>25</simulation.sites>
-        <simulation.forecasts>25</simulation.forecasts>
+                <simulation.forecasts>25</simulation.forecasts>
               </systemPropertyVariables>
             </configuration>
           </plugin>

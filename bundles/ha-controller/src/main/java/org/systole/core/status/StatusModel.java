@@ -69,7 +69,7 @@ public final class StatusModel {
         public String summary() {
             return obstacle.map(problem -> "not survived: " + problem.cause())
                     .orElseGet(() -> survived()
-                            ? "survived" + (method.isEmpty() ? "" : ": " + method)
+                            ? "survived: " + method
                             : "not survived by " + String.join(", ", lostServices));
         }
     }
@@ -172,7 +172,7 @@ public final class StatusModel {
                 .map(Coverage::none)
                 .or(() -> live.map(readiness -> readiness.ifLost(new NodeId(node))))
                 .orElseGet(() -> input.votes().margin() > 0
-                        ? new Coverage(Optional.empty(), false, "")
+                        ? new Coverage(Optional.empty(), false, "if it can be fenced, which only a running cluster knows")
                         : Coverage.none(ProblemCode.FAILOVER_NO_QUORUM.of("", "no quorum would be left")));
         SortedMap<String, List<String>> destinations = new TreeMap<>();
         if (coverage.obstacle().isPresent()) {

@@ -56,7 +56,7 @@ class SelectionTest {
                 .containsExactly(Kind.NODE_LOST, Kind.QUORUM_GAINED, Kind.QUORUM_LOST);
         assertThat(kinds(meta("severity", "critical")))
                 .containsExactly(Kind.NODE_LOST, Kind.FENCING_FAILED, Kind.QUORUM_LOST, Kind.RESOURCE_BLOCKED);
-        assertThat(kinds(meta("severity", "warning"))).hasSize(7);
+        assertThat(kinds(meta("severity", "warning"))).hasSize(9);
     }
 
     @Test

@@ -168,8 +168,8 @@ class AlertForwardingTest {
     }
 
     @Test
-    void aMessageIsRefusedOnlyWhenEveryNodeLacksTheNotifier() {
-        assertThat(n2.test().outcome()).startsWith("refused on n1: no notifier 'bell' is deployed on any");
+    void aMessageFailsOnlyWhenEveryNodeLacksTheNotifier() {
+        assertThat(n2.test().outcome()).startsWith("not delivered by n1 (a real alert would be retried): no notifier 'bell' is deployed on any");
 
         n3.silent = true;
 
