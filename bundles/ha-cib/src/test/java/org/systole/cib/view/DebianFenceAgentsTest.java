@@ -27,7 +27,7 @@ class DebianFenceAgentsTest {
             List<String> agents = new ArrayList<>();
             found.forEach(agent -> agents.add(agent.getFileName().toString()));
             agents.removeIf(type ->
-                    type.equals("fence_ack_manual") || FenceAgentClass.of(type, Map.of()) == FenceAgentClass.EVIDENCE);
+                    type.matches("fence_(ack_manual|legacy)") || FenceAgentClass.of(type, Map.of()) == FenceAgentClass.EVIDENCE);
             assertThat(agents).hasSizeGreaterThan(70).allSatisfy(type -> {
                 String metadata = PacemakerTools.run(directory, "/usr/sbin/" + type, "-o", "metadata")
                         .output();

@@ -88,6 +88,7 @@ public final class StatusModel {
         all.addAll(input.reported());
         if (outage(all).isEmpty()) {
             live.ifPresent(readiness -> all.addAll(readiness.problems()));
+nothingManaged().ifPresent(all::add);
         }
         AlertFault.undeliverable(
                         Alert.allOf(
@@ -108,7 +109,15 @@ public final class StatusModel {
                 .findFirst();
     }
 
-    private boolean isAcknowledged(Problem problem) {
+    /** The scheduler then plans no fencing. The takeover of two nodes does not depend on it. */
+private Optional<Problem> nothingManaged() {
+return live.isPresent() && input.votes().margin() > 0 && !report.summary().maintenance() && !report.resources().isEmpty()
+   && report.resources().stream().flatMap(item -> item.instances().stream()).noneMatch(instance -> instance.managed())
+ ? Optional.of(ProblemCode.MAINTENANCE.of("resources", "no resource is managed, so a failed node is not fenced").withRemedy("Set is-managed=true, or end the maintenance of their node."))
+ : Optional.empty();
+}
+
+private boolean isAcknowledged(Problem problem) {
         return acknowledgements.stream().anyMatch(entry -> entry.covers(problem));
     }
 
@@ -168,8 +177,7 @@ public final class StatusModel {
 
     /** Costs a plan the first time, unless quorum or fencing already prevents the failover. */
     public Forecast ifLost(String node) {
-        Coverage coverage = outage(health.problems())
-                .map(Coverage::none)
+        Coverage coverage = outage(health.problems()).or(this::nothingManaged).map(Coverage::none)
                 .or(() -> live.map(readiness -> readiness.ifLost(new NodeId(node))))
                 .orElseGet(() -> input.votes().margin() > 0
                         ? new Coverage(Optional.empty(), false, "if it can be fenced, which only a running cluster knows")
