@@ -199,8 +199,8 @@ if [ "$name" = systole ]; then
         exec "$java" $common $shared -Xms48m -Xmx512m $pages -XX:CICompilerCount=1 -XX:CompileThresholdScaling=2 \
             -XX:-UseDynamicNumberOfCompilerThreads -XX:+ExitOnOutOfMemoryError $ipv4 -Djava.awt.headless=true \
             -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true -Dsun.net.httpserver.maxReqTime=60 \
-            -Dsun.net.httpserver.timerMillis=10000 $SYSTOLE_JAVA_OPTS -cp "$platform" \
-            org.systole.launcher.Main "$home" "$@"
+            -Dsun.net.httpserver.timerMillis=10000 -Dsun.net.httpserver.maxReqHeaderSize=65536 \
+            $SYSTOLE_JAVA_OPTS -cp "$platform" org.systole.launcher.Main "$home" "$@"
         ;;
     agent | migrate)
         # shellcheck disable=SC2086

@@ -1,8 +1,10 @@
 package org.systole.boot;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -137,4 +139,28 @@ public interface NodePlugins {
 
     /** How long the activation of one bundle may take. */
     Duration activationLimit();
+
+    /** Decides whether a bundle that has been activated may take over. Runs the code of plug-ins. */
+    interface UpdateCheck {
+        /**
+         * Returns why the bundle must not take over.
+         *
+         * @param previous what the version that it replaces provides
+         * @param candidates its own services, which the core does not see yet
+         */
+        Optional<String> refusal(List<Service> previous, Map<Service, Object> candidates) throws InterruptedException;
+    }
+
+    /** Applies the check to all later activations, except those of shipped plug-ins. */
+    void checkUpdatesWith(UpdateCheck check);
+
+    /**
+     * Wraps a {@code .cfg} file in a jar, whose settings apply while it is a plug-in of the cluster.
+     *
+     * @throws IOException if the file is invalid or ambiguous; the message follows the file's name
+     */
+    byte[] packageSettings(String fileName, byte[] content) throws IOException;
+
+    /** The {@code .cfg} files of {@code deploy} that are in use. Their checksums would allow guessing their values. */
+    List<Plugin> localSettings();
 }

@@ -4,7 +4,7 @@
  * Start reading at {@link org.systole.boot.NodeProcess}.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 package org.systole.boot;
 
 import org.osgi.annotation.bundle.Export;

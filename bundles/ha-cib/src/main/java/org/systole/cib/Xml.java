@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -21,7 +22,26 @@ public final class Xml {
     public static final String TOO_DEEP = "elements are nested more than " + MAX_DEPTH
             + " levels deep; reduce the nesting, or add the missing end tags";
 
+    private static final int MAX_TAGS = 400_000;
+
     private Xml() {}
+
+    /** Why a node must not parse the text. In memory, a short line or tag takes many times its size. */
+    public static Optional<String> tooLargeForNode(String source, String text) {
+        boolean excess = text.length() > MAX_TAGS
+                && (text.length() > 16 << 20
+                        || count(text, '<') > MAX_TAGS
+                        || text.lines().count() > MAX_TAGS
+                        || count(text, '=') > 3L * MAX_TAGS);
+        return excess
+                ? Optional.of(source + " exceeds the limit of 16 MiB, " + MAX_TAGS + " lines or tags, and "
+                        + 3 * MAX_TAGS + " attributes; is it the right file?")
+                : Optional.empty();
+    }
+
+    private static long count(String text, char wanted) {
+        return text.chars().filter(c -> c == wanted).count();
+    }
 
     /** The text is not well-formed; the message names source, line and column. */
     public static final class Malformed extends Exception {

@@ -89,6 +89,11 @@ public final class Main {
                     .run(line.subList(2, line.size()))
                     .number();
         }
+        if (line.size() > 1 && line.get(0).equals("systole") && line.get(1).matches("backup|restore")) {
+            Path base = Path.of(given.orElseGet(() -> environment.getOrDefault("SYSTOLE_BASE", DEFAULT_BASE)));
+            return new BackupCommand(base.toAbsolutePath().normalize(), terminal)
+                    .run(line.get(1), line.subList(2, line.size()));
+        }
         if (!line.isEmpty() && line.get(0).equals("crm_shadow")) {
             ClusterItself cluster = new ClusterItself(environment, given);
             return new CrmShadow(environment, terminal, cluster)

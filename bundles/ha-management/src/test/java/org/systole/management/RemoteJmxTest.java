@@ -2,6 +2,7 @@ package org.systole.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.tools.jconsole.JConsoleContext;
@@ -21,9 +22,11 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import javax.management.ObjectName;
+import javax.management.ReflectionException;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
@@ -250,5 +253,43 @@ class RemoteJmxTest {
 
         assertThat(settings.jmxAdvertised()).isEmpty();
         assertThat(settings.problems()).singleElement().asString().contains("jmx.advertise=18779 is not HOST:PORT");
+    }
+
+    @Test
+    void aNewPasswordEndsAnOpenConnection() throws Exception {
+        start("");
+        try (JMXConnector connector = connect(tunnelUrl())) {
+            assertThat(connector.getMBeanServerConnection().getMBeanCount()).isPositive();
+            Files.writeString(base.resolve("var/admin.password"), "another password");
+
+            assertThatThrownBy(() -> connector.getMBeanServerConnection().getMBeanCount())
+                    .hasMessageContaining("new password");
+        }
+    }
+
+    @Test
+    void requestsAreLimitedInSizeAndInTheirClasses() throws Exception {
+        start("");
+        String url = url("127.0.0.1:" + port, "jmxrmi");
+        try (JMXConnector connector = connect(url)) {
+            assertThat(passesTheFilter(connector, "x".repeat(22 << 20))).isTrue();
+            assertThat(passesTheFilter(connector, "x".repeat(1 << 20))).isTrue();
+            assertThat(passesTheFilter(connector, "x".repeat(25 << 20))).isFalse();
+            assertThat(passesTheFilter(connector, new HashSet<>())).isFalse();
+            assertThat(passesTheFilter(connector, new String[] {"x"})).isTrue();
+        }
+        password = "x".repeat(1 << 20);
+        assertThatThrownBy(() -> connect(url)).isInstanceOf(IOException.class);
+    }
+
+    private static boolean passesTheFilter(JMXConnector connector, Object argument) {
+        return catchThrowable(() -> connector
+                        .getMBeanServerConnection()
+                        .invoke(
+                                new ObjectName("org.systole:type=Cluster"),
+                                "unknown",
+                                new Object[] {argument},
+                                new String[] {"java.lang.Object"}))
+                instanceof ReflectionException;
     }
 }

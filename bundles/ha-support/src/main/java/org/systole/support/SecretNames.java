@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
  * them to hide a value, and never to compute the replicated state.
  */
 public final class SecretNames {
-    private static final Pattern NAME =
-            Pattern.compile("(?i)passw|passphrase|secret|community|token|authkey|\\Apass\\z");
+    private static final Pattern NAME = Pattern.compile(
+            "(?i)passw|passphrase|secret|community|token|authkey|(api|access)[_.-]?key|hexadecimal[_-]kg"
+                    + "|(\\A|[_.-])(pass|pwd|cookie)\\z");
     private static final Pattern REFERENCE = Pattern.compile("(?i).*(_|-)(file|script|path|name|type|prot|protocol)");
     private static final Set<String> DECLARED = new ConcurrentSkipListSet<>();
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.systole.core.console.Accounts.Account;
 import org.systole.core.console.ClusterView.NodeView;
@@ -15,7 +14,6 @@ import org.systole.core.console.Order;
 import org.systole.core.model.Role;
 import org.systole.management.event.EventLog;
 import org.systole.support.Json;
-import org.systole.support.SecretNames;
 import org.systole.web.show.Configurations;
 import org.systole.web.show.Failover;
 import org.systole.web.show.PluginsJson;
@@ -87,9 +85,7 @@ final class Screens {
     }
 
     private static Map<String, Object> node(NodeView node) {
-        Map<String, String> attributes = new TreeMap<>(node.attributes());
-        attributes.replaceAll((name, value) -> SecretNames.matches(name) ? "***" : value);
-        return Json.object("name", node.name(), "resources", node.resources(), "attributes", attributes);
+        return Json.object("name", node.name(), "resources", node.resources(), "attributes", node.attributes());
     }
 
     /** What needs a form; empty if there is nothing at this path. */

@@ -1,9 +1,11 @@
 package org.systole.web;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -18,6 +20,7 @@ import org.systole.core.console.Console;
 import org.systole.core.console.Insight;
 import org.systole.management.event.ClusterWatch;
 import org.systole.management.login.Certificates;
+import org.systole.management.login.Listener;
 import org.systole.management.login.Logins;
 import org.systole.web.http.WebServer;
 import org.systole.web.show.Live;
@@ -76,9 +79,8 @@ public final class WebConsole {
         if (!settings.certificate().isEmpty()) {
             return Certificates.ofSite(base.resolve(settings.certificate()), base.resolve(settings.key()));
         }
-        List<String> names = settings.address().equals("0.0.0.0")
-                ? List.of("dns:" + node)
-                : List.of("dns:" + node, "ip:" + settings.address());
+        List<String> names = new ArrayList<>(List.of("dns:" + node));
+        names.addAll(Listener.alternativeNames(InetAddress.getByName(settings.address()), List.of()));
         return Certificates.ofNode(base.resolve("var/console.p12"), names, Clock.systemUTC());
     }
 

@@ -2,7 +2,9 @@ package org.systole.launcher.deploy;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -23,6 +25,9 @@ import org.systole.launcher.deploy.Failure.Retry;
 final class Activation {
     private static final Logger log = LoggerFactory.getLogger(Activation.class);
 
+    /** Added to the time limit once the bundle is tried against its users. */
+    private static final Duration TRIAL_LIMIT = Duration.ofSeconds(60);
+
     private final PlugInRuntime runtime;
     private final PlugInFile file;
     private final List<Service> previous;
@@ -30,6 +35,7 @@ final class Activation {
     private final PlugInThreads threads = new PlugInThreads();
     private final long begin = System.nanoTime();
     private final AtomicReference<Result> result = new AtomicReference<>();
+    private volatile boolean inTrial;
     private volatile Optional<Installed> installed = Optional.empty();
 
     /** @param failure empty on success */
@@ -74,15 +80,17 @@ final class Activation {
 
     /** Empty while the activation runs. After the time limit, interrupts the activation and reports a failure. */
     Optional<Result> poll() {
-        if (result.get() == null && age().compareTo(runtime.limit()) > 0) {
+        Duration limit = inTrial ? runtime.limit().plus(TRIAL_LIMIT) : runtime.limit();
+        if (result.get() == null && age().compareTo(limit) > 0) {
             String place = Stream.of(thread.getStackTrace())
                     .filter(PlugInThreads::isPlugInCode)
                     .findFirst()
                     .map(frame -> "; it was in " + frame)
                     .orElse("");
-            String cause =
-                    "its activation did not finish within " + runtime.limit().toSeconds() + " s" + place;
-            if (result.compareAndSet(null, new Result(Optional.of(new Failure(State.FAILED, cause, Retry.NEVER))))) {
+            String cause = "its activation did not finish within " + limit.toSeconds() + " s" + place;
+            if (result.compareAndSet(
+                    null,
+                    new Result(Optional.of(new Failure(inTrial ? State.REFUSED : State.FAILED, cause, Retry.NEVER))))) {
                 thread.interrupt();
             }
         }
@@ -114,9 +122,24 @@ final class Activation {
         if (failure.isEmpty() && result.get() == null) {
             // Threads that the core starts when it binds the services are not the plug-in's.
             thread.setContextClassLoader(threads.getParent());
+            failure = trial(services).map(cause -> new Failure(State.REFUSED, cause, Retry.ON_NEW_SETTINGS));
+        }
+        if (failure.isEmpty() && result.get() == null) {
             runtime.gate().open(plugIn, services);
         }
         return failure;
+    }
+
+    private Optional<String> trial(List<ServiceReference<?>> services) {
+        inTrial = true;
+        Map<Service, Object> candidates = new LinkedHashMap<>();
+        services.forEach(reference -> Installed.services(Stream.of(reference))
+                .forEach(service -> candidates.put(service, runtime.context().getService(reference))));
+        try {
+            return runtime.updateCheck().get().refusal(previous, candidates);
+        } catch (InterruptedException | RuntimeException | LinkageError e) {
+            return Optional.of("it failed when it was tried: " + RootCause.of(e));
+        }
     }
 
     private Optional<Failure> check(Installed plugIn, List<ServiceReference<?>> services) {

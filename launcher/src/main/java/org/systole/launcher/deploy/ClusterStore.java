@@ -63,11 +63,11 @@ final class ClusterStore {
         return existed;
     }
 
-    private Path pathOf(String symbolicName) {
+    Path pathOf(String symbolicName) {
         return directory.resolve(symbolicName + ".jar");
     }
 
-    private static void sync(Path path) throws IOException {
+    static void sync(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }

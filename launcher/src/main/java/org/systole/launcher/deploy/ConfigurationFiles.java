@@ -1,24 +1,26 @@
 package org.systole.launcher.deploy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.CharacterCodingException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.boot.NodePlugins;
 import org.systole.boot.NodePlugins.Origin;
 
-/** Keeps the configurations of Config Admin equal to the {@code .cfg} files in {@code deploy}. One thread. */
+/** Keeps the configurations of Config Admin equal to the {@code .cfg} files; a local one takes precedence. One thread. */
 final class ConfigurationFiles {
     static final String SUFFIX = ".cfg";
 
@@ -27,14 +29,10 @@ final class ConfigurationFiles {
     /** A file that is rewritten in place is empty or incomplete for a moment, and an editor may delete it first. */
     private static final Duration SETTLE = Duration.ofMillis(200);
 
-    private static final Pattern PID = Pattern.compile("[\\w.$-]+(~[\\w.-]+)?");
-
-    /** New settings would restart these components, and with them the node. */
-    private static final Pattern RESERVED = Pattern.compile("org\\.systole\\..*|org\\.apache\\.felix\\.scr\\..*");
-
     private final Target target;
     private final LongSupplier nanos;
-    private final SortedMap<Path, Known> known = new TreeMap<>();
+    private final SortedMap<String, Known> known = new TreeMap<>();
+    private volatile List<NodePlugins.Plugin> local = List.of();
 
     /** Receives the settings. Its methods throw {@link IllegalStateException} if they fail. */
     interface Target {
@@ -48,6 +46,7 @@ final class ConfigurationFiles {
         /** Null while the file is absent. */
         Stamp stamp;
 
+        Path file;
         long since;
         boolean pending;
         /** Null until settings were applied. */
@@ -64,37 +63,67 @@ final class ConfigurationFiles {
     /** Applies what has changed, and returns whether any settings have. A new file is applied at once. */
     boolean update(Map<Path, Stamp> files) {
         long now = nanos.getAsLong();
-        files.keySet().forEach(file -> known.computeIfAbsent(file, unused -> new Known()));
+        Map<String, Path> byPid = new TreeMap<>();
+        files.keySet().forEach(file -> byPid.merge(SettingsJar.pid(file), file, (a, b) -> isLocal(a) ? a : b));
+        byPid.forEach((pid, file) -> known.computeIfAbsent(pid, unused -> new Known()).file = file);
         boolean changed = false;
-        for (Path file : List.copyOf(known.keySet())) {
-            Known state = known.get(file);
-            if (!Objects.equals(state.stamp, files.get(file))) {
-                state.stamp = files.get(file);
+        for (String pid : List.copyOf(known.keySet())) {
+            Known state = known.get(pid);
+            if (!Objects.equals(state.stamp, files.get(state.file))) {
+                state.stamp = files.get(state.file);
                 state.since = now;
                 state.pending = true;
             }
             if (state.pending && (state.applied == null || now - state.since >= SETTLE.toNanos())) {
                 state.pending = false;
-                changed |= apply(file, state);
+                changed |= apply(pid, state);
+                local = known.values().stream()
+                        .filter(it -> it.applied != null && isLocal(it.file))
+                        .map(ConfigurationFiles::describe)
+                        .toList();
             }
         }
         return changed;
     }
 
-    private boolean apply(Path file, Known state) {
-        String name = PlugInFile.shortName(file, Origin.LOCAL);
-        String pid = file.getFileName().toString().replaceFirst("\\.cfg$", "");
+    private static boolean isLocal(Path file) {
+        return file.toString().endsWith(SUFFIX);
+    }
+
+    private static NodePlugins.Plugin describe(Known state) {
+        String checksum =
+                UUID.nameUUIDFromBytes(state.applied.toString().getBytes(UTF_8)).toString();
+        return new NodePlugins.Plugin(
+                SettingsJar.symbolicName(SettingsJar.pid(state.file)),
+                SettingsJar.VERSION,
+                checksum,
+                state.file,
+                Origin.LOCAL,
+                NodePlugins.State.ACTIVE,
+                List.of(),
+                Optional.empty());
+    }
+
+    /** The local files that are in use. Thread-safe. */
+    List<NodePlugins.Plugin> local() {
+        return local;
+    }
+
+    private boolean apply(String pid, Known state) {
+        String name = PlugInFile.shortName(state.file, isLocal(state.file) ? Origin.LOCAL : Origin.CLUSTER);
         state.problem = "";
         try {
             if (state.stamp == null) {
-                known.remove(file);
+                known.remove(pid);
                 if (state.applied != null) {
                     target.delete(pid);
                     log.info("Removed the settings of {}.", name);
                 }
                 return state.applied != null;
             }
-            SortedMap<String, String> settings = read(pid, file);
+            SettingsText text = SettingsText.parse(pid, read(state.file));
+            state.problem = text.ambiguity().map(cause -> name + ": " + cause).orElse("");
+            SortedMap<String, String> settings = text.values();
             if (settings.equals(state.applied)) {
                 return false;
             }
@@ -110,32 +139,19 @@ final class ConfigurationFiles {
     }
 
     private static String reason(Exception e) {
-        if (e instanceof CharacterCodingException) {
-            return "it is not UTF-8 text";
-        }
         return e instanceof IllegalArgumentException ? e.getMessage() : RootCause.of(e);
     }
 
-    private static SortedMap<String, String> read(String pid, Path file) throws IOException {
-        if (!PID.matcher(pid).matches()) {
-            throw new IllegalArgumentException("its name is not PID.cfg or FACTORY-PID~NAME.cfg");
-        }
-        if (RESERVED.matcher(pid).matches()) {
-            throw new IllegalArgumentException("the node's own components do not take settings from .cfg files");
-        }
+    private static byte[] read(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException("it is not a regular file");
         }
-        Properties properties = new Properties();
-        // Editors on Windows begin the file with a byte order mark.
-        properties.load(new StringReader(Files.readString(file).replaceFirst("^\\uFEFF", "")));
-        SortedMap<String, String> settings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        for (String key : properties.stringPropertyNames()) {
-            if (settings.put(key, properties.getProperty(key)) != null) {
-                throw new IllegalArgumentException("two of its keys differ only in case");
-            }
+        if (!isLocal(file)) {
+            return SettingsJar.content(file);
         }
-        return settings;
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(SettingsText.MAX_BYTES + 1);
+        }
     }
 
     /** Whether a change waits for its file to settle. */

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Semaphore;
@@ -64,10 +66,15 @@ public final class Deployer implements AutoCloseable {
         settings = new ConfigurationFiles(configAdmin, System::nanoTime);
         RefusedBundles refused = new RefusedBundles(
                 Stream.of(context.getBundles()).map(Bundle::getSymbolicName).collect(Collectors.toSet()));
-        deployment = new Deployment(runtime, refused, quarantine, configAdmin);
+        deployment = new Deployment(
+                runtime,
+                refused,
+                quarantine,
+                configAdmin,
+                new AcceptedJars(where.markers().map(path -> path.resolveSibling("accepted-plugins"))));
         Optional<ClusterStore> store = where.cluster().map(ClusterStore::new);
         changes = store.map(it -> new ClusterChanges(deployment, it, quarantine));
-        service = store.map(it -> new PlugInService(runtime, inventory, refused, it, changes.orElseThrow()));
+        service = store.map(it -> new PlugInService(runtime, inventory, refused, it, changes.orElseThrow(), settings));
     }
 
     /** Deploys what is there, and returns when each plug-in is active or has failed. */
@@ -165,11 +172,14 @@ public final class Deployer implements AutoCloseable {
         deployment.collect();
         changes.ifPresent(ClusterChanges::execute);
         List<String> problems = readDirectories();
-        if (local.isPresent() && settings.update(local.get().settings())) {
-            deployment.onNewSettings();
-        }
         List<PlugInFile> all =
                 directories.stream().flatMap(d -> d.plugIns().stream()).toList();
+        Map<Path, Stamp> settingsFiles = new HashMap<>();
+        local.ifPresent(directory -> settingsFiles.putAll(directory.settings()));
+        all.stream().filter(SettingsJar::is).forEach(jar -> settingsFiles.put(jar.path(), jar.stamp()));
+        if (settings.update(settingsFiles)) {
+            deployment.onNewSettings();
+        }
         if (problems.isEmpty()) {
             quarantine.retainLocal(all);
         }

@@ -41,6 +41,7 @@ final class Deployment {
     private final RefusedBundles refused;
     private final Quarantine quarantine;
     private final ConfigAdmin configAdmin;
+    private final AcceptedJars acceptedJars;
     private final SortedMap<String, ActivePlugIn> active = new TreeMap<>();
     private final SortedMap<String, Attempt> attempts = new TreeMap<>();
     private final Map<PlugInFile, Failure> failures = new HashMap<>();
@@ -62,7 +63,13 @@ final class Deployment {
 
     private record Attempt(Activation activation, Completion completion) {}
 
-    Deployment(PlugInRuntime runtime, RefusedBundles refused, Quarantine quarantine, ConfigAdmin configAdmin) {
+    Deployment(
+            PlugInRuntime runtime,
+            RefusedBundles refused,
+            Quarantine quarantine,
+            ConfigAdmin configAdmin,
+            AcceptedJars acceptedJars) {
+        this.acceptedJars = acceptedJars;
         this.runtime = runtime;
         this.refused = refused;
         this.quarantine = quarantine;
@@ -227,12 +234,19 @@ final class Deployment {
         return new Completion() {
             @Override
             public PlugInFile accept(PlugInFile accepted) {
+                acceptedJars.keep(accepted);
                 return accepted;
             }
 
             @Override
             public void failed(Failure failure, boolean previousStaysActive) {
                 failures.put(file, failure);
+                Optional<PlugInFile> working = active(file.symbolicName()).map(ActivePlugIn::file);
+                if (failure.state() == State.REFUSED
+                        && working.filter(it -> it.sha256().equals(file.sha256()))
+                                .isEmpty()) {
+                    acceptedJars.setAside(file, failure.cause(), working);
+                }
             }
         };
     }

@@ -98,7 +98,11 @@ final class Directory {
 
     private Seen read(Path file, Stamp stamp) {
         if (!file.toString().endsWith(".jar")) {
-            return new Seen(stamp, nanos.getAsLong(), null, "is not named *.jar or *" + ConfigurationFiles.SUFFIX);
+            return new Seen(
+                    stamp,
+                    nanos.getAsLong(),
+                    null,
+                    AcceptedJars.reason(file).orElse("is not named *.jar or *" + ConfigurationFiles.SUFFIX));
         }
         try {
             return new Seen(stamp, nanos.getAsLong(), PlugInFile.read(file, stamp, origin), null);

@@ -2,9 +2,12 @@ package org.systole.launcher.deploy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.systole.boot.NodePlugins;
 
 /**
  * What activations and removals work with.
@@ -14,8 +17,12 @@ import org.osgi.framework.BundleContext;
  * @param onProgress called on any thread when an activation or a removal has ended
  */
 record PlugInRuntime(
-        BundleContext context, BundleIsolation isolation, ServiceGate gate, Duration limit, Runnable onProgress) {
-
+        BundleContext context,
+        BundleIsolation isolation,
+        ServiceGate gate,
+        Duration limit,
+        Runnable onProgress,
+        AtomicReference<NodePlugins.UpdateCheck> updateCheck) {
     /** Treats the bundles that are installed now as the platform. Does not register the hooks yet. */
     static PlugInRuntime of(BundleContext context, Duration limit, Runnable onProgress) {
         List<Bundle> platform = List.of(context.getBundles());
@@ -24,6 +31,12 @@ record PlugInRuntime(
                 platform.stream()
                         .filter(bundle -> bundle.getSymbolicName().startsWith("org.systole."))
                         .collect(Collectors.toSet()));
-        return new PlugInRuntime(context, new BundleIsolation(platform), gate, limit, onProgress);
+        return new PlugInRuntime(
+                context,
+                new BundleIsolation(platform),
+                gate,
+                limit,
+                onProgress,
+                new AtomicReference<>((previous, candidates) -> Optional.empty()));
     }
 }

@@ -22,6 +22,7 @@ final class PlugInService implements NodePlugins {
     private final RefusedBundles refused;
     private final ClusterStore store;
     private final ClusterChanges changes;
+    private final ConfigurationFiles settings;
     /** Held until a change has ended, even if its caller was interrupted. */
     private final Semaphore oneAtATime = new Semaphore(1, true);
 
@@ -30,7 +31,9 @@ final class PlugInService implements NodePlugins {
             Inventory inventory,
             RefusedBundles refused,
             ClusterStore store,
-            ClusterChanges changes) {
+            ClusterChanges changes,
+            ConfigurationFiles settings) {
+        this.settings = settings;
         this.runtime = runtime;
         this.inventory = inventory;
         this.refused = refused;
@@ -51,6 +54,21 @@ final class PlugInService implements NodePlugins {
     @Override
     public void removeListener(Runnable listener) {
         inventory.removeListener(listener);
+    }
+
+    @Override
+    public void checkUpdatesWith(UpdateCheck check) {
+        runtime.updateCheck().set(check);
+    }
+
+    @Override
+    public byte[] packageSettings(String fileName, byte[] content) throws IOException {
+        return SettingsJar.create(fileName, content, store);
+    }
+
+    @Override
+    public List<Plugin> localSettings() {
+        return settings.local();
     }
 
     @Override

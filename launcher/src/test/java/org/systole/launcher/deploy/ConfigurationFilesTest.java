@@ -1,11 +1,13 @@
 package org.systole.launcher.deploy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -105,5 +107,23 @@ class ConfigurationFilesTest implements ConfigurationFiles.Target {
 
         assertThat(applied).isEmpty();
         assertThat(settings.problems()).singleElement().asString().contains(name, reason);
+    }
+
+    @Test
+    void aLocalFileOverridesThatOfTheClusterUntilItIsDeleted() throws IOException {
+        ClusterStore store = new ClusterStore(base);
+        Path jar =
+                Files.write(store.pathOf("a--one.cfg"), SettingsJar.create("a~one.cfg", "x=1".getBytes(UTF_8), store));
+        assertThat(jar).hasBinaryContent(SettingsJar.create("a~one.cfg", "x=1".getBytes(UTF_8), store));
+        files.put(jar, Stamp.of(jar));
+        write("a~one.cfg", "x=2");
+        assertThat(applied).isEqualTo(Map.of("a~one", Map.of("x", "2")));
+
+        files.keySet().retainAll(List.of(jar));
+        settle();
+        settle();
+
+        assertThat(applied).isEqualTo(Map.of("a~one", Map.of("x", "1")));
+        assertThat(settings.local()).isEmpty();
     }
 }

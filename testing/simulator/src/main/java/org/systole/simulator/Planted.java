@@ -171,6 +171,7 @@ final class Planted {
                 s.secrets(),
                 s.users(),
                 s.plugins(),
+                s.newResources(),
                 fencing,
                 s.calls(),
                 time,

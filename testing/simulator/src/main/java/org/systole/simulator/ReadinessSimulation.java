@@ -127,7 +127,9 @@ final class ReadinessSimulation {
         boolean reasonHolds =
                 switch (obstacle.code()) {
                     case NO_QUORUM, FAILOVER_NO_QUORUM, TWO_NODE -> !quorum;
-                    case MAINTENANCE -> obstacle.subject().isEmpty() ? simulation.log.committed().options().maintenance() : !isDown(victim);
+                    case MAINTENANCE -> obstacle.subject().isEmpty()
+                            ? simulation.log.committed().options().maintenance()
+                            : !isDown(victim);
                     case NODE_UNCLEAN -> !isDown(new NodeId(obstacle.subject()));
                     case FAILOVER_NO_FENCING -> !isDown(victim)
                             && (quorum || simulation.names().size() == 2);

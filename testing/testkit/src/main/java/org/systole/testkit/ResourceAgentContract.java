@@ -46,6 +46,29 @@ public interface ResourceAgentContract {
         assertThat(runs()).isFalse();
     }
 
+    /** After an update, a stop gets the parameters of the earlier version. If it fails, the node is fenced. */
+    @Test
+    default void stopsWithAParameterThatItNoLongerKnows() throws Exception {
+        assertThat(calls().start()).satisfies(ResourceAgentContract::ok);
+
+        assertThat(calls().with("removed_parameter", "x").stop()).satisfies(ResourceAgentContract::ok);
+        assertThat(runs()).isFalse();
+    }
+
+    /** A stop should not need more parameters than identify the resource. Without those, it must not claim success. */
+    @Test
+    default void stopsOrFailsWithoutARequiredParameter() throws Exception {
+        for (Parameter parameter : calls().agent().metadata().parameters()) {
+            if (parameter.required()) {
+                assertThat(calls().start()).satisfies(ResourceAgentContract::ok);
+                Result stop = calls().without(parameter.name()).stop();
+                assertThat(stop.status() == Status.OK && runs())
+                        .as("runs after a successful stop without %s", parameter.name())
+                        .isFalse();
+            }
+        }
+    }
+
     @Test
     default void seesEachStateInMonitorAndProbe() throws Exception {
         assertThat(calls().probe().status()).isEqualTo(Status.NOT_RUNNING);

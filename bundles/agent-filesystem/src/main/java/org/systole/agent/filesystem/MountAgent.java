@@ -80,8 +80,12 @@ final class MountAgent {
         return point.isRefused() ? () -> true : new StillMounted(mountinfo, point.value());
     }
 
-    /** Neither disk nor mount point is looked at: both may be missing on this node and there on the others. */
+    /** Disk and mount point may be missing on this node and there on the others. */
     private static Result validate(Call call) throws InterruptedException {
+        Optional<String> conflict = new MountConflicts(call).find();
+        if (conflict.isPresent()) {
+            return call.steps().end(Status.INVALID_PARAMETER, conflict.get());
+        }
         Command.Completed completed =
                 call.run(Command.of("mount", "--version"), call.deadline().left());
         return completed.ok()

@@ -1,8 +1,10 @@
 package org.systole.agent.filesystem;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -85,6 +87,22 @@ record MountRecords(Path directory) {
             warn("read", settings, e);
             return Optional.empty();
         }
+    }
+
+    /** Whether any resource has recorded this mount. */
+    boolean hasOwner(Mount mount) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*[!~]")) {
+            for (Path file : files) {
+                Properties values = new Properties();
+                values.load(new ByteArrayInputStream(Files.readAllBytes(file)));
+                if (parse(values).mount().equals(identity(mount))) {
+                    return true;
+                }
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            log.debug("Cannot read all mount records: {}", e.toString());
+        }
+        return false;
     }
 
     void forget(Settings settings) {

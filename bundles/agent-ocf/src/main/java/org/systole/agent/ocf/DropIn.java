@@ -63,4 +63,9 @@ final class DropIn {
         Files.delete(directory);
         return true;
     }
+
+    /** Whether the cluster runs the unit as a resource. */
+    boolean exists() {
+        return Files.exists(file);
+    }
 }

@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.text.FileText;
+import org.systole.support.InputLimit;
 
 /**
  * Where scripts are, and which names are not theirs.
@@ -67,7 +68,7 @@ record Settings(
         Map<String, String> values = new TreeMap<>(DEFAULTS);
         List<String> problems = new ArrayList<>();
         try {
-            List<String> lines = FileText.lines(Files.readAllBytes(file));
+            List<String> lines = FileText.lines(InputLimit.SETTINGS.read(file));
             for (int i = 0; i < lines.size(); i++) {
                 String line = lines.get(i).split("#", 2)[0].strip();
                 if (!line.isEmpty()) {

@@ -117,6 +117,10 @@ final class SystemdAgent implements AgentTemplate {
         if (before.value().active().equals("active") && !before.value().hasJob()) {
             return steps.ok();
         }
+        // A socket cannot start once its service runs.
+        for (String trigger : new StoppedTriggers(runtime, unit).take(steps)) {
+            systemd.run("start", trigger);
+        }
         Completed completed = systemd.run("start", unit);
         Checked<UnitState> after = systemd.waitWhile(unit, UnitState::isChanging);
         if (after.isRefused()) {
@@ -155,6 +159,10 @@ final class SystemdAgent implements AgentTemplate {
             return steps.refused(state);
         }
         for (String trigger : state.value().triggeredBy()) {
+            Checked<UnitState> before = systemd.state(trigger);
+            if (!before.isRefused() && before.value().runs() && !new DropIn(runtime, trigger).exists()) {
+                new StoppedTriggers(runtime, unit).add(trigger, steps);
+            }
             Result stopped = stopUnit(systemd, steps, trigger);
             if (stopped.status() != Status.OK) {
                 return stopped;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.process.Bounded;
+import org.systole.support.InputLimit;
 
 /** Reads the configuration files a resource names, and holds them against its parameters. */
 final class ConfigReader {
@@ -91,7 +92,7 @@ final class ConfigReader {
 
     private static Checked<String> content(String parameter, String path) {
         try (FileInputStream stream = new FileInputStream(path)) {
-            return Checked.of(new String(stream.readAllBytes(), StandardCharsets.UTF_8));
+            return Checked.of(new String(InputLimit.SETTINGS.read(path, stream), StandardCharsets.UTF_8));
         } catch (IOException e) {
             return Checked.refused(
                     Status.NOT_INSTALLED,

@@ -65,6 +65,16 @@ public interface ClusterAccess {
         return all;
     }
 
+    /** The answer that {@link #submit} would give, with the agents' warnings. Changes nothing, and never fails. */
+    default CompletableFuture<Answer> dryRun(Verb verb) {
+        return CompletableFuture.completedFuture(new Answer.Done(""));
+    }
+
+    /** The CIB without its status, and within it the rest of a backup; empty where no node runs. */
+    default Optional<Element> backup() {
+        return Optional.empty();
+    }
+
     /** Cluster time, where the cluster is; the machine's own where no node runs. */
     default Clock clock() {
         return Clock.systemDefaultZone();

@@ -36,6 +36,9 @@ public interface PluginJars {
      */
     Inspected inspect(byte[] content, boolean keep) throws IOException;
 
+    /** Wraps a {@code .cfg} file in a jar. Fails like {@link #inspect}. */
+    byte[] packageSettings(String fileName, byte[] content) throws IOException;
+
     /** Asks all nodes to fetch a jar that some node has. Returns when a majority has it, or all have answered. */
     Stored distribute(PluginJar jar) throws InterruptedException;
 

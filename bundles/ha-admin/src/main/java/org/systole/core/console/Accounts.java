@@ -12,7 +12,7 @@ import org.systole.core.model.Role;
 @ProviderType
 public interface Accounts {
     /**
-     * The user, if the password is right. Costs half a second of one processor, by design, whether it is right
+     * The user, if the password is right. Costs a second or two of a processor, by design, whether it is right
      * or not; at most one is looked at at a time, so that nobody keeps a node from its work with wrong ones.
      */
     Optional<Account> logIn(String name, String password);
@@ -27,6 +27,11 @@ public interface Accounts {
      * @return empty if there is no such user
      */
     Optional<String> seal(String name, String text);
+
+    /** Ends a session on all nodes. Waits a moment for that; without quorum, it follows when quorum returns. */
+    void logOut(String name, String session, long until);
+
+    boolean isLoggedOut(String name, String session, long until);
 
     /**
      * A user.

@@ -11,6 +11,7 @@ import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.ClusterReport.ResourceHistory;
+import org.systole.cib.verify.Secrets;
 import org.systole.cib.view.AttributeLookup;
 
 /** Reads nodes, their states and their histories. */
@@ -177,6 +178,7 @@ final class NodeReader {
 
     private NodeLine line(Node node, List<Instance> instances, String coordinator) {
         Map<String, String> shown = new TreeMap<>(node.attributes());
+        shown.replaceAll(Secrets::shown);
         shown.keySet()
                 .removeIf(name -> name.startsWith(FAIL_COUNT)
                         || name.startsWith(LAST_FAILURE)

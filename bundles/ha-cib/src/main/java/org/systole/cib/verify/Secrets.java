@@ -1,5 +1,6 @@
 package org.systole.cib.verify;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -7,12 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.systole.cib.Element;
 import org.systole.support.SecretNames;
 
 /** Which parameters hold secrets, by their names, and how to show them without. */
 public final class Secrets {
-    private static final Set<String> PREFIXES = Set.of("file:", "lrm://", "@", "env:", "secret:");
+    /** Part of the replicated state, so they must not change. */
+    private static final Pattern DIGEST_NAMES =
+            Pattern.compile("(?i)passw|passphrase|secret|community|token|authkey|\\Apass\\z");
+
+    private static final Set<String> DIGEST_PREFIXES = Set.of("file:", "lrm://", "@", "env:", "secret:");
 
     /** What is shown in place of a secret. */
     public static final String STARS = "***";
@@ -23,16 +29,39 @@ public final class Secrets {
 
     /** Whether a pair of name and value holds a secret itself, and not only says where one is. */
     public static boolean inClear(String name, String value) {
-        String lower = value.toLowerCase(Locale.ROOT);
+
         return (SecretNames.holdsSecret(name) || SecretNames.isDeclared(name))
                 && !value.isBlank()
-                && PREFIXES.stream().noneMatch(lower::startsWith);
+                && !value.startsWith("file:/")
+                && !value.equals("lrm://");
+    }
+
+    /** The value as it may be shown. */
+    public static String shown(String name, String value) {
+        return inClear(name, value) ? STARS : value;
+    }
+
+    /** What an agent has said, without the secrets that it was given. Very short ones would match ordinary words. */
+    public static String redact(String text, Map<String, String> configured, Map<String, String> revealed) {
+        return text.isEmpty()
+                ? text
+                : revealed.entrySet().stream()
+                        .filter(p -> inClear(p.getKey(), p.getValue())
+                                || !p.getValue().equals(configured.get(p.getKey())))
+                        .map(Map.Entry::getValue)
+                        .filter(value -> value.length() > 3)
+                        .sorted(Comparator.comparing(String::length).reversed())
+                        .reduce(text, (rest, secret) -> rest.replace(secret, STARS));
     }
 
     /** The parameters but for those that hold a secret. Every node computes the same, so declared names stay in. */
     public static SortedMap<String, String> without(SortedMap<String, String> parameters) {
         SortedMap<String, String> open = new TreeMap<>(parameters);
-        open.entrySet().removeIf(p -> SecretNames.holdsSecret(p.getKey()) && inClear(p.getKey(), p.getValue()));
+        open.entrySet()
+                .removeIf(p -> SecretNames.holdsSecret(p.getKey())
+                        && DIGEST_NAMES.matcher(p.getKey()).find()
+                        && !p.getValue().isBlank()
+                        && DIGEST_PREFIXES.stream().noneMatch(p.getValue().toLowerCase(Locale.ROOT)::startsWith));
         return open;
     }
 

@@ -26,8 +26,8 @@ class DebianFenceAgentsTest {
         try (DirectoryStream<Path> found = Files.newDirectoryStream(Path.of("/usr/sbin"), "fence_*")) {
             List<String> agents = new ArrayList<>();
             found.forEach(agent -> agents.add(agent.getFileName().toString()));
-            agents.removeIf(type ->
-                    type.matches("fence_(ack_manual|legacy)") || FenceAgentClass.of(type, Map.of()) == FenceAgentClass.EVIDENCE);
+            agents.removeIf(type -> type.matches("fence_(ack_manual|legacy)")
+                    || FenceAgentClass.of(type, Map.of()) == FenceAgentClass.EVIDENCE);
             assertThat(agents).hasSizeGreaterThan(70).allSatisfy(type -> {
                 String metadata = PacemakerTools.run(directory, "/usr/sbin/" + type, "-o", "metadata")
                         .output();

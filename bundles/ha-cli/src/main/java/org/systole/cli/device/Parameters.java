@@ -20,6 +20,7 @@ import org.systole.api.text.FileText;
 import org.systole.core.command.ExitCode;
 import org.systole.core.fencing.config.FencingParameters;
 import org.systole.core.fencing.config.FencingParameters.Problem;
+import org.systole.support.InputLimit;
 
 /**
  * The parameters of the device as they were given: words, files, and the standard input. Later ones win over earlier
@@ -93,7 +94,7 @@ record Parameters(SortedMap<String, String> values, List<String> warnings) {
         try {
             return file.equals(STANDARD_INPUT)
                     ? input.lines().toList()
-                    : FileText.lines(Files.readAllBytes(Path.of(file)));
+                    : FileText.lines(InputLimit.SETTINGS.read(Path.of(file)));
         } catch (NoSuchFileException e) {
             throw new Wrong(ExitCode.NO_INPUT, "--param-file " + file + ": file not found");
         } catch (AccessDeniedException e) {

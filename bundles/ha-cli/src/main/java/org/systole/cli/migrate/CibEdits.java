@@ -15,7 +15,7 @@ import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.SnapshotInput;
 
 /** Reads and changes the parts of a CIB that a migration needs. */
-final class CibEdits {
+public final class CibEdits {
     static final String MAINTENANCE = "maintenance-mode";
 
     private CibEdits() {}
@@ -51,7 +51,7 @@ final class CibEdits {
     }
 
     /** Replaces every definition of a cluster option, or adds one. */
-    static Element withOption(Element cib, String name, String value) {
+    public static Element withOption(Element cib, String name, String value) {
         Element configuration = cib.childOrEmpty("configuration");
         Element options = configuration.childOrEmpty("crm_config");
         Predicate<Element> matches = pair -> pair.attribute("name", "").equals(name);

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.text.FileText;
+import org.systole.support.InputLimit;
 
 /**
  * Reads {@code authkeys}, in Heartbeat's notation: {@code auth N}, then one line {@code N METHOD KEY} per key. The
@@ -75,7 +76,7 @@ public final class AuthKeys {
 
     /** What is in the file, a letter for each byte: a key is the same whatever its letters mean. */
     static String text(Path path) throws IOException {
-        return new String(FileText.plain(Files.readAllBytes(path)), StandardCharsets.ISO_8859_1);
+        return new String(FileText.plain(InputLimit.SECRET.read(path)), StandardCharsets.ISO_8859_1);
     }
 
     /**

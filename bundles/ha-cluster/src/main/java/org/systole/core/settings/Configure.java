@@ -20,6 +20,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.model.Times;
 import org.systole.core.settings.HaCf.Medium;
+import org.systole.support.InputLimit;
 
 /**
  * {@code systole configure}: prepares a node's directory. Works without a running node and needs no OSGi. The argument
@@ -155,7 +156,7 @@ public final class Configure {
         } else if (word.startsWith("@")) {
             Path file = Path.of(word.substring(1));
             try {
-                key = FileText.lines(Files.readAllBytes(file)).stream()
+                key = FileText.lines(InputLimit.SECRET.read(file)).stream()
                         .findFirst()
                         .orElse("")
                         .strip();

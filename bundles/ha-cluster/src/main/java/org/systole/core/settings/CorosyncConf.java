@@ -14,6 +14,8 @@ import org.systole.cib.Element;
 public final class CorosyncConf {
     private static final int MAX_DEPTH = 16;
 
+    private static final int MAX_ENTRIES = 1000;
+
     private CorosyncConf() {}
 
     /** Returns the sections as elements, with their settings as attributes. */
@@ -23,6 +25,9 @@ public final class CorosyncConf {
             String line = lines.get(number - 1).strip();
             if (line.isEmpty() || line.startsWith("#")) {
                 continue;
+            }
+            if (open.peek().attributes().size() + open.peek().children().size() > MAX_ENTRIES) {
+                throw error(open.peek(), "this section exceeds the limit of " + MAX_ENTRIES + " entries");
             }
             if (line.matches("[\\w-]+\\s*\\{") && open.size() <= MAX_DEPTH) {
                 open.push(section(line.replace("{", "").strip(), source, number));

@@ -12,6 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.text.FileText;
 import org.systole.core.settings.HaCf.Medium;
 import org.systole.core.settings.NodeSettings.Transport;
+import org.systole.support.InputLimit;
 
 /** Makes a node's settings of {@code ha.cf} and {@code authkeys} in its directory and of the machine it is on. */
 public final class SettingsFiles {
@@ -76,7 +77,7 @@ public final class SettingsFiles {
 
     static List<String> lines(Path path) throws BadSettings {
         try {
-            return FileText.lines(Files.readAllBytes(path));
+            return FileText.lines(InputLimit.SETTINGS.read(path));
         } catch (NoSuchFileException e) {
             throw new BadSettings(path + " does not exist; create it with: systole configure " + path.getParent()
                     + " MCAST-ADDRESS KEY NODE...");

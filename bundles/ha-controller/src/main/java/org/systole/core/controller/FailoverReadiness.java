@@ -36,6 +36,10 @@ public final class FailoverReadiness {
         this.fencing = new FencingReadiness(state);
     }
 
+    public List<Problem> blockedResources() {
+        return state.newResources().problems();
+    }
+
     public static Problem maintenanceMode() {
         return ProblemCode.MAINTENANCE.of("", "the cluster is in maintenance mode");
     }

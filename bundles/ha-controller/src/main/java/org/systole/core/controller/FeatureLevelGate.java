@@ -83,6 +83,11 @@ final class FeatureLevelGate implements Verb.Visitor<Optional<String>> {
     }
 
     @Override
+    public Optional<String> updateLogin(Verb.UpdateLogin request) {
+        return require(LogLevel.LOGIN_UPDATES, "cluster-wide logouts");
+    }
+
+    @Override
     public Optional<String> keepUser(Verb.KeepUser request) {
         return require(LogLevel.USERS, "users");
     }

@@ -141,6 +141,11 @@ final class Requests {
         }
 
         @Override
+        public Runnable updateLogin(Verb.UpdateLogin request) {
+            return () -> put(ticket, new Entry.Login(request.update(), known.at()), "the account is updated");
+        }
+
+        @Override
         public Runnable keepUser(Verb.KeepUser v) {
             return () -> user(ticket, v);
         }

@@ -1,17 +1,17 @@
 package org.systole.core.status;
 
-import java.util.TreeSet;
-import java.util.Set;
-import org.systole.api.model.ResourceId;
-import org.systole.api.model.NodeId;
 import java.lang.ref.SoftReference;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Clone;
@@ -56,20 +56,26 @@ public final class PlacementForecast {
     synchronized SortedMap<String, List<String>> without(String node, ClusterReport report) {
         return cache.computeIfAbsent(node, lost -> {
             Places before = new Places(report, "");
-Places after = new Places(report, lost);
-Element down = withNodeDown(input.cib(), lost);
-Plan plan = plan(input.with(down));
-Set<String> stopped = stoppedDuringFencing(plan, report);
-if (!stopped.isEmpty()) {
-    SortedMap<ResourceId, NodeId> returning = new TreeMap<>();
-    Places.runnable(plan).stream()
-        .filter(action -> action.operation() == Operation.START && stopped.contains(action.resource().value()))
-        .forEach(action -> returning.put(action.instance(), action.node()));
-    stopped.forEach(id -> after.of(id).clear());
-    plan = plan(new SnapshotInput(down.replacing(withStopped(down.childOrEmpty("status"), stopped)), true, input.now(), input.zone(), returning));
-}
-after.execute(plan);
-SortedMap<String, List<String>> destinations = new TreeMap<>();
+            Places after = new Places(report, lost);
+            Element down = withNodeDown(input.cib(), lost);
+            Plan plan = plan(input.with(down));
+            Set<String> stopped = stoppedDuringFencing(plan, report);
+            if (!stopped.isEmpty()) {
+                SortedMap<ResourceId, NodeId> returning = new TreeMap<>();
+                Places.runnable(plan).stream()
+                        .filter(action -> action.operation() == Operation.START
+                                && stopped.contains(action.resource().value()))
+                        .forEach(action -> returning.put(action.instance(), action.node()));
+                stopped.forEach(id -> after.of(id).clear());
+                plan = plan(new SnapshotInput(
+                        down.replacing(withStopped(down.childOrEmpty("status"), stopped)),
+                        true,
+                        input.now(),
+                        input.zone(),
+                        returning));
+            }
+            after.execute(plan);
+            SortedMap<String, List<String>> destinations = new TreeMap<>();
             for (Item item : report.resources()) {
                 List<String> ids = item.instances().stream()
                         .filter(i -> i.active() && !i.disabled() && !i.orphaned())
@@ -89,29 +95,35 @@ SortedMap<String, List<String>> destinations = new TreeMap<>();
     }
 
     private Plan plan(SnapshotInput from) {
-ClusterSnapshot snapshot = ClusterSnapshot.of(from, parsed.get());
-parsed = new SoftReference<>(snapshot);
-return new Scheduler().plan(snapshot);
-}
+        ClusterSnapshot snapshot = ClusterSnapshot.of(from, parsed.get());
+        parsed = new SoftReference<>(snapshot);
+        return new Scheduler().plan(snapshot);
+    }
 
-/** What depends on a lost service stops at once. The plan after the fencing no longer finds it running. */
-private static Set<String> stoppedDuringFencing(Plan plan, ClusterReport report) {
-Set<String> stopped = new TreeSet<>();
-Places.runnable(plan).stream().filter(action -> action.operation() == Operation.STOP).forEach(action -> stopped.add(action.resource().value()));
-report.resources().stream().filter(Clone.class::isInstance).flatMap(clone -> clone.instances().stream()).map(Instance::id).forEach(stopped::remove);
-return stopped;
-}
+    /** What depends on a lost service stops at once. The plan after the fencing no longer finds it running. */
+    private static Set<String> stoppedDuringFencing(Plan plan, ClusterReport report) {
+        Set<String> stopped = new TreeSet<>();
+        Places.runnable(plan).stream()
+                .filter(action -> action.operation() == Operation.STOP)
+                .forEach(action -> stopped.add(action.resource().value()));
+        report.resources().stream()
+                .filter(Clone.class::isInstance)
+                .flatMap(clone -> clone.instances().stream())
+                .map(Instance::id)
+                .forEach(stopped::remove);
+        return stopped;
+    }
 
-private static Element withStopped(Element element, Set<String> ids) {
-if (!element.name().equals("lrm_resource")) {
-return element.mapChildren(child -> withStopped(child, ids));
-}
-return ids.contains(element.id())
- ? element.and(Element.of("lrm_rsc_op", "operation", "stop", "call-id", "999999999", "rc-code", "0"))
- : element;
-}
+    private static Element withStopped(Element element, Set<String> ids) {
+        if (!element.name().equals("lrm_resource")) {
+            return element.mapChildren(child -> withStopped(child, ids));
+        }
+        return ids.contains(element.id())
+                ? element.and(Element.of("lrm_rsc_op", "operation", "stop", "call-id", "999999999", "rc-code", "0"))
+                : element;
+    }
 
-/** For each instance id, its nodes and the operation that last took effect there. */
+    /** For each instance id, its nodes and the operation that last took effect there. */
     private static final class Places {
         private final Map<String, Map<String, Operation>> nodes = new TreeMap<>();
 

@@ -68,9 +68,8 @@ public final class StatusModel {
 
         public String summary() {
             return obstacle.map(problem -> "not survived: " + problem.cause())
-                    .orElseGet(() -> survived()
-                            ? "survived: " + method
-                            : "not survived by " + String.join(", ", lostServices));
+                    .orElseGet(() ->
+                            survived() ? "survived: " + method : "not survived by " + String.join(", ", lostServices));
         }
     }
 
@@ -86,9 +85,10 @@ public final class StatusModel {
         Element configuration = input.cib().childOrEmpty("configuration");
         List<Problem> all = new ArrayList<>(ReportProblems.of(report, input.votes(), configuration));
         all.addAll(input.reported());
+        live.ifPresent(readiness -> all.addAll(readiness.blockedResources()));
         if (outage(all).isEmpty()) {
             live.ifPresent(readiness -> all.addAll(readiness.problems()));
-nothingManaged().ifPresent(all::add);
+            nothingManaged().ifPresent(all::add);
         }
         AlertFault.undeliverable(
                         Alert.allOf(
@@ -110,14 +110,21 @@ nothingManaged().ifPresent(all::add);
     }
 
     /** The scheduler then plans no fencing. The takeover of two nodes does not depend on it. */
-private Optional<Problem> nothingManaged() {
-return live.isPresent() && input.votes().margin() > 0 && !report.summary().maintenance() && !report.resources().isEmpty()
-   && report.resources().stream().flatMap(item -> item.instances().stream()).noneMatch(instance -> instance.managed())
- ? Optional.of(ProblemCode.MAINTENANCE.of("resources", "no resource is managed, so a failed node is not fenced").withRemedy("Set is-managed=true, or end the maintenance of their node."))
- : Optional.empty();
-}
+    private Optional<Problem> nothingManaged() {
+        return live.isPresent()
+                        && input.votes().margin() > 0
+                        && !report.summary().maintenance()
+                        && !report.resources().isEmpty()
+                        && report.resources().stream()
+                                .flatMap(item -> item.instances().stream())
+                                .noneMatch(instance -> instance.managed())
+                ? Optional.of(ProblemCode.MAINTENANCE
+                        .of("resources", "no resource is managed, so a failed node is not fenced")
+                        .withRemedy("Set is-managed=true, or end the maintenance of their node."))
+                : Optional.empty();
+    }
 
-private boolean isAcknowledged(Problem problem) {
+    private boolean isAcknowledged(Problem problem) {
         return acknowledgements.stream().anyMatch(entry -> entry.covers(problem));
     }
 
@@ -177,10 +184,13 @@ private boolean isAcknowledged(Problem problem) {
 
     /** Costs a plan the first time, unless quorum or fencing already prevents the failover. */
     public Forecast ifLost(String node) {
-        Coverage coverage = outage(health.problems()).or(this::nothingManaged).map(Coverage::none)
+        Coverage coverage = outage(health.problems())
+                .or(this::nothingManaged)
+                .map(Coverage::none)
                 .or(() -> live.map(readiness -> readiness.ifLost(new NodeId(node))))
                 .orElseGet(() -> input.votes().margin() > 0
-                        ? new Coverage(Optional.empty(), false, "if it can be fenced, which only a running cluster knows")
+                        ? new Coverage(
+                                Optional.empty(), false, "if it can be fenced, which only a running cluster knows")
                         : Coverage.none(ProblemCode.FAILOVER_NO_QUORUM.of("", "no quorum would be left")));
         SortedMap<String, List<String>> destinations = new TreeMap<>();
         if (coverage.obstacle().isPresent()) {

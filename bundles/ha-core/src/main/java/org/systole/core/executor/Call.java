@@ -2,8 +2,10 @@ package org.systole.core.executor;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Request;
+import org.systole.core.registry.Offers;
 
 /**
  * One submitted operation on its way; guarded by the lock of the {@link OperationRunner}, but for what never changes.
@@ -23,6 +25,9 @@ final class Call {
     final CompletableFuture<OperationRunner.Outcome> outcome = new CompletableFuture<>();
     /** When its turn should have come, as the ticker tells; of two that could begin, this decides. */
     final long due;
+    /** Where its agent is found. */
+    Offers<ResourceAgent> agents;
+
     /** Cancels the timer that ends the wait or the run; there is never more than one. */
     Runnable timer = NOTHING;
     /** Whether the timer that limits a wait behind a hanging call is running. */

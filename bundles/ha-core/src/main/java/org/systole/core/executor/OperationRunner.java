@@ -130,7 +130,14 @@ public final class OperationRunner implements AutoCloseable {
 
     /** Runs one operation that has parameters of its own; see {@link OperationParameters}. */
     public CompletableFuture<Outcome> submit(String agent, Request request, Map<String, String> ownParameters) {
+        return submit(agents, agent, request, ownParameters);
+    }
+
+    /** The same with an agent of another registry, in order with the other operations of its resource. */
+    public CompletableFuture<Outcome> submit(
+            Offers<ResourceAgent> from, String agent, Request request, Map<String, String> ownParameters) {
         Call call = new Call(agent, request, new OperationParameters(ownParameters), ticker.nanos());
+        call.agents = from;
         synchronized (lock) {
             lines.submitted(call);
         }
@@ -227,7 +234,7 @@ public final class OperationRunner implements AutoCloseable {
     }
 
     private void begin(Call call) {
-        Optional<Lease<ResourceAgent>> lease = agents.lease(call.agent, call.request.timeout());
+        Optional<Lease<ResourceAgent>> lease = call.agents.lease(call.agent, call.request.timeout());
         lines.began(call);
         if (lease.isEmpty()) {
             lines.ended(call);

@@ -12,7 +12,6 @@ import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +26,7 @@ import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeLines;
 import org.systole.core.settings.SettingsFiles;
 import org.systole.core.state.LogLevel;
+import org.systole.support.InputLimit;
 
 /** {@code systole join}: makes this machine a node of the cluster that has invited it. */
 public final class Join {
@@ -89,9 +89,11 @@ public final class Join {
         String text = word;
         try {
             if (word.equals("-")) {
-                text = FileText.lines(in.readAllBytes()).stream().findFirst().orElse("");
+                text = FileText.lines(InputLimit.SECRET.read("the standard input", in)).stream()
+                        .findFirst()
+                        .orElse("");
             } else if (word.startsWith("@")) {
-                text = FileText.lines(Files.readAllBytes(Path.of(word.substring(1)))).stream()
+                text = FileText.lines(InputLimit.SECRET.read(Path.of(word.substring(1)))).stream()
                         .findFirst()
                         .orElse("");
             }

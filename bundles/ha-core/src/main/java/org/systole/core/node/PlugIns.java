@@ -19,6 +19,7 @@ import org.systole.core.executor.SignsOfLife;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.node.operation.ClaimGuard;
 import org.systole.core.node.operation.LocalOperations;
+import org.systole.core.node.plugin.UpdateTrial;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.registry.AgentDocument;
@@ -33,6 +34,7 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
 
     private final Offers<ResourceAgent> agents;
     private final Offers<FencingDriver> drivers;
+    private final Offers<Notifier> notifiers;
     private final OperationLedger ledger;
     private final OperationRunner runner;
     private final FencingWorker fencing;
@@ -47,6 +49,7 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
             OperationLedger ledger) {
         this.agents = agents;
         this.drivers = drivers;
+        this.notifiers = notifiers;
         this.ledger = ledger;
         this.runner = new OperationRunner(agents, ledger);
         this.fencing = new FencingWorker(drivers);
@@ -56,6 +59,10 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
 
     Offers<FencingDriver> drivers() {
         return drivers;
+    }
+
+    UpdateTrial updateTrial(NodeId self, Supplier<ClusterState> state) {
+        return new UpdateTrial(self, state, agents, runner, drivers, fencing, notifiers);
     }
 
     DeclaredSecrets secrets() {

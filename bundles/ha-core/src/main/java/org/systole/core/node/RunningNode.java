@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.boot.NodePlugins;
+import org.systole.cib.Element;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ConfigurationVersions;
@@ -55,10 +56,14 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.snapshot.SnapshotCache;
 import org.systole.core.node.sync.ClockRounds;
 import org.systole.core.node.validation.ChangeCheck;
+import org.systole.core.node.validation.DryRuns;
 import org.systole.core.node.validation.LocalCheck;
+import org.systole.core.node.validation.ReservedAddresses;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.settings.NodeSettings;
+import org.systole.core.state.BackupState;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
@@ -75,6 +80,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final ControllerRuntime runtime;
     private final VersionFiles versions;
     private final AuditRounds audit;
+    private final ChangeCheck changeCheck;
     private final LeaderRequests requests;
     private final AgentAttributes agentAttributes;
     private final Hosting hosting;
@@ -116,6 +122,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.runtime = new ControllerRuntime(settings, link, plugIns, dispatch, services, witness, stepLimit);
         this.versions = services.add(new VersionFiles(settings.base()));
         this.audit = services.add(new AuditRounds(new AuditFiles(settings.base(), self), dispatch));
+        this.changeCheck = changeCheck();
         this.requests = leaderRequests();
         this.agentAttributes = services.add(new AgentAttributes(this::now, requests::submit));
         this.hosting = services.add(new Hosting(settings, this::now, requests::submit));
@@ -129,18 +136,22 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.snapshots = statusServices();
     }
 
-    private LeaderRequests leaderRequests() {
+    private ChangeCheck changeCheck() {
         NodeId self = settings.self();
         LocalCheck local =
                 services.add(new LocalCheck(self, plugIns.runner(), plugIns::isProgram, plugIns.fencing()::metadata)
-                        .revealing(() -> now().state().secrets()));
-        ChangeCheck check = new ChangeCheck(self, local, dispatch)
+                        .revealing(() -> now().state().secrets())
+                        .reserving(() -> ReservedAddresses.of(settings)));
+        return new ChangeCheck(self, local, dispatch)
                 .withNotifiers(plugIns.alerts().notifiers()::parameters);
-        ControllerRequests asked = new ControllerRequests(this::now, check, runtime::expectAnswer, runtime::tell);
+    }
+
+    private LeaderRequests leaderRequests() {
+        ControllerRequests asked = new ControllerRequests(this::now, changeCheck, runtime::expectAnswer, runtime::tell);
         OwnChanges own = runtime.ownChanges();
         services.onRequest(Dispatch.VERB, (from, body) -> asked.ask(VerbCodec.verb(body))
                 .thenApply(a -> VerbCodec.encode(a, own.shown().index())));
-        return new LeaderRequests(self, this::now, dispatch, own, asked::ask);
+        return new LeaderRequests(settings.self(), this::now, dispatch, own, asked::ask);
     }
 
     private SnapshotCache statusServices() {
@@ -165,6 +176,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     /** Publishes the launcher's plug-ins, and follows those of the cluster. Call it before {@link #start}. */
     void manage(NodePlugins launcher) {
+        launcher.checkUpdatesWith(plugIns.updateTrial(settings.self(), () -> now().state()));
         bundles = Optional.of(services.add(new PluginService(settings.base(), launcher, this::now, dispatch)));
     }
 
@@ -225,6 +237,17 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     @Override
     public Optional<String> secret(ResourceId resource, String name) {
         return now().state().secrets().value(resource, name);
+    }
+
+    @Override
+    public CompletableFuture<Answer> dryRun(Verb verb) {
+        return new DryRuns(changeCheck).answer(now(), verb);
+    }
+
+    @Override
+    public Optional<Element> backup() {
+        return Optional.of(now().state()).filter(ClusterState::seeded).map(state -> state.configurationDocument()
+                .and(BackupState.of(state)));
     }
 
     @Override

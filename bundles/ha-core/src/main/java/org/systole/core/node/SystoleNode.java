@@ -24,6 +24,8 @@ import org.systole.api.model.ResourceId;
 import org.systole.boot.Drainable;
 import org.systole.boot.NodePlugins;
 import org.systole.boot.NodeProcess;
+import org.systole.cib.Element;
+import org.systole.cib.view.Configuration;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ConfigurationVersions;
@@ -39,11 +41,13 @@ import org.systole.core.command.TestMessages;
 import org.systole.core.executor.LeftoverPrograms;
 import org.systole.core.executor.OperationLedger;
 import org.systole.core.node.bootstrap.RunningPacemaker;
+import org.systole.core.node.bootstrap.SeedSearch;
 import org.systole.core.node.bootstrap.Seeds;
 import org.systole.core.node.bootstrap.TakenPort;
 import org.systole.core.node.plugin.StartupDelay;
 import org.systole.core.node.sync.ClockRounds;
 import org.systole.core.node.sync.NodeNames;
+import org.systole.core.node.validation.ReservedAddresses;
 import org.systole.core.registry.FencingDrivers;
 import org.systole.core.registry.Notifiers;
 import org.systole.core.registry.ResourceAgents;
@@ -54,6 +58,7 @@ import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.SettingsFiles;
 import org.systole.core.state.ClusterUsers;
+import org.systole.support.InputLimit;
 
 /**
  * The node as a component: begins when the process is ready, reads the settings, takes part until it is told to leave.
@@ -126,13 +131,20 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     /** Before this node's log holds anything, a hand-placed configuration that cannot be used stops it. */
     private static void lookAtSeed(NodeSettings settings) throws BadSettings, IOException {
         Path file = settings.base().resolve("cib.xml");
+        SeedSearch.restrictToOwner(file);
         if (Files.exists(settings.base().resolve("var/raft")) || !Files.exists(file)) {
             return;
         }
-        Seeds.Seed seed = Seeds.read(file.toString(), Files.readAllBytes(file));
+        Seeds.Seed seed = Seeds.read(file.toString(), InputLimit.CONFIGURATION.read(file));
         seed.notes().forEach(n -> log.info("{}", n));
-        if (!seed.errors().isEmpty()) {
-            List<String> all = new ArrayList<>(seed.errors());
+        List<String> all = new ArrayList<>(seed.errors());
+        ReservedAddresses reserved = ReservedAddresses.of(settings);
+        seed.cib().stream()
+                .flatMap(cib -> Configuration.of(cib).resources().stream())
+                .flatMap(resource -> resource.primitives())
+                .forEach(
+                        p -> reserved.refusal(p.id(), p.agent(), p.parameters()).ifPresent(all::add));
+        if (!all.isEmpty()) {
             all.add("The node cannot start with this configuration; see: crm_verify -x " + file);
             throw new BadSettings(all);
         }
@@ -165,6 +177,16 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     @Override
     public Optional<String> secret(ResourceId resource, String name) {
         return running().secret(resource, name);
+    }
+
+    @Override
+    public CompletableFuture<Answer> dryRun(Verb verb) {
+        return running().dryRun(verb);
+    }
+
+    @Override
+    public Optional<Element> backup() {
+        return running().backup();
     }
 
     @Override

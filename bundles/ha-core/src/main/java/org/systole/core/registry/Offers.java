@@ -263,6 +263,18 @@ public final class Offers<S> {
         listeners.remove(listener);
     }
 
+    /** A registry of only this service, with which it can be tried before it is used. */
+    public Offers<S> only(String type, S service) {
+        Offers<S> trial = new Offers<>(spi, typeProperty, ticker);
+        trial.offers.add(new Offer<>(service, types(type), "", Map.of(), ticker));
+        return trial;
+    }
+
+    /** How many services offer the type. */
+    public long count(String type) {
+        return candidates(type).count();
+    }
+
     /** Everything that is offered now. */
     public SortedSet<String> types() {
         return Collections.unmodifiableSortedSet(index().navigableKeySet());

@@ -22,6 +22,7 @@ import org.systole.core.command.NodeReports.PackedFile;
 import org.systole.core.command.NodeReports.Wanted;
 import org.systole.core.host.Packed;
 import org.systole.core.secret.SecretNamesFile;
+import org.systole.support.InputLimit;
 import org.systole.support.SecretNames;
 
 /**
@@ -143,7 +144,7 @@ public final class NodeFolder {
             Path file = base.resolve(name);
             if (Files.exists(file)) {
                 try {
-                    text(name, new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+                    text(name, new String(InputLimit.CONFIGURATION.read(file), StandardCharsets.UTF_8));
                 } catch (IOException e) {
                     left.add(name + " cannot be read: " + e);
                 }

@@ -20,7 +20,7 @@ public final class Redaction {
     /** What is shorter would be found in ordinary words. */
     private static final int SHORTEST = 4;
 
-    private static final String WORDS = "pass|secret|community|token|authkey";
+    private static final String WORDS = "pass|secret|community|token|key|_kg|pwd|cookie";
     private static final String VALUE = "(\"[^\"]*\"|'[^']*'|[^\\s\"'<>]+)";
     private static final Pattern LOGIN = Pattern.compile("(?i)\\b(bearer|basic)\\s+[\\w.~+/=-]{8,}");
     private static final Pattern TAG = Pattern.compile("<[^<>]*\\bname=([\"'])([^\"'<>]*)\\1[^<>]*>");

@@ -99,7 +99,7 @@ final class GuardedServer implements InvocationHandler {
     private Object pass(Method method, Object[] arguments) throws Throwable {
         String user = CallingUser.name();
         if (!user.equals("local") && !reader.test(user)) {
-            throw new SecurityException(user + " no longer has permission to read this cluster");
+            throw new SecurityException(user + " no longer has permission to read this cluster, or has a new password");
         }
         try {
             return method.invoke(server, arguments);

@@ -75,7 +75,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
 
     private static final class Server extends JolokiaServer {
         Server(HttpServer http, Logins logins) {
-            super(new LenientPostServer(http), new Settings(logins), new Log());
+            super(new LenientPostServer(http, logins), new Settings(logins), new Log());
             addService(new TargetRefusal());
             addService(new HiddenSubscriptionRefusal());
         }

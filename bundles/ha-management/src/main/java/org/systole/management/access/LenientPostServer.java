@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
+import org.systole.management.login.Logins;
 
 /**
  * Gives the handlers that Jolokia registers a {@link LenientPostExchange}. A filter cannot do that, because the JDK's
@@ -14,13 +15,17 @@ import java.util.concurrent.Executor;
 final class LenientPostServer extends HttpServer {
     private final HttpServer server;
 
-    LenientPostServer(HttpServer server) {
+    private final Logins logins;
+
+    LenientPostServer(HttpServer server, Logins logins) {
+        this.logins = logins;
         this.server = server;
     }
 
     @Override
     public HttpContext createContext(String path, HttpHandler handler) {
-        return server.createContext(path, exchange -> handler.handle(LenientPostExchange.of(exchange)));
+        return server.createContext(
+                path, new LimitedBodyHandler(exchange -> handler.handle(LenientPostExchange.of(exchange)), logins));
     }
 
     @Override

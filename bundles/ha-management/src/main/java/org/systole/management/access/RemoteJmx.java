@@ -10,6 +10,7 @@ import java.util.Optional;
 import javax.management.MBeanServer;
 import javax.management.remote.JMXAuthenticator;
 import javax.management.remote.JMXConnectorServer;
+import javax.management.remote.JMXPrincipal;
 import javax.management.remote.JMXServiceURL;
 import javax.management.remote.rmi.RMIConnectorServer;
 import javax.net.ssl.SSLContext;
@@ -66,13 +67,18 @@ public final class RemoteJmx implements AutoCloseable {
         environment.put(JMXConnectorServer.AUTHENTICATOR, new Login(logins));
         // Credentials are two strings; nothing else may be unmarshalled before the login.
         environment.put(RMIConnectorServer.CREDENTIALS_FILTER_PATTERN, "java.lang.String;!*");
-        // Nor, after it, anything of the core's libraries, which are on the class path.
-        environment.put(RMIConnectorServer.SERIAL_FILTER_PATTERN, "!org.jgroups.**");
-        RmiEndpoint endpoint = new RmiEndpoint(address, tls, advertised.or(() -> ofProperty), environment);
+        RmiEndpoint endpoint = new RmiEndpoint(
+                address,
+                tls,
+                advertised.or(() -> ofProperty),
+                environment,
+                user -> user.getPrincipals(JMXPrincipal.class).stream()
+                        .anyMatch(name -> logins.isAdministrator(name.getName())));
         JMXConnectorServer connector = new RMIConnectorServer(
                 new JMXServiceURL("rmi", LOOPBACK, address.getPort()), environment, endpoint.server(), server);
         connector.setMBeanServerForwarder(GuardedServer.forwarder(
-                user -> logins.account(user).filter(Account::readsAll).isPresent()));
+                user -> logins.account(user).filter(Account::readsAll).isPresent()
+                        && logins.seal(user, "jmx").equals(CallingUser.passwordSeal())));
         RemoteJmx jmx = new RemoteJmx(
                 new StubAddress(address.getAddress().getHostAddress(), address.getPort()), endpoint, connector);
         try {
@@ -98,6 +104,7 @@ public final class RemoteJmx implements AutoCloseable {
                 throw new SecurityException("user name and password are required");
             }
             String from = from();
+            String seal = logins.seal(pair[0], "jmx").orElse("");
             Logins.Attempt attempt = logins.logIn(pair[0], pair[1], from, "JMX");
             if (attempt.seconds() > 0) {
                 throw new SecurityException("a previous login failed; try again in " + attempt.seconds() + " s");
@@ -108,7 +115,7 @@ public final class RemoteJmx implements AutoCloseable {
                 throw new SecurityException(account.name()
                         + " may read only part of the cluster, but JMX requires read access to all of it");
             }
-            return CallingUser.subject(account.name(), from);
+            return CallingUser.subject(account.name(), from, seal);
         }
 
         private static String from() {

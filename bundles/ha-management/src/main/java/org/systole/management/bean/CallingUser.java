@@ -35,6 +35,16 @@ public final class CallingUser {
         return new Subject(true, Set.of(new JMXPrincipal(user), new Address(from)), Set.of(), Set.of());
     }
 
+    /** The same for a connection, which must end when the password changes. */
+    public static Subject subject(String user, String from, String passwordSeal) {
+        return new Subject(true, subject(user, from).getPrincipals(), Set.of(passwordSeal), Set.of());
+    }
+
+    public static Optional<String> passwordSeal() {
+        return subject().flatMap(user -> user.getPublicCredentials(String.class).stream()
+                .findFirst());
+    }
+
     /** The name; {@code local} for a client that attached to the process, which only its own user can. */
     public static String name() {
         return of(JMXPrincipal.class).orElse("local");

@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.support.InputLimit;
 
 /**
  * The password of the user {@code admin}, in a file that only the node's own user can read. Made at random at the
@@ -70,7 +71,7 @@ public final class AdminPassword {
     /** Whether these are the user and the password; takes as long whether or not they are. */
     public boolean matches(String user, String password) {
         try {
-            String real = Files.readString(file).strip();
+            String real = new String(InputLimit.SECRET.read(file), StandardCharsets.UTF_8).strip();
             boolean same = MessageDigest.isEqual(
                     real.getBytes(StandardCharsets.UTF_8), password.getBytes(StandardCharsets.UTF_8));
             return !real.isEmpty() & same & Logins.ADMIN.equals(user);

@@ -31,6 +31,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.support.InputLimit;
 
 /** The certificate of the site, or one of the node's own. */
 public final class Certificates {
@@ -53,7 +54,7 @@ public final class Certificates {
      * @throws IOException in a sentence, if they cannot be used
      */
     public static SSLContext ofSite(Path certificate, Path key) throws IOException {
-        try (InputStream in = Files.newInputStream(certificate)) {
+        try (InputStream in = new ByteArrayInputStream(InputLimit.SETTINGS.read(certificate))) {
             Certificate[] chain = CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
                     .toArray(Certificate[]::new);
             if (chain.length == 0) {
@@ -72,7 +73,7 @@ public final class Certificates {
     }
 
     private static PrivateKey key(Path file, String algorithm) throws IOException, GeneralSecurityException {
-        Matcher found = KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+        Matcher found = KEY.matcher(new String(InputLimit.SETTINGS.read(file), StandardCharsets.ISO_8859_1));
         if (!found.find()) {
             throw new InvalidKeySpecException("the key is not an unencrypted PKCS#8 key; convert it with:"
                     + " openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW");

@@ -3,6 +3,7 @@ package org.systole.management.login;
 import com.sun.net.httpserver.Authenticator;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpPrincipal;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
@@ -49,11 +50,31 @@ public final class HttpLogin extends Authenticator {
             return ask(exchange);
         }
         if (!attempt.account().get().readsAll()) {
-            return new Failure(FORBIDDEN); // beans and metrics show everything
+            return forbid(exchange, user); // beans and metrics show everything
         }
         // Not as an attribute of the exchange, where Jolokia looks: Java's server shares those among all requests.
         admitted.accept(user, from);
         return new Success(new HttpPrincipal(user, REALM));
+    }
+
+    /** The server's own response would have no body. It closes the connection when it finds this one. */
+    private static Result forbid(HttpExchange exchange, String user) {
+        try {
+            sendRefusal(exchange, FORBIDDEN, "ACLs are enabled, and " + user + " lacks an ACL role that reads /cib.");
+        } catch (IOException e) {
+            exchange.close();
+        }
+        return new Failure(FORBIDDEN);
+    }
+
+    /** Responds with one line of text. */
+    public static void sendRefusal(HttpExchange exchange, int status, String line) throws IOException {
+        byte[] body = (line + "\n").getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+        exchange.getResponseHeaders().set("Connection", "close");
+        exchange.sendResponseHeaders(status, body.length);
+        exchange.getResponseBody().write(body);
+        exchange.getResponseBody().close();
     }
 
     private static Result ask(HttpExchange exchange) {

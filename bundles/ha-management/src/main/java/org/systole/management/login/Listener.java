@@ -65,7 +65,7 @@ public record Listener(String name, InetAddress address, String certificate, Str
      * @param node the name for a certificate of the node's own
      */
     public Optional<SSLContext> tls(boolean passwords, Supplier<String> node) throws IOException {
-        return tls(passwords, node, List.of());
+        return tls(passwords, node, alternativeNames(address, List.of()));
     }
 
     /**
@@ -73,18 +73,22 @@ public record Listener(String name, InetAddress address, String certificate, Str
      * RMI are. A self-signed certificate also names loopback, these hosts, and each address that the listener has.
      */
     public Optional<SSLContext> tlsForAllAddresses(Supplier<String> node, List<String> hosts) throws IOException {
+        return tls(true, node, alternativeNames(address, hosts));
+    }
+
+    /** The names for a certificate: loopback, these hosts, and each address that a listener has. */
+    public static List<String> alternativeNames(InetAddress address, List<String> hosts) throws IOException {
         Stream<String> local = address.isAnyLocalAddress()
                 ? NetworkInterface.networkInterfaces()
                         .flatMap(NetworkInterface::inetAddresses)
                         .filter(a -> !a.isLinkLocalAddress())
                         .map(a -> a.getHostAddress().replaceFirst("%.*", ""))
-                : Stream.empty();
-        List<String> names = Stream.of(Stream.of("localhost", "127.0.0.1"), hosts.stream(), local)
+                : Stream.of(address.getHostAddress());
+        return Stream.of(Stream.of("localhost", "127.0.0.1"), hosts.stream(), local)
                 .flatMap(all -> all)
                 .distinct()
                 .map(host -> (literal(host).isPresent() ? "ip:" : "dns:") + host)
                 .toList();
-        return tls(true, node, names);
     }
 
     private Optional<SSLContext> tls(boolean passwords, Supplier<String> node, List<String> more) throws IOException {

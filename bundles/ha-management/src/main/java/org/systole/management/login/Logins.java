@@ -25,6 +25,9 @@ public final class Logins {
     /** Programs send their password with every request; so many of them are known again at once. */
     private static final int REMEMBERED = 100;
 
+    private static final int MAX_NAME = 128;
+    private static final int MAX_PASSWORD = 1024;
+
     private final AdminPassword admin;
     private final Accounts accounts;
     private final Throttle throttle;
@@ -68,15 +71,19 @@ public final class Logins {
      * @param entrance what he wants to get into, for the log
      */
     public Attempt logIn(String user, String password, String from, String entrance) {
-        String known = memory.of(user + "\0" + password);
-        Optional<String> seal = seal(user, "remembered");
-        if (seal.isPresent() && seal.equals(recall(known))) {
-            return new Attempt(account(user), 0);
+        if (user.length() > MAX_NAME || password.length() > MAX_PASSWORD) {
+            return new Attempt(Optional.empty(), 0);
         }
+        // Before the cache, which would answer any number of guesses.
         String who = from + " " + user;
         long wait = throttle.wait(who);
         if (wait > 0) {
             return new Attempt(Optional.empty(), wait);
+        }
+        String known = memory.of(user + "\0" + password);
+        Optional<String> seal = seal(user, "remembered");
+        if (seal.isPresent() && seal.equals(recall(known))) {
+            return new Attempt(account(user), 0);
         }
         Optional<Account> account = user.equals(ADMIN)
                 ? Optional.of(ADMINISTRATOR).filter(a -> admin.matches(user, password))
@@ -107,5 +114,22 @@ public final class Logins {
     /** A seal under the text that breaks with the user's password; see {@link Accounts#seal}. */
     public Optional<String> seal(String user, String text) {
         return user.equals(ADMIN) ? Optional.of(admin.seal(text)) : accounts.seal(user, text);
+    }
+
+    /** A session of {@code admin} is valid only in this process, so the cluster need not know. */
+    public void logOut(String user, String session, long until) {
+        if (!user.equals(ADMIN)) {
+            accounts.logOut(user, session, until);
+        }
+    }
+
+    public boolean isLoggedOut(String user, String session, long until) {
+        return accounts.isLoggedOut(user, session, until);
+    }
+
+    public boolean isAdministrator(String user) {
+        return account(user)
+                .filter(account -> account.role() == Role.ADMINISTRATOR)
+                .isPresent();
     }
 }

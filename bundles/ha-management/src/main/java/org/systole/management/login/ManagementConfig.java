@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.function.Predicate;
 import org.systole.api.text.FileText;
+import org.systole.support.InputLimit;
 
 /**
  * Reads {@code management.conf}, which may be missing. Each accessor validates its setting, records a problem for an
@@ -31,7 +32,7 @@ public final class ManagementConfig {
         ManagementConfig config = new ManagementConfig(file);
         if (Files.exists(file)) {
             try {
-                config.values.load(new StringReader(String.join("\n", FileText.lines(Files.readAllBytes(file)))));
+                config.values.load(new StringReader(String.join("\n", FileText.lines(InputLimit.SETTINGS.read(file)))));
             } catch (IOException | IllegalArgumentException e) {
                 config.problems.add(file + " cannot be read: " + e.getMessage());
             }

@@ -31,6 +31,8 @@ final class ClientSocket extends Socket {
     private final LookupDetector.Listener lookups;
     private final Consumer<ClientSocket> onClose;
 
+    private final RequestQuota quota = new RequestQuota();
+
     // Of the connection's thread.
     private InputStream in;
     private OutputStream out;
@@ -78,7 +80,13 @@ final class ClientSocket extends Socket {
             in = new LookupDetector(plain, lookups);
             out = accepted.getOutputStream();
         }
+        in = quota.limit(in);
+        out = quota.resetOnResponse(out);
         CURRENT.set(this);
+    }
+
+    RequestQuota quota() {
+        return quota;
     }
 
     @Override
@@ -133,6 +141,7 @@ final class ClientSocket extends Socket {
     @SuppressWarnings("UnsynchronizedOverridesSynchronized")
     public void close() throws IOException {
         onClose.accept(this);
+        quota.release();
         if (this.equals(CURRENT.get())) {
             CURRENT.remove();
         }

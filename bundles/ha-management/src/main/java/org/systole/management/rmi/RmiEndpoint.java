@@ -12,14 +12,17 @@ import java.rmi.server.UnicastRemoteObject;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.management.remote.rmi.RMIConnection;
+import javax.management.remote.rmi.RMIConnectionImpl;
 import javax.management.remote.rmi.RMIConnectionImpl_Stub;
 import javax.management.remote.rmi.RMIJRMPServerImpl;
 import javax.management.remote.rmi.RMIServer;
 import javax.management.remote.rmi.RMIServerImpl;
 import javax.management.remote.rmi.RMIServerImpl_Stub;
 import javax.net.ssl.SSLContext;
+import javax.security.auth.Subject;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,13 +61,22 @@ public final class RmiEndpoint implements AutoCloseable {
             InetSocketAddress address,
             Optional<SSLContext> tls,
             Optional<StubAddress> advertised,
-            Map<String, ?> environment)
+            Map<String, ?> environment,
+            Predicate<Subject> administrators)
             throws IOException {
         this.port = address.getPort();
         this.tls = tls.isPresent();
         this.advertised = advertised;
         this.sockets = new SharedPort(address.getAddress(), tls, this::bind);
-        this.server = new RMIJRMPServerImpl(port, null, sockets, environment);
+        this.server = new RMIJRMPServerImpl(port, null, sockets, environment) {
+            @Override
+            protected RMIConnection makeClient(String id, Subject user) throws IOException {
+                RMIConnection client = new RMIConnectionImpl(this, id, getDefaultClassLoader(), user, environment);
+                UnicastRemoteObject.exportObject(
+                        client, port, null, sockets, new RequestFilter(() -> administrators.test(user)));
+                return client;
+            }
+        };
     }
 
     /** The server to create the JMX connector server with. */

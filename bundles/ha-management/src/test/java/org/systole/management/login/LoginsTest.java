@@ -40,7 +40,6 @@ class LoginsTest {
         assertThat(attempt("eva", "correct horse").account()).isEmpty();
     }
 
-    /** Another one's mistakes keep nobody out, and a program that has come in before is not asked to wait. */
     @Test
     void wrongPasswordsCostTimeOnlyWhoTypesThem() {
         assertThat(attempt("ola", "wrong").seconds()).isZero();
@@ -50,7 +49,9 @@ class LoginsTest {
         assertThat(attempt("ola", "correct horse").account()).isPresent();
 
         attempt("ola", "wrong");
-        assertThat(attempt("ola", "correct horse").account()).isPresent();
+        assertThat(attempt("ola", "correct horse")).isEqualTo(attempt("ola", "another guess"));
+        assertThat(logins.logIn("ola", "correct horse", "10.0.0.2", "a test").account())
+                .isPresent();
     }
 
     @Test

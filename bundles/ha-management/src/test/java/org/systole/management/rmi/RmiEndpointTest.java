@@ -38,7 +38,7 @@ class RmiEndpointTest {
             port = socket.getLocalPort();
         }
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        endpoint = new RmiEndpoint(address, tls, Optional.empty(), Map.of());
+        endpoint = new RmiEndpoint(address, tls, Optional.empty(), Map.of(), user -> false);
         connector = new RMIConnectorServer(
                 new JMXServiceURL("rmi", "127.0.0.1", port),
                 Map.of(),

@@ -22,6 +22,9 @@ public record PluginFile(
         List<String> services,
         List<String> requiredBy,
         String problem) {
+    /** The version of a file that holds settings instead of code. */
+    public static final String SETTINGS_VERSION = "0.0.0.settings";
+
     public static final String CLUSTER = "cluster";
     public static final String SHIPPED = "shipped";
     public static final String INBOX = "inbox";
@@ -35,5 +38,10 @@ public record PluginFile(
 
     public boolean isActive() {
         return state.equals(ACTIVE);
+    }
+
+    /** Its checksum is that of the values, which may be secret, and must not be shown. */
+    public boolean isLocalSettings() {
+        return version.equals(SETTINGS_VERSION) && origin.equals("local");
     }
 }

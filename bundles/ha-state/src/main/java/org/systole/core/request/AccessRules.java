@@ -108,6 +108,11 @@ final class AccessRules implements Verb.Visitor<AccessRules.Rule> {
     }
 
     @Override
+    public Rule updateLogin(Verb.UpdateLogin request) {
+        return Rule.ADMINISTRATORS_ONLY;
+    }
+
+    @Override
     public Rule keepUser(Verb.KeepUser request) {
         return Rule.aclWrite(cib);
     }

@@ -11,6 +11,7 @@ import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.state.LoginUpdate;
 
 /** What can be asked for. */
 public sealed interface Verb {
@@ -50,6 +51,8 @@ public sealed interface Verb {
         R keepSecret(KeepSecret request);
 
         R keepUser(KeepUser request);
+
+        R updateLogin(UpdateLogin request);
 
         R changePlugin(ChangePlugin request);
 
@@ -261,6 +264,14 @@ public sealed interface Verb {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.changePlugin(this);
+        }
+    }
+
+    /** Sent by a node on which a user has logged in or out. */
+    record UpdateLogin(LoginUpdate update, String origin) implements Verb {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.updateLogin(this);
         }
     }
 

@@ -83,7 +83,8 @@ public final class Admission {
         if (state.facts().of(intent.resource()).isEmpty()) {
             return because(intent, "the configuration has no such resource");
         }
-        Optional<String> unfit = unfit(state, node);
+        Optional<String> unfit =
+                unfit(state, node).or(() -> state.newResources().blocked(intent.resource()));
         if (unfit.isPresent()) {
             return because(intent, unfit.get());
         }
@@ -135,7 +136,8 @@ public final class Admission {
         if (target == null || !target.online() || target.node().equals(intent.node())) {
             return because(intent, "it cannot be migrated to " + intent.peer() + ", which is not another online node");
         }
-        Optional<String> unfit = unfit(state, target);
+        Optional<String> unfit =
+                unfit(state, target).or(() -> state.newResources().blocked(intent.resource()));
         if (unfit.isPresent()) {
             return because(intent, "it cannot be migrated to " + target.node() + ": " + unfit.get());
         }

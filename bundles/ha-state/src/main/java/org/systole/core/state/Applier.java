@@ -69,7 +69,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         for (NodeId voter : entry.voters()) {
             next = next.withNode(NodeRecord.unseen(voter));
         }
-        return changed(next, entry.at());
+        return changed(BackupState.restore(next, entry.cib()), entry.at());
     }
 
     @Override
@@ -180,6 +180,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                     next = LiveMigration.begun(next, intent);
                 }
             }
+            next = NewResources.operated(next, entry.intents().stream().map(Intent::resource));
             boolean any = refusals.size() < entry.intents().size();
             return new Applied(
                     any ? next.counted(0, entry.at()) : state, new Verdict(any, String.join("\n", refusals)));
@@ -205,7 +206,9 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         entry.results().forEach(history::settle);
         boolean all = entry.results().stream()
                 .allMatch(r -> state.facts().of(r.resource()).isPresent());
-        ClusterState after = state.withNode(history.node());
+        ClusterState after = NewResources.operated(
+                state.withNode(history.node()).withNewResources(history.newResources()),
+                entry.results().stream().map(Entry.Result::resource));
         ClusterState next = all ? after : Orphans.forgotten(after);
         return new Applied(
                 next.counted(history.lines(), entry.at()), new Verdict(true, String.join("\n", history.refusals())));
@@ -291,7 +294,8 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                         document.childOrEmpty("configuration"),
                         CibVersion.of(document),
                         entry.user() + "\t" + entry.client() + "\t" + entry.at() + "\t" + entry.reason());
-        return new Applied(Orphans.forgotten(ShutdownLocks.configured(next)), Verdict.DONE);
+        return new Applied(
+                Orphans.forgotten(NewResources.configured(state, ShutdownLocks.configured(next))), Verdict.DONE);
     }
 
     @Override
@@ -328,7 +332,16 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
 
     @Override
     public Applied user(Entry.User entry) {
-        return changed(state.withUsers(state.users().with(entry.name(), entry.user())), entry.at());
+        Optional<ClusterUsers.User> account = entry.user().map(next -> state.users()
+                .user(entry.name())
+                .map(before -> new ClusterUsers.User(next.role(), next.digest(), before.logouts()))
+                .orElse(next));
+        return changed(state.withUsers(state.users().with(entry.name(), account)), entry.at());
+    }
+
+    @Override
+    public Applied login(Entry.Login entry) {
+        return new Applied(state.withUsers(entry.update().applyTo(state.users(), entry.at())), Verdict.DONE);
     }
 
     @Override
@@ -373,6 +386,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                         ? ShutdownLocks.cleanedUp(
                                 n, entry.resource(), entry.node().isPresent())
                         : n);
-        return changed(next, entry.at());
+        return changed(
+                next.withNewResources(next.newResources().cleanedUp(entry.resource(), entry.node())), entry.at());
     }
 }

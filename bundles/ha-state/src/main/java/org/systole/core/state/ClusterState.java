@@ -19,6 +19,7 @@ import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.RuleZone;
+import org.systole.core.model.Incarnation;
 import org.systole.core.plugin.ClusterPlugins;
 
 /**
@@ -53,6 +54,7 @@ public record ClusterState(
         KeptSecrets secrets,
         ClusterUsers users,
         ClusterPlugins plugins,
+        NewResources newResources,
         FencingRecords fencing,
         long calls,
         long time,
@@ -89,6 +91,7 @@ public record ClusterState(
                 KeptSecrets.NONE,
                 ClusterUsers.NONE,
                 ClusterPlugins.NONE,
+                NewResources.NONE,
                 FencingRecords.none(),
                 0,
                 0,
@@ -114,6 +117,13 @@ public record ClusterState(
                         .isPresent())
                 .map(NodeRecord::node)
                 .findFirst();
+    }
+
+    /** An unclean node does too, because the plug-in may be what prevents its recovery. */
+    public boolean followsRollouts(NodeId node, Incarnation incarnation) {
+        return level() >= LogLevel.PLUGIN_SETTINGS
+                ? node(node).mayFence(incarnation)
+                : node(node).isLiving(incarnation);
     }
 
     /** Attempts under way, by target. */
@@ -280,6 +290,10 @@ public record ClusterState(
         return changed(next -> next.plugins = now);
     }
 
+    ClusterState withNewResources(NewResources now) {
+        return now == newResources ? this : changed(next -> next.newResources = now);
+    }
+
     ClusterState withFencing(FencingRecords now) {
         return changed(next -> next.fencing = now);
     }
@@ -318,6 +332,7 @@ public record ClusterState(
         private KeptSecrets secrets;
         private ClusterUsers users;
         private ClusterPlugins plugins;
+        private NewResources newResources;
         private FencingRecords fencing;
         private long calls;
         private long time;
@@ -336,6 +351,7 @@ public record ClusterState(
             this.secrets = state.secrets;
             this.users = state.users;
             this.plugins = state.plugins;
+            this.newResources = state.newResources;
             this.fencing = state.fencing;
             this.calls = state.calls;
             this.time = state.time;
@@ -356,6 +372,7 @@ public record ClusterState(
                     secrets,
                     users,
                     plugins,
+                    newResources,
                     fencing,
                     calls,
                     time,

@@ -20,8 +20,13 @@ public record ClusterUsers(SortedMap<String, User> all) {
      * One of them.
      *
      * @param digest what his password is compared with
+     * @param logouts the sessions that were ended, each with the second at which it expires
      */
-    public record User(Role role, String digest) {
+    public record User(Role role, String digest, SortedMap<String, Long> logouts) {
+        public User(Role role, String digest) {
+            this(role, digest, Collections.emptySortedMap());
+        }
+
         public User {
             Objects.requireNonNull(role);
             Objects.requireNonNull(digest);
@@ -50,15 +55,27 @@ public record ClusterUsers(SortedMap<String, User> all) {
 
     static Element write(String name, Optional<User> user) {
         Element element = Element.of("user", "name", name);
-        return user.map(u -> element.with("role", u.role().word()).with("digest", u.digest()))
+        return user.map(u -> element.with("role", u.role().word())
+                        .with("digest", u.digest())
+                        .withChildren(u.logouts().entrySet().stream()
+                                .map(l -> Element.of(
+                                        "logout",
+                                        "id",
+                                        l.getKey(),
+                                        "until",
+                                        l.getValue().toString()))
+                                .toList()))
                 .orElse(element);
     }
 
     static Optional<User> user(Element e) {
+        SortedMap<String, Long> logouts = new TreeMap<>();
+        e.children("logout").forEach(logout -> logouts.put(logout.id(), EntryCodec.number(logout, "until")));
         return e.attribute("role")
                 .map(word -> new User(
                         Role.of(word).orElseThrow(() -> new IllegalArgumentException("unknown role " + word)),
-                        EntryCodec.need(e, "digest")));
+                        EntryCodec.need(e, "digest"),
+                        logouts));
     }
 
     Stream<Element> write() {

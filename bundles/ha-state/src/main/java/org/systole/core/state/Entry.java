@@ -72,6 +72,8 @@ public sealed interface Entry {
 
         R user(User entry);
 
+        R login(Login entry);
+
         R plugins(Plugins entry);
 
         R addNode(AddNode entry);
@@ -406,6 +408,14 @@ public sealed interface Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.user(this);
+        }
+    }
+
+    /** From {@link LogLevel#LOGIN_UPDATES} on. */
+    record Login(LoginUpdate update, long at) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.login(this);
         }
     }
 

@@ -205,6 +205,11 @@ public final class EntryCodec {
         }
 
         @Override
+        public Element login(Entry.Login e) {
+            return e.update().element().with("at", String.valueOf(e.at()));
+        }
+
+        @Override
         public Element plugins(Entry.Plugins e) {
             return of("plugins", "at", e.at()).and(PluginCodec.write(e.change()));
         }
@@ -415,6 +420,7 @@ public final class EntryCodec {
             case "ticket" -> new Entry.Ticket(TicketChange.of(e), at);
             case "secret" -> new Entry.Secret(
                     new ResourceId(need(e, "resource")), need(e, "name"), e.attribute("value"), at);
+            case "login" -> new Entry.Login(LoginUpdate.read(e), at);
             case "user" -> new Entry.User(need(e, "name"), ClusterUsers.user(e), at);
             case "plugins" -> new Entry.Plugins(PluginCodec.change(only(e)), at);
             case "add-node" -> readAddNode(e, at);
@@ -449,8 +455,7 @@ public final class EntryCodec {
 
     private static Element only(Element e) {
         if (e.children().size() != 1) {
-            throw new IllegalArgumentException(
-                    "<" + e.name() + "> contains " + e.children().size() + " elements, not 1");
+            throw new IllegalArgumentException("<" + e.name() + "> must contain exactly one element");
         }
         return e.children().get(0);
     }

@@ -23,11 +23,17 @@ final class History {
     private final List<String> refusals = new ArrayList<>();
     private NodeRecord node;
     private long lines;
+    private NewResources newResources;
 
     History(ClusterState state, NodeRecord node, long at) {
         this.state = state;
         this.node = node;
         this.at = at;
+        this.newResources = state.newResources();
+    }
+
+    NewResources newResources() {
+        return newResources;
     }
 
     NodeRecord node() {
@@ -112,6 +118,13 @@ final class History {
     private void settleIntent(Entry.Result result, ResourceRecord record, Intent intent) {
         OperationRecord line = line(result, intent, ended(result), result.rc());
         boolean failed = failed(intent, line);
+        if (intent.isProbe() && newResources.contains(result.resource()) && !record.runs()) {
+            if (failed) {
+                settleFailedFirstProbe(result, record, intent);
+                return;
+            }
+            newResources = newResources.withProbe(result.resource(), node.node(), Optional.empty());
+        }
         String id = intent.inPassing() ? result.resource() + "_" + intent.operation() + "_0" : lastId(result);
         ResourceRecord after =
                 record.settled(after(record.known(), intent, line), result.intent(), id, line, line.asExpected());
@@ -137,6 +150,33 @@ final class History {
         if (failed && !intent.isProbe()) {
             count(result);
         }
+    }
+
+    /** The scheduler sees "not running", so it stops nothing; {@link Admission} refuses the start. */
+    private void settleFailedFirstProbe(Entry.Result result, ResourceRecord record, Intent intent) {
+        ResourceId id = result.resource();
+        boolean current = state.facts()
+                .primitive(id)
+                .filter(primitive -> primitive.parametersVary()
+                        || state.facts().timed().dependsOnTime()
+                        || intent.definition()
+                                .map(primitive.definition()::equals)
+                                .orElse(true))
+                .isPresent();
+        if (!current) {
+            node = node.without(id); // changed or deleted during the probe
+            return;
+        }
+        newResources = newResources.withProbe(
+                id, node.node(), Optional.of(result.reason().isBlank() ? "exit code " + result.rc() : result.reason()));
+        put(
+                id,
+                record.settled(
+                        Known.STOPPED,
+                        result.intent(),
+                        lastId(result),
+                        line(result, intent, Ended.DONE, RC_NOT_RUNNING),
+                        false));
     }
 
     private static String lastId(Entry.Result result) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import org.systole.cib.Element;
+import org.systole.core.plugin.PluginFile;
 
 /**
  * What entries of the log may hold, and by which rules they are applied. Nodes of two versions apply one log alike only
@@ -141,6 +142,15 @@ public final class LogLevel {
     /** A node reports problems with codes, delivers alerts on them, and publishes which drivers cannot be read back. */
     public static final int PROBLEM_CODES = 5;
 
+    /** A failed first probe blocks a resource instead of causing a stop. */
+    public static final int NEW_RESOURCES = 5;
+
+    /** Logouts are replicated, and password hashes are strengthened at a login. */
+    public static final int LOGIN_UPDATES = 5;
+
+    /** Settings files are installed cluster-wide and compared, and unclean members follow rollouts. */
+    public static final int PLUGIN_SETTINGS = 5;
+
     /** What this version knows. */
     public static final int NEWEST = 5;
 
@@ -169,6 +179,15 @@ public final class LogLevel {
         }
         if (state.plugins().inUse()) {
             uses.add(new Use(PLUGINS, "cluster-wide plug-ins"));
+        }
+        if (!state.newResources().problems().isEmpty()) {
+            uses.add(new Use(NEW_RESOURCES, "a resource that its first probe has blocked"));
+        }
+        if (state.plugins().installed().keySet().stream().anyMatch(name -> state.plugins()
+                .current(name)
+                .filter(jar -> jar.version().equals(PluginFile.SETTINGS_VERSION))
+                .isPresent())) {
+            uses.add(new Use(PLUGIN_SETTINGS, "cluster-wide settings of plug-ins"));
         }
         if (TwoNodeMode.isActive(state)) {
             uses.add(new Use(TWO_NODES, "two-node mode"));
@@ -199,6 +218,9 @@ public final class LogLevel {
         int now = settled.level();
         if (known >= EXCLUSIVE_CLAIMS && now < EXCLUSIVE_CLAIMS) {
             settled = ExclusiveClaims.cleared(settled);
+        }
+        if (known >= NEW_RESOURCES && now < NEW_RESOURCES) {
+            settled = settled.withNewResources(NewResources.NONE);
         }
         ClusterState agreed = known < DEFINITIONS && now >= DEFINITIONS ? Orphans.agreed(settled) : settled;
         return known < SHUTDOWN_LOCKS == now < SHUTDOWN_LOCKS

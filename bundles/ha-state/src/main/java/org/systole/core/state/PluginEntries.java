@@ -1,6 +1,7 @@
 package org.systole.core.state;
 
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -33,7 +34,7 @@ final class PluginEntries {
     }
 
     private static Applier.Applied publish(ClusterState state, PluginChange.Publish publish) {
-        if (!state.node(publish.node()).isLiving(publish.inventory().incarnation())) {
+        if (!state.followsRollouts(publish.node(), publish.inventory().incarnation())) {
             return refused(state, publish.node() + " is not a member in that incarnation");
         }
         SortedMap<NodeId, ClusterPlugins.Inventory> all =
@@ -60,12 +61,17 @@ final class PluginEntries {
     }
 
     private static RolloutRules rules(ClusterState state) {
-        return new RolloutRules(
-                state.plugins(),
-                state.nodes().values().stream()
-                        .filter(NodeRecord::online)
-                        .map(NodeRecord::node)
-                        .collect(Collectors.toCollection(TreeSet::new)));
+        SortedSet<NodeId> nodes = state.nodes().values().stream()
+                .filter(NodeRecord::online)
+                .map(NodeRecord::node)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (nodes.isEmpty() && state.level() >= LogLevel.PLUGIN_SETTINGS) {
+            // A faulty plug-in can leave all nodes unclean. The others catch up after the coordinator's turn.
+            state.coordinator()
+                    .filter(node -> state.node(node).life() == Life.UNCLEAN)
+                    .ifPresent(nodes::add);
+        }
+        return new RolloutRules(state.plugins(), nodes);
     }
 
     private static Applier.Applied accepted(ClusterState state, ClusterPlugins next) {

@@ -99,6 +99,14 @@ public final class ResourceFacts {
         return identity;
     }
 
+    /** All primitives except fence devices. */
+    List<ResourceId> services() {
+        return facts.entrySet().stream()
+                .filter(fact -> !fact.getValue().fencing())
+                .map(fact -> new ResourceId(fact.getKey()))
+                .toList();
+    }
+
     /** The agents of all resources. */
     SortedSet<String> agents() {
         return agents;

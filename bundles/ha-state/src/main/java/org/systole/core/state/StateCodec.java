@@ -65,6 +65,7 @@ public final class StateCodec {
                         s.secrets().write(),
                         s.users().write(),
                         PluginCodec.write(s.plugins()),
+                        s.newResources().write(),
                         fencings)
                 .flatMap(x -> x)
                 .toList());
@@ -87,6 +88,7 @@ public final class StateCodec {
                 KeptSecrets.read(e.children("secret")),
                 ClusterUsers.read(e.children("user")),
                 PluginCodec.state(e.childOrEmpty("plugins")),
+                NewResources.read(e),
                 FencingCodec.records(e),
                 number(e, "calls"),
                 number(e, "time"),

@@ -81,6 +81,7 @@ class AuthorizationTableTest {
                         RemoveNode            yes  yes           -      -               -        -      -
                         SetTransientAttribute yes  yes           yes    yes             -        -      -
                         TakeAttribute         yes  yes           yes    yes             -        -      -
+                        UpdateLogin           yes  yes           -      -               -        -      -
                         OnBehalf Fence        yes  yes           -      -               -        -      -
                         Set standby           yes  yes           yes    yes             yes      -      -
                         Set maintenance       yes  yes           yes    yes             yes      -      -
@@ -133,6 +134,7 @@ class AuthorizationTableTest {
                         RemoveNode            yes  -      -        -      -        -    yes -        -      -    -     -        -             yes
                         SetTransientAttribute yes  -      -        -      -        -    yes -        -      yes  yes   -        yes           yes
                         TakeAttribute         yes  -      -        -      -        -    yes -        -      yes  yes   -        yes           yes
+                        UpdateLogin           yes  -      -        -      -        -    -   -        -      -    -     -        -             -
                         OnBehalf Fence        yes  -      -        -      -        -    -   -        -      -    -     -        -             -
                         Set standby           yes  -      -        -      -        -    yes -        -      yes  yes   -        yes           yes
                         Set maintenance       yes  -      -        -      -        -    yes -        -      yes  yes   -        yes           yes

@@ -45,6 +45,7 @@ class RightsTest {
             Verb.RemoveNode.class,
             Verb.ChangeNodes.class,
             Verb.KeepUser.class,
+            Verb.UpdateLogin.class,
             Verb.ChangePlugin.class);
 
     /** One of each kind there is, made of its components: whoever adds a kind has it judged here. */

@@ -18,6 +18,7 @@ import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.state.LoginUpdate;
 
 /** A sample of each request type. Optional fields are set, so that a codec that drops one fails its test. */
 public final class VerbSamples {
@@ -47,6 +48,7 @@ public final class VerbSamples {
                     new TicketChange("site", new TreeMap<>(Map.of("granted", "true")), new TreeSet<>(), false), ORIGIN),
             new Verb.KeepSecret(RESOURCE, "passwd", Optional.of("value"), ORIGIN),
             new Verb.KeepUser("ola", Optional.of(Role.OPERATOR), Optional.of("hash"), ORIGIN),
+            new Verb.UpdateLogin(new LoginUpdate.Logout("ola", "id", 9), ORIGIN),
             new Verb.ChangePlugin(
                     "7", "demo", Optional.of(new PluginJar("1.0.0", "a".repeat(64))), List.of(NODE), ORIGIN),
             new Verb.Drain(NODE, ORIGIN),

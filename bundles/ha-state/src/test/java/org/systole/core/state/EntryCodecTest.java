@@ -144,6 +144,7 @@ class EntryCodecTest {
                 new Entry.Claim(NODE, StateBuilder.life("n1", 1, 1), WEB, IntentId.NONE, text, 100),
                 new Entry.Secret(WEB, text, Optional.of(text), 100),
                 new Entry.Plugins(new PluginChange.Progress(text, 1, PluginChange.Step.FAILED, text), 100),
+                new Entry.Login(new LoginUpdate.Rehash(text, text, text), 100),
                 new Entry.User(text, Optional.of(new ClusterUsers.User(Role.OPERATOR, text)), 100));
     }
 }

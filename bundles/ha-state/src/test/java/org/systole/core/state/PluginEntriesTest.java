@@ -253,4 +253,15 @@ class PluginEntriesTest {
     void aChecksumCannotNameAnotherFile() {
         assertThatThrownBy(() -> new PluginJar("1", "../../authkeys")).isInstanceOf(IllegalArgumentException.class);
     }
+
+    @Test
+    void aRollbackWorksWhileAllNodesAreUnclean() {
+        install(V2);
+        cluster.knowing(LogLevel.NEWEST).lost("n1").lost("n2").lost("n3").lost("n4");
+
+        start(V1);
+        succeed("n1");
+
+        assertThat(plugins().current("demo")).contains(V1);
+    }
 }

@@ -2,12 +2,12 @@ package org.systole.notify.email;
 
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
+import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLHandshakeException;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
@@ -27,7 +27,7 @@ final class Verdict {
         String reason = settings.where() + " did not accept the message: " + told(chain, settings);
         Optional<Integer> code =
                 chain.stream().flatMap(each -> code(each).stream()).findFirst();
-        boolean certificate = chain.stream().anyMatch(SSLHandshakeException.class::isInstance);
+        boolean certificate = chain.stream().anyMatch(CertificateException.class::isInstance);
         if (certificate) {
             return new Delivery.Refused(
                     reason + "; put the server's CA certificate in smtp_ca_file, and use the host name in the server's"

@@ -31,8 +31,15 @@ record SbdDisk(BlockAccess access, String path) {
 
     private Optional<Mailbox> find(String node) throws IOException {
         SbdLayout start = readStart();
-        SbdLayout layout = start.slotOf(node).isPresent() ? start : SbdLayout.parse(access.read(path, start.size()));
-        return layout.slotOf(node).map(slot -> new Mailbox(layout, slot));
+        SbdLayout layout = start;
+        // With 4 KiB sectors, the first read does not cover the preferred slots, and all slots take 2 MiB.
+        for (int slots : new int[] {Math.min(PREFERRED_SLOTS + 1, start.slotCount()), start.slotCount()}) {
+            if (layout.slotOf(node).isEmpty() && layout.slots().size() < slots) {
+                layout = SbdLayout.parse(access.read(path, (1 + 2 * slots) * start.sectorSize()));
+            }
+        }
+        SbdLayout found = layout;
+        return found.slotOf(node).map(slot -> new Mailbox(found, slot));
     }
 
     Mailbox mailbox(String node) throws IOException {

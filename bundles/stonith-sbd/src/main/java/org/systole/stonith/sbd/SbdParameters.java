@@ -15,6 +15,7 @@ import org.systole.api.fencing.FencingDriver.Request;
 import org.systole.api.fencing.MailboxDriver;
 import org.systole.api.fencing.MailboxDriver.Message;
 import org.systole.api.text.FileText;
+import org.systole.support.InputLimit;
 
 /** The parameters of {@code fence_sbd} and {@code external/sbd}. */
 final class SbdParameters {
@@ -91,7 +92,7 @@ final class SbdParameters {
 
     private static Stream<String> lines(Path file) {
         try {
-            return FileText.lines(Files.readAllBytes(file)).stream();
+            return FileText.lines(InputLimit.SETTINGS.read(file)).stream();
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read SBD_DEVICE from " + file + ": " + e, e);
         }

@@ -135,7 +135,7 @@ public final class Entrance {
 
     /** Ends the login. */
     public Response logOut(Request request) {
-        request.cookie(cookie(request)).ifPresent(tickets::end);
+        login(request).ifPresent(tickets::logOut);
         return Response.json(200, "{}").with("Set-Cookie", set(request, "", "; Max-Age=0"));
     }
 

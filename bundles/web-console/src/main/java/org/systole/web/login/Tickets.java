@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.systole.management.login.Logins;
 
 /**
@@ -17,7 +18,8 @@ import org.systole.management.login.Logins;
 final class Tickets {
     private static final int MOST = 1000;
     private static final int RANDOM_BYTES = 12;
-    private static final int PARTS = 4;
+    private static final int PARTS = 5;
+    private static final int MAX_LENGTH = 1024;
 
     /** What a ticket is good for. */
     enum Purpose {
@@ -31,8 +33,13 @@ final class Tickets {
      * Who came in.
      *
      * @param until in seconds since the epoch
+     * @param session the same in all tickets that derive from one login
      */
-    record Ticket(String user, long until) {}
+    record Ticket(String user, long until, String session) {
+        Ticket(String user, long until) {
+            this(user, until, UUID.randomUUID().toString());
+        }
+    }
 
     private final Logins logins;
     private final Clock clock;
@@ -59,14 +66,18 @@ final class Tickets {
         random.nextBytes(bytes);
         Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
         String open = base64.encodeToString(ticket.user().getBytes(StandardCharsets.UTF_8)) + "." + ticket.until() + "."
-                + base64.encodeToString(bytes);
+                + ticket.session() + "." + base64.encodeToString(bytes);
         return logins.seal(ticket.user(), purpose + " " + open).map(seal -> open + "." + seal);
     }
 
     /** What a ticket says, if it still counts. */
     Optional<Ticket> read(Purpose purpose, String text) {
         String[] parts = text.split("\\.", -1);
-        if (parts.length != PARTS || !parts[1].matches("\\d{1,12}") || isEnded(text)) {
+        if (text.length() > MAX_LENGTH
+                || parts.length != PARTS
+                || isEnded(parts[2])
+                || !parts[1].matches("\\d{1,12}")
+                || isEnded(text)) {
             return Optional.empty();
         }
         Optional<String> user = user(parts[0]);
@@ -75,8 +86,9 @@ final class Tickets {
         long until = Long.parseLong(parts[1]);
         boolean counts = seal.isPresent()
                 && same(seal.get(), parts[PARTS - 1])
-                && clock.instant().getEpochSecond() < until;
-        return counts ? Optional.of(new Ticket(user.get(), until)) : Optional.empty();
+                && clock.instant().getEpochSecond() < until
+                && !logins.isLoggedOut(user.get(), parts[2], until);
+        return counts ? Optional.of(new Ticket(user.get(), until, parts[2])) : Optional.empty();
     }
 
     private static Optional<String> user(String encoded) {
@@ -99,5 +111,10 @@ final class Tickets {
     /** It does not count here any more. */
     synchronized void end(String text) {
         ended.put(text, true);
+    }
+
+    void logOut(Ticket ticket) {
+        end(ticket.session());
+        logins.logOut(ticket.user(), ticket.session(), ticket.until());
     }
 }

@@ -2,7 +2,9 @@ package org.systole.web.login;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.systole.core.console.Accounts;
 import org.systole.core.model.Role;
 
@@ -10,6 +12,7 @@ import org.systole.core.model.Role;
 public final class FakeAccounts implements Accounts {
     private record User(Account account, String password) {}
 
+    private final Set<String> ended = new TreeSet<>();
     private final Map<String, User> users = new TreeMap<>();
 
     /** Adds or changes one who may read everything. */
@@ -42,5 +45,15 @@ public final class FakeAccounts implements Accounts {
     public synchronized Optional<String> seal(String name, String text) {
         return Optional.ofNullable(users.get(name))
                 .map(u -> Integer.toHexString((name + u.password() + text).hashCode()));
+    }
+
+    @Override
+    public synchronized void logOut(String name, String session, long until) {
+        ended.add(session);
+    }
+
+    @Override
+    public synchronized boolean isLoggedOut(String name, String session, long until) {
+        return ended.contains(session);
     }
 }

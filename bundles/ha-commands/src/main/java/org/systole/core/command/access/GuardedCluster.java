@@ -156,8 +156,7 @@ public final class GuardedCluster implements ClusterAccess {
         SortedMap<NodeId, SortedMap<String, String>> all = new TreeMap<>();
         cluster.attributes().forEach((node, attributes) -> {
             SortedMap<String, String> covered = new TreeMap<>(attributes);
-            covered.replaceAll((name, value) -> Secrets.covered(Element.of("nvpair", "name", name, "value", value))
-                    .attribute("value", ""));
+            covered.replaceAll(Secrets::shown);
             all.put(node, covered);
         });
         return all;
@@ -209,6 +208,18 @@ public final class GuardedCluster implements ClusterAccess {
                 return tools.look(device, kind, timeout);
             }
         };
+    }
+
+    @Override
+    public CompletableFuture<Answer> dryRun(Verb verb) {
+        whole();
+        Verb meant = meant(verb);
+        return refusal(meant).map(CompletableFuture::<Answer>completedFuture).orElseGet(() -> cluster.dryRun(meant));
+    }
+
+    @Override
+    public Optional<Element> backup() {
+        throw new NotAllowed("permission denied: a backup contains all secrets; this requires root.");
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.systole.core.command.session.Terminal;
 import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
+import org.systole.support.InputLimit;
 
 /** Reads a subcommand's operands from left to right. No message repeats a value, which may be a secret. */
 public final class Arguments {
@@ -137,7 +138,7 @@ public final class Arguments {
         inputRead = true;
         Terminal input =
                 terminal.orElseThrow(() -> new UsageError("in a batch, write the value of " + name + " itself"));
-        String secret = Texts.read(input, "-").replaceFirst("\\R$", "");
+        String secret = Texts.read(input, "-", InputLimit.SECRET).replaceFirst("\\R$", "");
         if (secret.isEmpty()) {
             throw new UsageError("standard input has no value for " + name);
         }

@@ -15,8 +15,8 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** What is kept of a password: enough to know it again, and so slow to make that guessing does not pay. */
 public final class PasswordDigest {
-    /** Half a second for the processor of a node, which the cluster needs as well: more would cost it, too. */
-    private static final int ROUNDS = 120_000;
+    /** As OWASP recommends for PBKDF2 with SHA-256. */
+    private static final int ROUNDS = 600_000;
 
     private static final int MOST_ROUNDS = 10_000_000;
     private static final int SALT_BYTES = 16;
@@ -73,6 +73,15 @@ public final class PasswordDigest {
         }
     }
 
+    public boolean isWeak() {
+        return rounds < ROUNDS;
+    }
+
+    /** A hash of the same password with today's cost. It keeps the salt, so that open sessions continue. */
+    public PasswordDigest strengthened(String password) {
+        return new PasswordDigest(ROUNDS, salt, digest(password, salt, ROUNDS));
+    }
+
     /** Whether it is of this password. */
     public boolean matches(String password) {
         boolean possible = password.length() <= LONGEST;
@@ -93,11 +102,11 @@ public final class PasswordDigest {
         }
     }
 
-    /** A seal that only who has this digest can make. */
+    /** The key is the random salt, which never leaves the nodes and changes with each new password. */
     public String seal(String text) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(text().getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+            mac.init(new SecretKeySpec(salt, "HmacSHA256"));
             return Base64.getUrlEncoder()
                     .withoutPadding()
                     .encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));

@@ -13,6 +13,7 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.support.InputLimit;
 
 /** {@code systole batch}: applies the lines of a file, each an {@link ObjectCommand}, as one change. */
 final class BatchCommand {
@@ -35,7 +36,7 @@ final class BatchCommand {
             throw new UsageError("batch reads standard input, or the file that --file names");
         }
         String file = session.words().value("file").orElse("-");
-        List<String> lines = Texts.read(session.terminal(), file)
+        List<String> lines = Texts.read(session.terminal(), file, InputLimit.SETTINGS)
                 .lines()
                 .limit(MAX_LINES + 1)
                 .toList();

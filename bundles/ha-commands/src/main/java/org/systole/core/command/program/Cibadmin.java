@@ -196,7 +196,7 @@ final class Cibadmin implements Command {
     }
 
     private static void needKnownSchema(String schema) throws Refusal {
-        if (!schema.matches("none|pacemaker-(3\\.\\d+|next)")) {
+        if (!schema.matches("none|pacemaker-(3\\.\\d+|4\\.0|next)")) {
             throw new Refusal(
                     ExitCode.CONFIGURATION,
                     "the XML uses the schema " + schema + ", which is not supported; set validate-with=\""

@@ -19,6 +19,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
 import org.systole.core.state.KeptSecrets;
+import org.systole.support.InputLimit;
 
 /** {@code cibsecret}: keeps values of parameters beside the configuration, which then only refers to them. */
 final class Cibsecret implements Command {
@@ -81,7 +82,9 @@ final class Cibsecret implements Command {
 
     /** Whoever is on the machine can read a command line, and nobody the standard input. */
     private static String value(Session session, String given) throws Refusal {
-        return given.equals("-") ? Texts.read(session.terminal(), "-").replaceFirst("\\R$", "") : given;
+        return given.equals("-")
+                ? Texts.read(session.terminal(), "-", InputLimit.SECRET).replaceFirst("\\R$", "")
+                : given;
     }
 
     /** One parameter of a resource. */

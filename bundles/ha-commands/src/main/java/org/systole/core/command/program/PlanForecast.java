@@ -270,6 +270,11 @@ public final class PlanForecast implements Session.Forecast {
         }
 
         @Override
+        public Preview updateLogin(Verb.UpdateLogin request) {
+            return unsupported();
+        }
+
+        @Override
         public Preview keepUser(Verb.KeepUser request) {
             return new Described("Dry run, nothing was changed.\nEvery node would "
                     + (request.role().isPresent() || request.digest().isPresent() ? "store" : "delete") + " the "

@@ -72,7 +72,8 @@ final class PluginChanges {
     private Verb.ChangePlugin install(String file) throws Refusal {
         byte[] content = read(file);
         try {
-            PluginJars.Inspected inspected = jars().inspect(content, !dryRun);
+            PluginJars.Inspected inspected =
+                    jars().inspect(file.endsWith(".cfg") ? jars().packageSettings(file, content) : content, !dryRun);
             return distribute(inspected.name(), inspected.jar());
         } catch (IOException e) {
             throw new Refusal(ExitCode.DATA, "Nothing was changed: " + file + " " + e.getMessage());
@@ -169,6 +170,9 @@ final class PluginChanges {
                 .flatMap(plugin -> plugin.copies().stream())
                 .filter(copy -> copy.isActive() && copy.origin().equals("local"))
                 .forEach(copy -> session.warn("Warning: " + copy.node() + " still uses its local file " + copy.path()));
+        session.snapshot().plugins().problems().stream()
+                .filter(problem -> problem.startsWith("plug-in " + rollout.plugin() + " provides"))
+                .forEach(problem -> session.warn("Warning: " + problem));
         return ExitCode.OK;
     }
 }

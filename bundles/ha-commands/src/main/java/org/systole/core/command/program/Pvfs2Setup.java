@@ -24,6 +24,7 @@ import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
+import org.systole.support.InputLimit;
 
 /** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
 record Pvfs2Setup(Session session) {
@@ -50,7 +51,12 @@ record Pvfs2Setup(Session session) {
         String file = operands.get(2);
         Element before = session.cib();
         Pvfs2Layout layout = new Pvfs2Layout(
-                file, Texts.read(session.terminal(), file).lines().toList(), nodes(before), Pvfs2Setup::resolve);
+                file,
+                Texts.read(session.terminal(), file, InputLimit.SETTINGS)
+                        .lines()
+                        .toList(),
+                nodes(before),
+                Pvfs2Setup::resolve);
         if (layout.aliases().isEmpty() || layout.aliases().size() > MAX_SERVERS) {
             throw new Refusal(
                     ExitCode.DATA,

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
@@ -66,6 +68,8 @@ final class Systole implements Command {
                 List.of(
                         "node --base DIR             run a node in the foreground",
                         "configure DIR MCAST KEY NODE...   prepare a node's directory",
+                        "backup FILE                 save everything that is needed to rebuild the cluster",
+                        "restore FILE                prepare an empty machine from a backup",
                         "join TOKEN                  join this machine to a running cluster",
                         "migrate check | takeover | back   replace a running Pacemaker; see migrate --help",
                         "fence-device TYPE ...       operate a fence device manually; see fence-device --help",
@@ -154,7 +158,12 @@ final class Systole implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         String verb = session.words().operand(0, "the subcommand (" + String.join(", ", VERBS.keySet()) + ")");
-        Task task = verb.equals("complete") ? ObjectCommand::complete : VERBS.get(verb);
+        Task task =
+                switch (verb) {
+                    case "complete" -> ObjectCommand::complete;
+                    case "backup-state" -> Systole::backupState;
+                    default -> VERBS.get(verb);
+                };
         if (task == null) {
             throw new UsageError(
                     "unknown subcommand '" + verb + "'." + DidYouMean.hint(verb, List.copyOf(VERBS.keySet())));
@@ -234,6 +243,21 @@ final class Systole implements Command {
         if (first != null) {
             throw first;
         }
+        return ExitCode.OK;
+    }
+
+    /** The node's part of {@code systole backup}. */
+    private static ExitCode backupState(Session session) throws Refusal {
+        Element state = session.backup()
+                .filter(any -> session.terminal().way().equals("socket"))
+                .orElseThrow(() -> new Refusal(
+                        ExitCode.NOT_CONNECTED, "Run systole backup on a node that has joined its cluster."));
+        if (!session.snapshot().quorate()) {
+            session.warn("Warning: this node has no quorum, so the backup may lack the latest changes.");
+        }
+        session.snapshot().plugins().problems().forEach(problem -> session.warn("Warning: " + problem));
+        session.record("done: backup");
+        session.print(Xml.compact(state));
         return ExitCode.OK;
     }
 

@@ -19,6 +19,7 @@ import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Role;
 import org.systole.core.request.Verb;
+import org.systole.support.InputLimit;
 
 /** {@code systole user}: who comes in by a password, and what for. */
 final class UserAccounts {
@@ -95,7 +96,8 @@ final class UserAccounts {
         if (session.words().has("dry-run")) {
             return Optional.of("");
         }
-        String typed = Texts.read(session.terminal(), Terminal.PASSWORD).replaceFirst("\\R$", "");
+        String typed = Texts.read(session.terminal(), Terminal.PASSWORD, InputLimit.SECRET)
+                .replaceFirst("\\R$", "");
         Optional<String> problem = PasswordDigest.problem(typed);
         if (problem.isPresent()) {
             throw new Refusal(ExitCode.DATA, "Invalid password for " + name + ": " + problem.get() + ".");

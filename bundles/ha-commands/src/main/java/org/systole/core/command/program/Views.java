@@ -5,21 +5,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibVersion;
-import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Clone;
 import org.systole.cib.report.ClusterReport.Group;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.NodeLine;
-import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.Steps;
 import org.systole.core.console.ClusterView;
@@ -99,7 +96,7 @@ public final class Views {
                         .map(Instance::id)
                         .distinct()
                         .toList(),
-                covered(n.attributes()),
+                n.attributes(),
                 List.copyOf(agents));
     }
 
@@ -109,14 +106,6 @@ public final class Views {
                 .children("node_state")
                 .anyMatch(state -> state.attribute("uname", "").equals(node)
                         && state.attribute(CibRendering.DRAINED).isPresent());
-    }
-
-    /** A view is shown to whoever may see everything but secrets. */
-    private static SortedMap<String, String> covered(SortedMap<String, String> attributes) {
-        SortedMap<String, String> covered = new TreeMap<>(attributes);
-        covered.replaceAll((name, value) -> Secrets.covered(Element.of("nvpair", "name", name, "value", value))
-                .attribute("value", ""));
-        return covered;
     }
 
     private List<ResourceView> resources() {

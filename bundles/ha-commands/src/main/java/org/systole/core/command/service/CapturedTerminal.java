@@ -89,7 +89,7 @@ final class CapturedTerminal implements Terminal {
 
     @Override
     public void write(String path, byte[] content) throws IOException {
-        if (!ARCHIVE.matcher(path).matches()) {
+        if (!ARCHIVE.matcher(path).matches() || !caller.administrator()) {
             throw new IOException("Files cannot be written over " + way + "; use the command's output instead.");
         }
         Files.createDirectories(archives, PosixFilePermissions.asFileAttribute(OWNER));

@@ -1,7 +1,9 @@
 package org.systole.core.command.service;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -14,9 +16,12 @@ import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.password.PasswordDigest;
 import org.systole.core.console.Accounts;
+import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Rights;
+import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterUsers.User;
+import org.systole.core.state.LoginUpdate;
 
 /** Answers from the state that the log has made. */
 @Component(service = Accounts.class)
@@ -53,7 +58,16 @@ public final class NodeAccounts implements Accounts {
             return Optional.empty();
         }
         try {
-            return digest.matches(password) ? account(name) : Optional.empty();
+            if (!digest.matches(password)) {
+                return Optional.empty();
+            }
+            if (digest.isWeak()) {
+                var unused = submit(new LoginUpdate.Rehash(
+                        name,
+                        user.orElseThrow().digest(),
+                        digest.strengthened(password).text()));
+            }
+            return account(name);
         } finally {
             one.release();
         }
@@ -86,5 +100,25 @@ public final class NodeAccounts implements Accounts {
     public Optional<String> seal(String name, String text) {
         return cluster.users().user(name).map(user -> PasswordDigest.read(user.digest())
                 .seal(text));
+    }
+
+    private CompletableFuture<Answer> submit(LoginUpdate update) {
+        return cluster.submit(new Verb.UpdateLogin(update, update.user() + " login"), Duration.ofHours(1));
+    }
+
+    @Override
+    public void logOut(String name, String session, long until) {
+        submit(new LoginUpdate.Logout(name, session, until))
+                .handle((answer, failure) -> true)
+                .completeOnTimeout(false, 2, TimeUnit.SECONDS)
+                .join();
+    }
+
+    @Override
+    public boolean isLoggedOut(String name, String session, long until) {
+        return cluster.users()
+                .user(name)
+                .filter(new LoginUpdate.Logout(name, session, until)::isRecordedIn)
+                .isPresent();
     }
 }

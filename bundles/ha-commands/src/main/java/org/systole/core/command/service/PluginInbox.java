@@ -73,21 +73,20 @@ final class PluginInbox {
      * @return whether the inbox held a jar
      */
     boolean poll() throws IOException {
-        for (Path interrupted : files(".jar" + INSTALLING)) {
+        for (Path interrupted : files(INSTALLING)) {
             String name = interrupted.getFileName().toString();
             reject(
                     interrupted,
                     directory.resolve(name.substring(0, name.length() - INSTALLING.length())),
                     "the node stopped during the installation, which may have completed; see systole plugin list");
         }
-        List<Path> jars = files(".jar");
+        List<Path> jars = files("");
         seen.keySet().retainAll(jars);
         if (!jars.isEmpty() && hasArrived(jars.get(0)) && isClusterReady()) {
             install(jars.get(0));
         }
         SortedMap<Path, String> rejected = new TreeMap<>();
-        files(".jar" + FAILED)
-                .forEach(file -> rejected.put(file, reasons.getOrDefault(file, "see systole history audit")));
+        files(FAILED).forEach(file -> rejected.put(file, reasons.getOrDefault(file, "see systole history audit")));
         reasons.keySet().retainAll(rejected.keySet());
         if (!rejected.equals(reported)) {
             reported = rejected;
@@ -101,7 +100,8 @@ final class PluginInbox {
             return List.of(); // the usual case, and much cheaper than an exception
         }
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.getFileName().toString().endsWith(suffix))
+            return files.filter(file -> file.toString().endsWith(".jar" + suffix)
+                            || file.toString().endsWith(".cfg" + suffix))
                     .filter(file -> !file.getFileName().toString().startsWith("."))
                     .sorted()
                     .toList();
@@ -119,6 +119,9 @@ final class PluginInbox {
         }
         return !file.isRegularFile()
                 || isArchive(jar)
+                || (jar.toString().endsWith(".cfg")
+                        && nanos.getAsLong() - before.sinceNanos()
+                                >= Duration.ofSeconds(1).toNanos())
                 || nanos.getAsLong() - before.sinceNanos() >= INCOMPLETE_LIMIT.toNanos();
     }
 

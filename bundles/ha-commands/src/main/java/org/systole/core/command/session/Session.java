@@ -217,6 +217,10 @@ public final class Session {
         return told;
     }
 
+    public Optional<Element> backup() {
+        return surroundings.cluster().backup();
+    }
+
     /** What nodes hand over for a report. */
     public NodeReports reports() {
         return surroundings.cluster().reports();
@@ -315,6 +319,7 @@ public final class Session {
 
     /** The XML in a text. */
     public Element parse(String source, String text) throws Refusal {
+        Texts.requireParsable(terminal, source, text);
         try {
             return Xml.parse(source, text);
         } catch (Xml.Malformed e) {
@@ -340,15 +345,21 @@ public final class Session {
      * @return OK; everything else is thrown
      */
     public ExitCode submit(Verb verb) throws Refusal {
+        if (words.has("safe")) {
+            refuseIfOthersStop(verb);
+        }
         if (words.has("dry-run")) {
             String forecast = surroundings.forecast().of(snapshot(), verb);
+            Answer verdict = surroundings.cluster().dryRun(verb).join();
+            if (!(verdict instanceof Answer.Done accepted)) {
+                throw refusal(verdict);
+            }
+            accepted.warnings().forEach(warning -> warn("Warning: " + warning));
             record("dry run");
             print(forecast);
             return ExitCode.OK;
         }
-        if (words.has("safe")) {
-            refuseIfOthersStop(verb);
-        }
+
         Answer answer = ask(verb);
         if (answer instanceof Answer.Done done) {
             record("done: " + done.sentence());

@@ -6,7 +6,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class PasswordDigestTest {
-    private final PasswordDigest digest = PasswordDigest.of("größe: <&> 12");
+    private static final PasswordDigest digest = PasswordDigest.of("größe: <&> 12");
 
     @Test
     void knowsItsPasswordAgainAndNoOther() {

@@ -58,4 +58,17 @@ class NodeAccountsTest {
 
         assertThat(accounts.account("ola")).contains(new Account("ola", Role.VIEWER, false));
     }
+
+    @Test
+    void aHashOfAnEarlierVersionIsStrengthenedAtTheNextLoginAndSessionsContinue() {
+        String old = "pbkdf2-sha256:120000:MDAwMDAwMDAwMDAwMDAwMA==:4TXOM9lxMBWx4Lqe1l68+racJW89b/O2T38ZgOakZYo=";
+        cluster.submit(new Verb.KeepUser("ola", Optional.of(Role.VIEWER), Optional.of(old), "test"), Duration.ZERO);
+        Optional<String> seal = accounts.seal("ola", "session");
+
+        assertThat(accounts.logIn("ola", "correct horse")).isPresent();
+
+        assertThat(cluster.users().user("ola").orElseThrow().digest()).startsWith("pbkdf2-sha256:600000:");
+        assertThat(accounts.seal("ola", "session")).isEqualTo(seal);
+        assertThat(accounts.logIn("ola", "correct horse")).isPresent();
+    }
 }

@@ -313,6 +313,9 @@ public final class FakeCluster implements ClusterAccess {
             String key = secret.resource() + " " + secret.name();
             secret.value().ifPresentOrElse(v -> secrets.put(key, v), () -> secrets.remove(key));
         }
+        if (verb instanceof Verb.UpdateLogin login) {
+            users = login.update().applyTo(users, 0);
+        }
         if (verb instanceof Verb.KeepUser user) {
             keep(user);
         }

@@ -125,4 +125,9 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
     public void reportRejected(SortedMap<Path, String> files) {
         rejected = files;
     }
+
+    @Override
+    public byte[] packageSettings(String fileName, byte[] content) {
+        return content;
+    }
 }

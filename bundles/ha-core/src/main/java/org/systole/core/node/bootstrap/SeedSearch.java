@@ -1,28 +1,34 @@
 package org.systole.core.node.bootstrap;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.cib.Xml;
 import org.systole.cib.load.InitialOptions;
 import org.systole.core.controller.Event;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.settings.NodeSettings;
+import org.systole.core.state.BackupState;
+import org.systole.support.InputLimit;
 
 /** Looks for the configuration a new cluster begins with: among the files that were placed by hand on its nodes. */
 public final class SeedSearch implements NodeServices.Service {
@@ -43,9 +49,30 @@ public final class SeedSearch implements NodeServices.Service {
 
     /** This node's file; empty if there is none. */
     public byte[] own() {
-        Path file = settings.base().resolve("cib.xml");
+        return read(settings.base().resolve("cib.xml"));
+    }
+
+    /** A configuration may hold the passwords of fence devices. */
+    public static void restrictToOwner(Path file) {
         try {
-            return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+            if (Files.exists(file)
+                    && !PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
+                            .endsWith("------")) {
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+                log.info("Changed the mode of {} to 0600, because it may contain secrets.", file);
+            }
+        } catch (IOException e) {
+            log.warn("SY-2041 Other users can read {}, which may contain secrets: {}", file, e.toString());
+        }
+    }
+
+    private Path restored() {
+        return settings.base().resolve(BackupState.FILE);
+    }
+
+    private static byte[] read(Path file) {
+        try {
+            return Files.exists(file) ? InputLimit.CONFIGURATION.read(file) : new byte[0];
         } catch (IOException e) {
             log.warn(
                     "SY-1215 {} cannot be read and is not considered for the initial configuration: {}",
@@ -57,30 +84,59 @@ public final class SeedSearch implements NodeServices.Service {
 
     /** Asks every present node for its hand-placed CIB; the highest version wins, of equals the first by name. */
     public void begin() {
-        List<CompletableFuture<byte[]>> asked = new ArrayList<>();
-        for (NodeId node : now.get().view().members().keySet()) {
-            asked.add(
-                    node.equals(settings.self())
-                            ? CompletableFuture.completedFuture(own())
-                            : dispatch.ask(node, Dispatch.SEED, new byte[0], ASK_TIMEOUT)
-                                    .exceptionally(e -> new byte[0]));
+        List<CompletableFuture<byte[]>> asked = askAll(new byte[0]);
+        List<CompletableFuture<byte[]>> backups = askAll(new byte[] {1});
+        CompletableFuture.allOf(Stream.concat(asked.stream(), backups.stream()).toArray(CompletableFuture[]::new))
+                .thenRunAsync(() -> {
+                    // Most often every node has the same file, and looking one through is not cheap.
+                    Set<ByteBuffer> different = new LinkedHashSet<>();
+                    asked.forEach(one -> different.add(ByteBuffer.wrap(one.join())));
+                    Element best = Element.of("cib");
+                    for (ByteBuffer one : different) {
+                        best = Seeds.better(best, one.array());
+                    }
+                    // A restored cluster keeps its options, and does not get the defaults of a new one.
+                    Element cib = backups.stream()
+                            .flatMap(one -> backupState(one.join()).stream())
+                            .findFirst()
+                            .map(best::and)
+                            .orElse(InitialOptions.apply(best, settings.nodes().size()));
+                    tell.accept(new Event.SeedFound(cib, UUID.randomUUID().toString()));
+                });
+    }
+
+    private List<CompletableFuture<byte[]>> askAll(byte[] request) {
+        return now.get().view().members().keySet().stream()
+                .map(node -> node.equals(settings.self())
+                        ? CompletableFuture.completedFuture(answer(request))
+                        : dispatch.ask(node, Dispatch.SEED, request, ASK_TIMEOUT)
+                                .exceptionally(e -> new byte[0]))
+                .toList();
+    }
+
+    private byte[] answer(byte[] request) {
+        return request.length == 0 ? own() : read(restored());
+    }
+
+    /** An earlier version responds with its CIB. */
+    private static Optional<Element> backupState(byte[] response) {
+        try {
+            return Optional.of(Xml.parse(BackupState.FILE, new String(response, UTF_8)))
+                    .filter(root -> root.name().equals(BackupState.ELEMENT));
+        } catch (Xml.Malformed e) {
+            return Optional.empty();
         }
-        CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenRunAsync(() -> {
-            // Most often every node has the same file, and looking one through is not cheap.
-            Set<ByteBuffer> different = new LinkedHashSet<>();
-            asked.forEach(one -> different.add(ByteBuffer.wrap(one.join())));
-            Element best = Element.of("cib");
-            for (ByteBuffer one : different) {
-                best = Seeds.better(best, one.array());
-            }
-            tell.accept(new Event.SeedFound(
-                    InitialOptions.apply(best, settings.nodes().size()),
-                    UUID.randomUUID().toString()));
-        });
     }
 
     @Override
     public void register(NodeServices services) {
-        services.onQuery(Dispatch.SEED, body -> own());
+        services.onQuery(Dispatch.SEED, this::answer);
+        if (Files.exists(restored())) {
+            services.repeat("systole-restore", Duration.ofSeconds(10), () -> {
+                if (now.get().state().seeded() && restored().toFile().delete()) {
+                    log.info("The cluster exists, so {} was deleted.", restored());
+                }
+            });
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.systole.api.text.FileText;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
+import org.systole.cib.Xml;
 import org.systole.cib.load.CibFile;
 import org.systole.cib.load.Loading;
 import org.systole.cib.verify.Finding;
@@ -32,7 +33,12 @@ public final class Seeds {
         }
         Loading loading;
         try {
-            loading = CibFile.load(source, FileText.of(bytes), Known.NOTHING);
+            String text = FileText.of(bytes);
+            Optional<String> excess = Xml.tooLargeForNode(source, text);
+            if (excess.isPresent()) {
+                return new Seed(Optional.empty(), List.of(excess.get()), List.of());
+            }
+            loading = CibFile.load(source, text, Known.NOTHING);
         } catch (CharacterCodingException e) {
             return new Seed(Optional.empty(), List.of(source + ": " + e.getMessage()), List.of());
         }

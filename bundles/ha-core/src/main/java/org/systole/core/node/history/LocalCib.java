@@ -32,6 +32,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.DaemonThreads;
+import org.systole.support.InputLimit;
 import org.systole.support.PeriodicExecutor;
 
 /**
@@ -184,7 +185,7 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
     }
 
     private void lookAtPlaced(ClusterState state) throws IOException {
-        byte[] now = read(placed).orElse(new byte[0]);
+        byte[] now = Files.exists(placed) ? InputLimit.CONFIGURATION.read(placed) : new byte[0];
         if (Arrays.equals(now, placedSeen) && higher.isEmpty()) {
             return;
         }

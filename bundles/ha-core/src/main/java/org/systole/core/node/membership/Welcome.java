@@ -2,7 +2,6 @@ package org.systole.core.node.membership;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.transport.Ports;
+import org.systole.support.InputLimit;
 
 /** What one invited machine is told and given, and what the cluster is asked for it. */
 final class Welcome implements Reception.Household {
@@ -82,13 +82,13 @@ final class Welcome implements Reception.Household {
 
     @Override
     public List<String> authKeys() throws IOException {
-        byte[] plain = FileText.plain(Files.readAllBytes(settings.base().resolve("authkeys")));
+        byte[] plain = FileText.plain(InputLimit.SETTINGS.read(settings.base().resolve("authkeys")));
         return new String(plain, StandardCharsets.ISO_8859_1).lines().toList();
     }
 
     private List<String> lines(String name) throws IOException {
         Path file = settings.base().resolve(name);
-        return FileText.lines(Files.readAllBytes(file));
+        return FileText.lines(InputLimit.SETTINGS.read(file));
     }
 
     @Override

@@ -17,7 +17,7 @@ import org.systole.cib.view.Configuration;
  * what happens to the others
  * (Pacemaker Explained, Clones). The meta-attributes of the resource and of the operation are passed on too.
  */
-final class CallMeta {
+public final class CallMeta {
     private static final Pattern VARIABLE_NAME = Pattern.compile("[A-Za-z0-9_.-]+");
 
     /** Agents decide by these whether they are cloned, promotable or migrating, so only the cluster sets them. */
@@ -32,7 +32,7 @@ final class CallMeta {
         return VARIABLE_NAME.matcher(name).matches();
     }
 
-    static Map<String, String> of(Configuration configuration, NodeId self, LocalOperations.Call call) {
+    public static Map<String, String> of(Configuration configuration, NodeId self, LocalOperations.Call call) {
         Map<String, String> meta = configured(configuration, call);
         meta.putAll(Map.of(
                 "name", call.operation(),

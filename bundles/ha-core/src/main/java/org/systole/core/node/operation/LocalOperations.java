@@ -15,6 +15,7 @@ import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.verify.Secrets;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.Primitive;
@@ -160,7 +161,10 @@ public final class LocalOperations {
             if (request.operation() == Operation.MONITOR && !request.probe()) {
                 watch(request.resource(), o);
             }
-            return execution(o, restart(definition, o));
+            return execution(
+                    o,
+                    restart(definition, o),
+                    Secrets.redact(o.result().reason(), definition.parameters(), request.parameters()));
         });
         execution.whenComplete((e, failure) -> {
             if (execution.isCancelled()) {
@@ -218,7 +222,7 @@ public final class LocalOperations {
                 .orElse(Restart.NONE);
     }
 
-    private static Execution execution(OperationRunner.Outcome outcome, Restart restart) {
+    private static Execution execution(OperationRunner.Outcome outcome, Restart restart, String reason) {
         ResourceAgent.Result result = outcome.result();
         Ended ended =
                 switch (outcome.end()) {
@@ -230,12 +234,7 @@ public final class LocalOperations {
         boolean notRun =
                 outcome.end() == OperationRunner.End.AGENT_MISSING || outcome.end() == OperationRunner.End.DEFERRED;
         return new Execution(
-                notRun,
-                ended,
-                result.status().code(),
-                result.reason(),
-                outcome.took().toMillis(),
-                restart);
+                notRun, ended, result.status().code(), reason, outcome.took().toMillis(), restart);
     }
 
     private static Ended ended(Status status) {

@@ -62,6 +62,7 @@ final class PluginReconciler {
     private final LongSupplier nanos;
     private final LocalInventory inventory = new LocalInventory();
     private final SortedMap<String, Failure> failures = new TreeMap<>();
+    private List<NodePlugins.Plugin> localSettings = List.of();
     private volatile List<PluginFile> rejected = List.of();
     private Optional<PluginChange.Progress> lastResult = Optional.empty();
 
@@ -74,6 +75,10 @@ final class PluginReconciler {
         this.jars = jars;
         this.proposals = proposals;
         this.nanos = nanos;
+    }
+
+    void setLocalSettings(List<NodePlugins.Plugin> files) {
+        localSettings = files;
     }
 
     /** Sets the rejected files of the inbox, which the next call publishes. Thread-safe. */
@@ -217,7 +222,8 @@ final class PluginReconciler {
     }
 
     private void publish(ClusterPlugins wanted, Incarnation incarnation) throws InterruptedException {
-        List<PluginFile> files = new ArrayList<>(inventory.describe(launcher.list()));
+        List<PluginFile> files = new ArrayList<>(inventory.describe(
+                Stream.concat(localSettings.stream(), launcher.list().stream()).toList()));
         failures.forEach((name, failure) -> files.add(LocalInventory.failed(name, failure.jar(), failure.reason())));
         files.addAll(rejected);
         ClusterPlugins.Inventory current = new ClusterPlugins.Inventory(incarnation, files);

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -132,7 +133,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
         Incarnation incarnation = snapshot.view().members().get(snapshot.self());
         if (!snapshot.quorate()
                 || incarnation == null
-                || !state.node(snapshot.self()).isLiving(incarnation)
+                || !state.followsRollouts(snapshot.self(), incarnation)
                 || state.level() < LogLevel.PLUGINS) {
             return false;
         }
@@ -148,6 +149,8 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
             prunedAt = time;
             store.prune(state.plugins().checksums(), time);
         }
+        // An earlier version would display their checksums.
+        reconciler.setLocalSettings(state.level() >= LogLevel.PLUGIN_SETTINGS ? launcher.localSettings() : List.of());
         return reconciler.reconcile(state.plugins(), incarnation);
     }
 
@@ -197,6 +200,14 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
                 .or(() -> SYMBOLIC_NAME.matcher(found.symbolicName()).matches()
                         ? Optional.empty()
                         : Optional.of("has an invalid Bundle-SymbolicName; use at most 200 letters, digits and . _ -"));
+    }
+
+    @Override
+    public byte[] packageSettings(String fileName, byte[] content) throws IOException {
+        if (now.get().state().level() < LogLevel.PLUGIN_SETTINGS) {
+            throw new IOException("cannot be installed while a node runs an earlier version; update all nodes first");
+        }
+        return launcher.packageSettings(fileName, content);
     }
 
     @Override

@@ -74,6 +74,11 @@ public final class RequestRouter<R> implements Verb.Visitor<R> {
     }
 
     @Override
+    public R updateLogin(Verb.UpdateLogin request) {
+        return coordinator.apply(request);
+    }
+
+    @Override
     public R keepUser(Verb.KeepUser request) {
         return coordinator.apply(request);
     }

@@ -18,6 +18,7 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
 import org.systole.core.state.EntryCodec;
+import org.systole.core.state.LoginUpdate;
 
 /** Verbs and answers as they travel from the node an operator is on to the coordinator and back. */
 public final class VerbCodec {
@@ -112,6 +113,11 @@ public final class VerbCodec {
         public Element keepSecret(Verb.KeepSecret v) {
             Element e = Element.of("secret", "resource", v.resource().value(), "name", v.name());
             return v.value().map(x -> e.with("value", x)).orElse(e);
+        }
+
+        @Override
+        public Element updateLogin(Verb.UpdateLogin request) {
+            return request.update().element();
         }
 
         @Override
@@ -218,6 +224,7 @@ public final class VerbCodec {
             case "ticket" -> new Verb.ChangeTicket(TicketChange.of(e), origin);
             case "secret" -> new Verb.KeepSecret(
                     new ResourceId(e.attribute("resource", "")), e.attribute("name", ""), e.attribute("value"), origin);
+            case "login" -> new Verb.UpdateLogin(LoginUpdate.read(e), origin);
             case "user" -> new Verb.KeepUser(
                     e.attribute("name", ""), e.attribute("role").flatMap(Role::of), e.attribute("digest"), origin);
             case "plugin" -> new Verb.ChangePlugin(

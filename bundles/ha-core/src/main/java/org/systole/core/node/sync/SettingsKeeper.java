@@ -31,6 +31,7 @@ import org.systole.core.thread.ExecutorShutdown;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.DaemonThreads;
+import org.systole.support.InputLimit;
 
 /**
  * Keeps this node's {@code ha.cf}, where it begins, and the names for pcs true when nodes come and go or watch each
@@ -113,7 +114,7 @@ public final class SettingsKeeper implements NodeServices.Service, AutoCloseable
         }
         Path file = base.resolve("ha.cf");
         try {
-            List<String> before = FileText.lines(Files.readAllBytes(file));
+            List<String> before = FileText.lines(InputLimit.SETTINGS.read(file));
             List<String> next = lines(before, nodes, roll);
             if (!next.equals(before)) {
                 Files.copy(file, base.resolve("ha.cf.before"), StandardCopyOption.REPLACE_EXISTING);

@@ -30,6 +30,7 @@ import org.systole.cib.change.CibChanges;
 import org.systole.cib.view.Alert;
 import org.systole.cib.view.Bundle;
 import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Definition;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.RuleContext;
@@ -42,6 +43,8 @@ import org.systole.core.node.validation.ParameterCheck.Finding;
 import org.systole.core.node.validation.ParameterCheck.Question;
 import org.systole.core.node.validation.ParameterCheck.Sheet;
 import org.systole.core.request.Answer;
+import org.systole.core.request.Caller;
+import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.RenderedCib;
@@ -61,9 +64,10 @@ public final class ChangeCheck {
     /** Exit code of the field: the configuration is invalid. */
     private static final int INVALID = 78;
 
-    /** Stopping and deleting is never checked. */
-    private static final Set<Operation> NEVER =
-            Set.of(Operation.DELETE, Operation.DELETE_ALL, Operation.ERASE, Operation.BUMP);
+    private static final Set<Operation> NEVER = Set.of(Operation.ERASE, Operation.BUMP);
+
+    /** Deleting is checked only where it takes a parameter from a running resource. */
+    private static final Set<Operation> DELETING = Set.of(Operation.DELETE, Operation.DELETE_ALL);
 
     /** The sections that parameters come from. */
     private static final List<String> CHECKED = List.of("resources", "rsc_defaults", "nodes");
@@ -96,8 +100,8 @@ public final class ChangeCheck {
      * @param refusals values that can never be right
      * @param warnings everything else
      */
-    record Verdict(List<String> refusals, List<String> warnings) {
-        static final Verdict NOTHING = new Verdict(List.of(), List.of());
+    record Verdict(List<String> refusals, List<String> warnings, boolean forceable) {
+        static final Verdict NOTHING = new Verdict(List.of(), List.of(), true);
     }
 
     /**
@@ -109,12 +113,12 @@ public final class ChangeCheck {
     public CompletableFuture<Answer> before(
             NodeSnapshot now, Verb.ChangeConfiguration change, Supplier<CompletableFuture<Answer>> commit) {
         return of(now, change.request()).thenCompose(verdict -> {
-            if (!verdict.refusals().isEmpty() && !change.force()) {
+            if (!verdict.refusals().isEmpty() && !(change.force() && verdict.forceable())) {
                 return CompletableFuture.completedFuture(new Answer.Refused(
                         INVALID,
                         "Nothing was changed, because a value is invalid. "
                                 + String.join(". ", verdict.refusals())
-                                + ". Correct it, or repeat the command with --force."));
+                                + (verdict.forceable() ? ". Correct it, or repeat the command with --force." : ".")));
             }
             return commit.get().thenApply(answer -> told(answer, verdict));
         });
@@ -138,10 +142,27 @@ public final class ChangeCheck {
         return CompletableFuture.supplyAsync(
                         () -> CibChanges.draft(cib(now), request).childOrEmpty("configuration"), threads)
                 .thenComposeAsync(
-                        draft -> ask(sheets(now, request, draft)).thenApply(verdict -> withAlerts(verdict, now, draft)),
+                        draft -> ask(sheets(now, request, draft))
+                                .thenApply(verdict -> withLockedOutUsers(withAlerts(verdict, now, draft), now, draft)),
                         threads)
                 .exceptionally(e -> new Verdict(
-                        List.of(), List.of("the agents could not validate this change: " + Dispatch.messageOf(e))));
+                        List.of(),
+                        List.of("the agents could not validate this change: " + Dispatch.messageOf(e)),
+                        true));
+    }
+
+    private Verdict withLockedOutUsers(Verdict verdict, NodeSnapshot now, Element draft) {
+        List<String> warnings = new ArrayList<>(verdict.warnings());
+        now.state().users().all().forEach((name, user) -> {
+            Caller caller = Caller.of(name, user.role());
+            if (!draft.children().isEmpty()
+                    && !Rights.of(caller, cib(now).replacing(draft)).readsAll()
+                    && Rights.of(caller, cib(now)).readsAll()) {
+                warnings.add("with these ACLs, " + name + " cannot use JMX, Jolokia, the metrics or the console;"
+                        + " give that user a role that reads /cib");
+            }
+        });
+        return new Verdict(verdict.refusals(), warnings, verdict.forceable());
     }
 
     private Verdict withAlerts(Verdict verdict, NodeSnapshot now, Element draft) {
@@ -151,7 +172,7 @@ public final class ChangeCheck {
         List<String> refusals = missingAlertParameters(draft, now);
         refusals.removeAll(missingAlertParameters(now.state().configuration(), now));
         refusals.addAll(verdict.refusals());
-        return new Verdict(refusals, verdict.warnings());
+        return new Verdict(refusals, verdict.warnings(), verdict.forceable());
     }
 
     private List<String> missingAlertParameters(Element configuration, NodeSnapshot now) {
@@ -193,6 +214,8 @@ public final class ChangeCheck {
                 .map(now.state()::node)
                 .filter(NodeRecord::online)
                 .toList();
+        Map<NodeId, String> released = new TreeMap<>();
+        online.forEach(node -> released.put(node.node(), releasedDirectories(node, after)));
         Map<NodeId, List<Question>> sheets = new TreeMap<>();
         after.resources().stream()
                 .filter(resource -> !(resource instanceof Bundle)) // which is left alone
@@ -200,8 +223,10 @@ public final class ChangeCheck {
                 .filter(p -> !p.connection())
                 .forEach(p -> online.stream()
                         .filter(node -> AgentTemplate.covers(node.agents(), p.agent()))
-                        .forEach(node -> question(p, node, before, after)
-                                .filter(q -> mayRun(after, p, node))
+                        .forEach(node -> question(p, node, before, after, online, released.get(node.node()))
+                                .filter(q -> q.active() || !DELETING.contains(request.operation()))
+                                // A node is probed also for a resource that it may not run.
+                                .filter(q -> mayRun(after, p, node) || ReservedAddresses.isAddressAgent(p.agent()))
                                 .ifPresent(q -> sheets.computeIfAbsent(node.node(), n -> new ArrayList<>())
                                         .add(q))));
         return sheets;
@@ -209,14 +234,47 @@ public final class ChangeCheck {
 
     /** Empty if the resource was there, with the agent and the parameters that it is to have on this node. */
     private static Optional<Question> question(
-            Primitive primitive, NodeRecord node, Configuration before, Configuration after) {
+            Primitive primitive,
+            NodeRecord node,
+            Configuration before,
+            Configuration after,
+            List<NodeRecord> online,
+            String released) {
         SortedMap<String, String> is = parameters(primitive, node, after);
         Optional<SortedMap<String, String>> was = before.primitive(primitive.id())
                 .filter(old -> old.agent().equals(primitive.agent()))
                 .map(old -> parameters(old, node, before));
         return was.filter(is::equals).isPresent()
                 ? Optional.empty()
-                : Optional.of(new Question(primitive.id(), primitive.agent(), is, was.orElse(new TreeMap<>())));
+                : Optional.of(new Question(
+                        primitive.id(),
+                        primitive.agent(),
+                        is,
+                        was.orElse(new TreeMap<>()),
+                        was.isPresent() && wouldRestart(primitive, after, online),
+                        released));
+    }
+
+    private static boolean wouldRestart(Primitive primitive, Configuration after, List<NodeRecord> online) {
+        return primitive.managed()
+                && !after.options().maintenance()
+                && online.stream()
+                        .map(node -> node.resources().get(primitive.id()))
+                        .anyMatch(
+                                record -> record != null && record.definition().isPresent());
+    }
+
+    /** Those of resources that are active on the node, and are deleted or changed. */
+    private static String releasedDirectories(NodeRecord node, Configuration after) {
+        return node.resources().entrySet().stream()
+                .flatMap(record -> record.getValue().definition().stream()
+                        .map(Definition::parameters)
+                        .filter(running -> running.containsKey("directory"))
+                        .filter(running -> after.primitive(record.getKey())
+                                .filter(next -> parameters(next, node, after).equals(running))
+                                .isEmpty()))
+                .map(running -> running.get("directory"))
+                .collect(Collectors.joining("\n"));
     }
 
     /** Rules may choose other values for each node, by attributes that may be what is changed. */
@@ -252,7 +310,11 @@ public final class ChangeCheck {
         Map<NodeId, CompletableFuture<List<Finding>>> asked = new TreeMap<>();
         sheets.forEach((node, questions) -> asked.put(node, ask(node, new Sheet(questions, LIMIT))));
         CompletableFuture<Void> all = CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new));
-        return CompletableFuture.anyOf(all, answered(sheets, asked.values()))
+        // Addresses and mounts differ between nodes, so every answer counts.
+        boolean local = sheets.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(q -> ReservedAddresses.isAddressAgent(q.agent()) || q.is().containsKey("directory"));
+        return CompletableFuture.anyOf(all, local ? all : answered(sheets, asked.values()))
                 .completeOnTimeout(null, LIMIT.plus(WAY).toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(done -> verdict(asked));
     }
@@ -288,7 +350,12 @@ public final class ChangeCheck {
                 .forEach(f -> (f.refuses() ? refusals : warnings)
                         .computeIfAbsent(sentence(f), s -> new ArrayList<>())
                         .add(node.value())));
-        return new Verdict(sentences(refusals), sentences(warnings));
+        return new Verdict(
+                sentences(refusals),
+                sentences(warnings),
+                answers.values().stream()
+                        .flatMap(findings -> findings.getNow(List.of()).stream())
+                        .noneMatch(f -> f.rc() == Finding.FORBIDDEN));
     }
 
     private static String sentence(Finding finding) {

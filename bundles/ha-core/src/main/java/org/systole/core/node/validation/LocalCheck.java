@@ -22,6 +22,7 @@ import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.model.NodeId;
+import org.systole.cib.verify.Secrets;
 import org.systole.core.executor.OperationRunner;
 import org.systole.core.fencing.config.FencingParameters;
 import org.systole.core.fencing.config.FencingParameters.Problem;
@@ -50,6 +51,7 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
     private final Predicate<String> byProgram;
     private final Function<String, Optional<FencingDriver.Metadata>> drivers;
     private volatile Supplier<KeptSecrets> secrets = () -> KeptSecrets.NONE;
+    private volatile Supplier<ReservedAddresses> reserved = () -> new ReservedAddresses(List.of());
     private final ExecutorService threads =
             Executors.newFixedThreadPool(THREADS, DaemonThreads.factory("systole-check"));
 
@@ -74,28 +76,43 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
         return this;
     }
 
+    /** The same, which refuses resources with these addresses. */
+    public LocalCheck reserving(Supplier<ReservedAddresses> addresses) {
+        reserved = addresses;
+        return this;
+    }
+
     /** The findings of what was answered in time; never fails. */
     public CompletableFuture<List<Finding>> check(Sheet sheet) {
         long end = System.nanoTime() + sheet.limit().toNanos();
         KeptSecrets kept = secrets.get();
-        List<Question> questions = new ArrayList<>();
-        sheet.questions()
-                .forEach(q -> questions.add(new Question(
-                        q.resource(),
-                        q.agent(),
-                        kept.revealed(q.resource(), q.is()),
-                        kept.revealed(q.resource(), q.was()))));
+        List<Question> questions = new ArrayList<>(sheet.questions());
+        ReservedAddresses addresses = reserved.get();
         questions.sort(Comparator.comparing(q -> byProgram.test(q.agent())));
         List<CompletableFuture<Optional<Finding>>> asked = questions.stream()
-                .map(q -> CompletableFuture.supplyAsync(
-                                () -> q.agent().startsWith(DEVICE) ? device(q) : ask(q, end), threads)
-                        .exceptionally(e -> Optional.empty()))
+                .map(q -> addresses
+                        .refusal(q.resource(), q.agent(), q.is())
+                        .filter(text -> !addresses
+                                .refusal(q.resource(), q.agent(), q.was())
+                                .equals(Optional.of(text)))
+                        .map(text -> CompletableFuture.completedFuture(
+                                Optional.of(new Finding(q.resource(), false, false, Finding.FORBIDDEN, text))))
+                        .orElseGet(() -> CompletableFuture.supplyAsync(() -> withSecrets(q, kept, end), threads)
+                                .exceptionally(e -> Optional.empty())))
                 .toList();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, sheet.limit().toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(done -> asked.stream()
                         .flatMap(one -> one.getNow(Optional.empty()).stream())
                         .toList());
+    }
+
+    private Optional<Finding> withSecrets(Question asked, KeptSecrets kept, long end) {
+        Question q =
+                asked.with(kept.revealed(asked.resource(), asked.is()), kept.revealed(asked.resource(), asked.was()));
+        return (q.agent().startsWith(DEVICE) ? device(q) : ask(q, end))
+                .map(f -> new Finding(
+                        f.resource(), f.byProgram(), f.old(), f.rc(), Secrets.redact(f.text(), asked.is(), q.is())));
     }
 
     private Optional<Finding> device(Question question) {
@@ -120,11 +137,18 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
         }
         int rc = is.get().result().status().code();
         String text = is.get().result().reason();
-        boolean old = rc == Status.INVALID_PARAMETER.code()
-                && !question.was().isEmpty()
-                && run(question, question.was(), end)
-                        .filter(was -> was.result().reason().equals(text))
-                        .isPresent();
+        boolean invalid = rc == Status.INVALID_PARAMETER.code() || rc == Status.NOT_CONFIGURED.code();
+        Optional<OperationRunner.Outcome> was =
+                invalid && (question.active() || !question.was().isEmpty())
+                        ? run(question, question.was(), end)
+                        : Optional.empty();
+        if (question.active()
+                && was.filter(before -> before.result().status() == Status.OK).isPresent()) {
+            // The restart would fail, and with most agents so would the stop after it, which gets the node fenced.
+            return Optional.of(new Finding(question.resource(), false, false, Status.INVALID_PARAMETER.code(), text));
+        }
+        boolean old =
+                was.filter(before -> before.result().reason().equals(text)).isPresent();
         return Optional.of(new Finding(question.resource(), byProgram.test(question.agent()), old, rc, text));
     }
 
@@ -144,10 +168,16 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
                         0,
                         false,
                         Map.of(
-                                "name", Operation.VALIDATE.key(),
-                                "interval", "0",
-                                "timeout", String.valueOf(left.toMillis()),
-                                "on_node", self.value())));
+                                "name",
+                                Operation.VALIDATE.key(),
+                                "interval",
+                                "0",
+                                "timeout",
+                                String.valueOf(left.toMillis()),
+                                "on_node",
+                                self.value(),
+                                "released_directories",
+                                question.released())));
         try {
             return Optional.of(outcome.get(left.toMillis(), TimeUnit.MILLISECONDS))
                     .filter(o -> o.end() == OperationRunner.End.DONE);

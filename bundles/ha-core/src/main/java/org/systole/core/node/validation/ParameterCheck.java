@@ -22,8 +22,20 @@ public final class ParameterCheck {
      * @param agent {@code class:provider:type}
      * @param is the parameters as they are to be
      * @param was the parameters as they are, of the same agent; empty for a new resource
+     * @param active whether the cluster runs the resource, and would restart it with the new parameters
+     * @param released the directories that the change frees on the node, one on each line
      */
-    record Question(ResourceId resource, String agent, SortedMap<String, String> is, SortedMap<String, String> was) {
+    record Question(
+            ResourceId resource,
+            String agent,
+            SortedMap<String, String> is,
+            SortedMap<String, String> was,
+            boolean active,
+            String released) {
+        Question with(SortedMap<String, String> next, SortedMap<String, String> previous) {
+            return new Question(resource, agent, next, previous, active, released);
+        }
+
         Question {
             is = Collections.unmodifiableSortedMap(new TreeMap<>(is));
             was = Collections.unmodifiableSortedMap(new TreeMap<>(was));
@@ -37,9 +49,12 @@ public final class ParameterCheck {
      * @param old whether it says the very same of the parameters as they were
      */
     public record Finding(ResourceId resource, boolean byProgram, boolean old, int rc, String text) {
+        /** In place of an exit code: a refusal that {@code --force} does not override. */
+        static final int FORBIDDEN = -1;
+
         /** Whether the value can never be right, and is new: only a native agent is believed that. */
         boolean refuses() {
-            return rc == Status.INVALID_PARAMETER.code() && !byProgram && !old;
+            return rc == FORBIDDEN || (rc == Status.INVALID_PARAMETER.code() && !byProgram && !old);
         }
 
         /** Whether there is nothing to say: all is well, or the agent cannot check. */
@@ -59,7 +74,9 @@ public final class ParameterCheck {
     static byte[] encode(Sheet sheet) {
         Element all = Element.of("check", "limit", String.valueOf(sheet.limit().toMillis()));
         for (Question q : sheet.questions()) {
-            Element one = Element.of("resource", "id", q.resource().value(), "agent", q.agent());
+            Element one = Element.of("resource", "id", q.resource().value(), "agent", q.agent())
+                    .with("active", String.valueOf(q.active()))
+                    .with("released", q.released());
             for (Map.Entry<String, String> p : q.is().entrySet()) {
                 one = one.and(Element.of("is", "name", p.getKey(), "value", p.getValue()));
             }
@@ -79,7 +96,9 @@ public final class ParameterCheck {
                                 new ResourceId(one.id()),
                                 one.attribute("agent", ""),
                                 parameters(one, "is"),
-                                parameters(one, "was")))
+                                parameters(one, "was"),
+                                Boolean.parseBoolean(one.attribute("active", "")),
+                                one.attribute("released", "")))
                         .toList(),
                 Duration.ofMillis(Long.parseLong(all.attribute("limit", "1"))));
     }

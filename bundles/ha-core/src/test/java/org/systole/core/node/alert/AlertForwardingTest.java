@@ -169,7 +169,9 @@ class AlertForwardingTest {
 
     @Test
     void aMessageFailsOnlyWhenEveryNodeLacksTheNotifier() {
-        assertThat(n2.test().outcome()).startsWith("not delivered by n1 (a real alert would be retried): no notifier 'bell' is deployed on any");
+        assertThat(n2.test().outcome())
+                .startsWith(
+                        "not delivered by n1 (a real alert would be retried): no notifier 'bell' is deployed on any");
 
         n3.silent = true;
 

@@ -63,6 +63,19 @@ class PluginReconcilerTest {
     /** The jar {@link #V1} is the plug-in "library" if "demo" needs one. */
     private final class FakeLauncher implements NodePlugins {
         @Override
+        public void checkUpdatesWith(UpdateCheck check) {}
+
+        @Override
+        public byte[] packageSettings(String fileName, byte[] content) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<Plugin> localSettings() {
+            return List.of();
+        }
+
+        @Override
         public List<Plugin> list() {
             return active.entrySet().stream()
                     .map(e -> new Plugin(

@@ -59,6 +59,7 @@ class VerbWireFormatTest {
                         <fail resource="mail" node="node2" origin="ana test"/>
                         <fence node="node2" how="off" reason="why" delay="7" origin="ana test"/>
                         <forget-fencings node="node2" origin="ana test"/>
+                        <login user="ola" session="id" until="9" origin="ana test"/>
                         <nodes user="ana" client="test" origin="test for ana"><witness node="node2" votes-only="true"/></nodes>
                         <plugin id="7" name="demo" origin="ana test"><holder node="node2"/><jar version="1.0.0" sha256="aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"/></plugin>
                         <prove-devices origin="ana test"/>

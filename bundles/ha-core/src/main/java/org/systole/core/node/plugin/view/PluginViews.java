@@ -58,6 +58,10 @@ public final class PluginViews {
         filesByName(plugins).forEach((name, files) -> {
             SortedMap<NodeId, List<PluginFile>> live = new TreeMap<>();
             reporting.forEach(node -> live.put(node, files.getOrDefault(node, List.of())));
+            live.entrySet()
+                    .removeIf(own -> own.getValue().isEmpty()
+                            && plugins.current(name).isEmpty()
+                            && state.node(own.getKey()).witness());
             List<String> differences = VersionDifferences.of(name, plugins.current(name), live);
             if (plugins.rollout().filter(rollout -> rollout.name().equals(name)).isEmpty()) {
                 problems.addAll(differences);
@@ -77,8 +81,26 @@ public final class PluginViews {
                     users.of(files.values().stream().flatMap(List::stream).toList())));
         });
         problems.addAll(missing);
+        reporting.stream()
+                .flatMap(node -> duplicateTypes(plugins.inventories().get(node).files()))
+                .distinct()
+                .forEach(problems::add);
         List<String> nodes = state.nodes().keySet().stream().map(NodeId::value).toList();
         return new PluginView(state.level() >= LogLevel.PLUGINS, nodes, all, rollouts(plugins), problems);
+    }
+
+    /** Among the shipped plug-ins, native agents replace scripts on purpose. */
+    private static Stream<String> duplicateTypes(List<PluginFile> files) {
+        return files.stream()
+                .filter(file -> !file.origin().equals(PluginFile.SHIPPED))
+                .flatMap(file -> files.stream()
+                        .filter(other -> !other.name().equals(file.name()))
+                        .flatMap(other -> file.services().stream()
+                                .filter(other.services()::contains)
+                                .limit(1)
+                                .map(service -> "plug-in " + file.name() + " provides the " + service
+                                        + ", as " + other.name()
+                                        + " does; only one is used, so rename the type unless that is intended")));
     }
 
     private static SortedMap<String, SortedMap<NodeId, List<PluginFile>>> filesByName(ClusterPlugins plugins) {
@@ -96,7 +118,7 @@ public final class PluginViews {
         files.forEach((node, own) -> own.forEach(file -> copies.add(new PluginView.Copy(
                 node.value(),
                 file.version(),
-                file.sha256(),
+                file.isLocalSettings() ? "" : file.sha256(),
                 file.origin(),
                 reporting.contains(node) ? file.state() : "offline",
                 file.path(),

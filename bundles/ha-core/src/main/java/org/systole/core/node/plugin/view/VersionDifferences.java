@@ -17,7 +17,26 @@ final class VersionDifferences {
 
     /** @param files of each online node that has published its plug-ins; empty for a node without this one */
     static List<String> of(String name, Optional<PluginJar> installed, SortedMap<NodeId, List<PluginFile>> files) {
+        if (installed.isEmpty()
+                && files.values().stream().flatMap(List::stream).anyMatch(PluginFile::isLocalSettings)) {
+            return ofSettings(name, files);
+        }
         return installed.isPresent() ? fromInstalled(name, installed.get(), files) : amongNodes(name, files);
+    }
+
+    private static List<String> ofSettings(String name, SortedMap<NodeId, List<PluginFile>> files) {
+        Map<String, List<String>> nodesByContent = new LinkedHashMap<>();
+        files.forEach((node, own) -> nodesByContent
+                .computeIfAbsent(active(own).map(PluginFile::sha256).orElse(""), key -> new ArrayList<>())
+                .add(node.value()));
+        return nodesByContent.size() < 2
+                ? List.of()
+                : List.of("the settings " + name + " differ between "
+                        + nodesByContent.entrySet().stream()
+                                .map(group -> String.join(", ", group.getValue())
+                                        + (group.getKey().isEmpty() ? " (no file)" : ""))
+                                .collect(Collectors.joining(" and "))
+                        + "; install one file with systole plugin install, and delete the local ones");
     }
 
     private static List<String> fromInstalled(
@@ -39,7 +58,8 @@ final class VersionDifferences {
     private static String reason(List<PluginFile> files) {
         return active(files)
                 .filter(file -> file.origin().equals("local"))
-                .map(file -> "the local version " + build(file) + " overrides it; delete that file from deploy/")
+                .map(file -> (file.isLocalSettings() ? file.path() : "the local version " + build(file))
+                        + " overrides it; delete that file from deploy/")
                 .or(() -> files.stream()
                         .map(PluginFile::problem)
                         .filter(problem -> !problem.isEmpty())

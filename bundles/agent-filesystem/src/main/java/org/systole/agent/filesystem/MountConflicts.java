@@ -1,0 +1,56 @@
+package org.systole.agent.filesystem;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.systole.api.agent.Checked;
+import org.systole.api.linux.Mount;
+import org.systole.api.linux.MountTable;
+
+/** Finds a mount that does not belong to a resource, and that its start would hide or its stop would remove. */
+record MountConflicts(Call call) {
+    Optional<String> find() throws InterruptedException {
+        Settings settings = call.settings();
+        MountTable table = call.mounts();
+        Checked<String> point = MountPoint.of(call, table);
+        if (point.isRefused()) {
+            return Optional.empty();
+        }
+        ResourceMounts resource = ResourceMounts.of(call, point.value(), table);
+        if (table.at(point.value())
+                .filter(mount -> resource.source().isRefused()
+                        ? mount.source().equals(settings.device())
+                        : resource.source().value().is(mount))
+                .isPresent()) {
+            return Optional.empty();
+        }
+        Optional<String> inDirectory = table.mounts().stream()
+                .filter(mount -> isWithin(mount, point.value()) && !isReleased(mount))
+                .findFirst()
+                .map(mount -> "directory=" + settings.directory() + " of " + settings.resource()
+                        + " holds another mount, " + mount.source() + " on " + mount.point()
+                        + "; correct device or directory, or unmount that");
+        if (inDirectory.isPresent() || !resource.isExclusive()) {
+            return inDirectory;
+        }
+        // Resources that share a disk exclude each other when they start.
+        return resource.source().value().mounts(table).stream()
+                .findFirst()
+                .filter(mount -> !isReleased(mount) && !call.records().hasOwner(mount))
+                .map(mount -> "device=" + settings.device() + " of " + settings.resource() + " is mounted on "
+                        + mount.point() + " outside the cluster; correct device, or unmount it");
+    }
+
+    /** Whether the same change stops the resource that has this mount. */
+    private boolean isReleased(Mount mount) {
+        return call.settings()
+                .request()
+                .meta()
+                .getOrDefault("released_directories", "")
+                .lines()
+                .anyMatch(directory -> isWithin(mount, directory.strip()));
+    }
+
+    private static boolean isWithin(Mount mount, String directory) {
+        return Path.of(mount.point()).startsWith(Path.of(directory).normalize());
+    }
+}

@@ -1,0 +1,77 @@
+package org.systole.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import org.systole.cib.Xml;
+import org.systole.cli.backup.BackupArchive;
+import org.systole.cli.backup.BackupCollector;
+import org.systole.cli.backup.BackupRestorer;
+import org.systole.core.command.ExitCode;
+
+/** {@code systole backup} and {@code systole restore}. The files are handled here, outside the node's process. */
+record BackupCommand(Path base, LocalTerminal terminal) {
+    private static final String HELP =
+            """
+            Usage:
+              systole backup FILE     on a running node: save everything that is needed to rebuild the cluster
+              systole restore FILE    on each empty machine, before Systole starts there
+            The file contains the cluster's keys and secrets. A restored cluster starts in maintenance mode.
+            """;
+
+    int run(String subcommand, List<String> arguments) {
+        if (arguments.contains("--help")) {
+            terminal.out(HELP);
+            return 0;
+        }
+        if (arguments.size() != 1 || arguments.get(0).startsWith("-")) {
+            terminal.err(HELP);
+            return ExitCode.USAGE.number();
+        }
+        Path file = Path.of(arguments.get(0)).toAbsolutePath();
+        try {
+            return subcommand.equals("backup") ? backup(file) : restore(file);
+        } catch (NoSuchFileException e) {
+            return fail(ExitCode.NO_INPUT, "no such file or directory: " + e.getFile());
+        } catch (AccessDeniedException e) {
+            return fail(ExitCode.NO_PERMISSION, "permission denied: " + e.getFile() + "; run this as root");
+        } catch (IOException | Xml.Malformed e) {
+            return fail(ExitCode.ERROR, e.getMessage());
+        }
+    }
+
+    private int fail(ExitCode code, String message) {
+        terminal.err("systole: Nothing was changed: " + message + "\n");
+        return code.number();
+    }
+
+    private int backup(Path file) throws IOException, Xml.Malformed {
+        ByteArrayOutputStream state = new ByteArrayOutputStream();
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        int code = new NodeClient(base, new LocalTerminal(InputStream.nullInputStream(), state, errors))
+                .run(List.of("systole", "backup-state"));
+        terminal.err(errors.toByteArray());
+        if (code == 0) {
+            BackupArchive archive = new BackupCollector(base, Path.of("/"))
+                    .collect(Xml.parseStored("the node's state", state.toString(UTF_8)));
+            archive.write(file);
+            terminal.out("Saved " + archive.size() + " files in " + file + ". It contains keys and secrets.\n");
+        }
+        return code;
+    }
+
+    private int restore(Path file) throws IOException {
+        new BackupRestorer(base, Path.of("/"))
+                .restore(BackupArchive.read(file))
+                .forEach(kept -> terminal.out("Kept the existing " + kept + ", which differs from the backup.\n"));
+        terminal.out("Restored " + base + ". Restore the other nodes, and start Systole on all of them.\n"
+                + "When no old node can run a service: systole property set maintenance-mode=false\n");
+        return 0;
+    }
+}

@@ -1,0 +1,128 @@
+package org.systole.cli.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.systole.api.process.SecretFile;
+import org.systole.cib.Element;
+import org.systole.cib.Xml;
+import org.systole.cib.legacy.LegacyImport;
+import org.systole.cli.migrate.CibEdits;
+import org.systole.core.plugin.ClusterPlugins;
+import org.systole.core.plugin.PluginCodec;
+import org.systole.core.plugin.PluginJar;
+import org.systole.core.state.BackupState;
+import org.systole.support.SecretNames;
+
+/** Collects the files from which a node of the restored cluster starts. */
+public final class BackupCollector {
+    private static final String OWNER_ONLY = "rw-------";
+
+    private final Path base;
+    private final Path root;
+    private final BackupArchive archive = new BackupArchive();
+
+    public BackupCollector(Path base, Path root) {
+        this.base = base;
+        this.root = root;
+    }
+
+    /** Takes the CIB that contains the {@link BackupState}. */
+    public BackupArchive collect(Element state) throws IOException {
+        Element configuration = state.childOrEmpty("configuration");
+        Element cib = state.withChildren(List.of(configuration, Element.of("status")))
+                .with("validate-with", LegacyImport.SCHEMA);
+        addXml("cib.xml", CibEdits.withOption(cib, "maintenance-mode", "true"));
+        addXml(BackupState.FILE, state.childOrEmpty(BackupState.ELEMENT));
+        addPlugins(PluginCodec.state(state.childOrEmpty(BackupState.ELEMENT).childOrEmpty("plugins")));
+        addAll(base, 1, "ha\\.cf|authkeys|.*\\.(conf|pem|key|crt)");
+        addAll(base.resolve("deploy"), 1, "[^.].*\\.(jar|cfg)");
+        addAll(base.resolve("var/admin.password"), 0, ".*");
+        addAll(root.resolve("etc/systole"), 8, ".*");
+        for (String path : configuration
+                .descendants()
+                .flatMap(BackupCollector::referencedFiles)
+                .filter(name -> name.startsWith("/"))
+                .distinct()
+                .toList()) {
+            addAll(Path.of(root + path), path.endsWith("/") ? 1 : 0, ".*");
+        }
+        return archive;
+    }
+
+    /** The site's own agents and alert scripts, and files with secrets. */
+    private static Stream<String> referencedFiles(Element element) {
+        String value = element.attribute("value", "");
+        String name = element.attribute("name", "");
+        return switch (element.name()) {
+            case "primitive", "template" -> element
+                    .attribute("provider")
+                    .filter(provider -> !provider.matches("heartbeat|pacemaker"))
+                    .map(provider -> "/usr/lib/ocf/resource.d/" + provider + "/")
+                    .stream();
+            case "alert" -> element.attribute("path").stream();
+            case "nvpair" -> SecretFile.isReference(value)
+                    ? Stream.of(value.substring("file:".length()))
+                    : Stream.of(value)
+                            .filter(any -> name.equals("identity_file")
+                                    || (SecretNames.matches(name) && !SecretNames.holdsSecret(name)));
+            default -> Stream.empty();
+        };
+    }
+
+    private void addPlugins(ClusterPlugins plugins) throws IOException {
+        for (String checksum : plugins.checksums()) {
+            addAll(jar(checksum), 0, ".*");
+        }
+        for (String name : plugins.installed().keySet()) {
+            for (PluginJar current : plugins.current(name).stream().toList()) {
+                Path jar = jar(current.sha256());
+                byte[] content = Files.exists(jar) ? Files.readAllBytes(jar) : new byte[0];
+                if (!BackupArchive.sha256(new ByteArrayInputStream(content)).equals(current.sha256())) {
+                    throw new IOException("this node has no intact copy of the plug-in " + name + "; use another node");
+                }
+                archive.add("base/var/plugins/" + name + ".jar", OWNER_ONLY, new ByteArrayInputStream(content));
+            }
+        }
+    }
+
+    private Path jar(String checksum) {
+        return base.resolve("var/cluster-jars/" + checksum + ".jar");
+    }
+
+    private void addXml(String name, Element content) throws IOException {
+        archive.add(
+                "base/" + name,
+                OWNER_ONLY,
+                new ByteArrayInputStream(Xml.print(content).getBytes(UTF_8)));
+    }
+
+    private void addAll(Path start, int depth, String names) throws IOException {
+        if (Files.notExists(start)) {
+            return;
+        }
+        try (Stream<Path> found = Files.walk(start.normalize(), depth, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : found.filter(Files::isRegularFile)
+                    .filter(path -> path.getFileName().toString().matches(names))
+                    .toList()) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    archive.add(
+                            file.startsWith(base) ? "base/" + base.relativize(file) : "root/" + root.relativize(file),
+                            PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
+                            in);
+                }
+            }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+}

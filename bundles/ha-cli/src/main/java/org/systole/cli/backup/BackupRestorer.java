@@ -1,0 +1,84 @@
+package org.systole.cli.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import org.systole.core.state.BackupState;
+
+/** Writes the files of a backup to a machine that has no cluster data. It overwrites nothing. */
+public final class BackupRestorer {
+    private static final String CIB = "base/cib.xml";
+    private static final String SETTINGS = "base/ha.cf";
+
+    private final Path base;
+    private final Path root;
+    private final Deque<Path> created = new ArrayDeque<>();
+
+    public BackupRestorer(Path base, Path root) {
+        this.base = base;
+        this.root = root;
+    }
+
+    /** Returns the existing files that differ from the backup. After a failure, it removes what it has written. */
+    public List<Path> restore(BackupArchive archive) throws IOException {
+        if (Files.exists(base.resolve("var/raft"))
+                || differs(archive, CIB)
+                || differs(archive, "base/" + BackupState.FILE)) {
+            throw new IOException(base + " already holds a cluster; to replace it, stop Systole on all nodes,"
+                    + " and move that directory away on each");
+        }
+        List<Path> kept = new ArrayList<>();
+        try {
+            createDirectory(base.resolve("deploy"));
+            // A node cannot start without ha.cf, so an interrupted restore leaves none that starts incomplete.
+            for (String name : archive.files().keySet().stream()
+                    .sorted(Comparator.comparing(SETTINGS::equals))
+                    .toList()) {
+                Path file = target(name);
+                if (differs(archive, name)) {
+                    kept.add(file);
+                } else if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                    createDirectory(file.getParent());
+                    BackupArchive.writeOwnerOnly(file, archive.files().get(name));
+                    created.push(file);
+                    Files.setPosixFilePermissions(file, archive.mode(name));
+                }
+            }
+        } catch (IOException e) {
+            for (Path path : created) {
+                Files.deleteIfExists(path);
+            }
+            throw e;
+        }
+        return kept;
+    }
+
+    private boolean differs(BackupArchive archive, String name) throws IOException {
+        byte[] content = archive.files().getOrDefault(name, new byte[0]);
+        Path file = target(name);
+        return Files.exists(file)
+                && (Files.size(file) != content.length || !Arrays.equals(Files.readAllBytes(file), content));
+    }
+
+    private Path target(String name) {
+        return (name.startsWith("base/") ? base : root).resolve(name.substring(name.indexOf('/') + 1));
+    }
+
+    private void createDirectory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            createDirectory(directory.getParent());
+            created.push(Files.createDirectory(directory));
+            boolean secret = directory.startsWith(base.resolve("var")) || directory.endsWith("etc/systole");
+            Files.setPosixFilePermissions(
+                    directory, PosixFilePermissions.fromString(secret ? "rwx------" : "rwxr-xr-x"));
+        }
+    }
+}

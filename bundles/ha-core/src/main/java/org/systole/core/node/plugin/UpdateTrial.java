@@ -1,0 +1,152 @@
+package org.systole.core.node.plugin;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.systole.api.agent.AgentTemplate;
+import org.systole.api.agent.ResourceAgent;
+import org.systole.api.fencing.FencingDriver;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.api.notify.Notifier;
+import org.systole.boot.NodePlugins;
+import org.systole.boot.NodePlugins.Service;
+import org.systole.cib.view.Alert;
+import org.systole.cib.view.Bundle;
+import org.systole.cib.view.Definition;
+import org.systole.cib.view.Resource;
+import org.systole.cib.view.RuleContext;
+import org.systole.core.alert.LocalNotifiers;
+import org.systole.core.executor.OperationRunner;
+import org.systole.core.fencing.FencingWorker;
+import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.fencing.config.FencingParameters;
+import org.systole.core.registry.Offers;
+import org.systole.core.state.ClusterState;
+
+/** Tries a bundle against the resources, fence devices and alerts that would use it, before it takes over. */
+public record UpdateTrial(
+        NodeId self,
+        Supplier<ClusterState> states,
+        Offers<ResourceAgent> agents,
+        OperationRunner runner,
+        Offers<FencingDriver> drivers,
+        FencingWorker fencing,
+        Offers<Notifier> notifiers)
+        implements NodePlugins.UpdateCheck {
+    private static final Duration DEVICE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Returns why a new service does not fit one user. */
+    private interface Check {
+        Optional<String> refusal(String registeredAs, Object service) throws InterruptedException;
+    }
+
+    private record Usage(String user, Service service, Offers<?> registry, Check check) {
+        boolean isServedBy(Service offered) {
+            return offered.type().equals(service.type())
+                    && AgentTemplate.covers(Set.of(offered.name()), service.name());
+        }
+    }
+
+    @Override
+    public Optional<String> refusal(List<Service> previous, Map<Service, Object> candidates)
+            throws InterruptedException {
+        ClusterState state = states.get();
+        for (Usage usage : Stream.of(resources(state), devices(state), alerts(state))
+                .flatMap(all -> all)
+                .toList()) {
+            Optional<Service> offered =
+                    candidates.keySet().stream().filter(usage::isServedBy).findFirst();
+            Optional<String> refusal = Optional.empty();
+            if (offered.isPresent()) {
+                refusal = usage.check().refusal(offered.get().name(), candidates.get(offered.get()));
+            } else if (previous.stream().anyMatch(usage::isServedBy)
+                    && usage.registry().count(usage.service().name()) < 2) {
+                refusal = Optional.of("it no longer provides " + usage.service().name());
+            }
+            if (refusal.isPresent()) {
+                return Optional.of("it would break " + usage.user() + ": " + refusal.get());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A resource is stopped with the parameters that it was started with, so those count too. */
+    private Stream<Usage> resources(ClusterState state) {
+        Stream<Map.Entry<ResourceId, Definition>> active = state.node(self).resources().entrySet().stream()
+                .flatMap(record -> record.getValue().definition().stream()
+                        .map(definition -> Map.entry(record.getKey(), definition)));
+        Stream<Map.Entry<ResourceId, Definition>> configured = state.view().resources().stream()
+                .filter(resource -> !(resource instanceof Bundle))
+                .flatMap(Resource::primitives)
+                .map(primitive -> Map.entry(primitive.id(), primitive.definition()));
+        return Stream.concat(active, configured)
+                .distinct()
+                .filter(entry -> !entry.getValue().fencing())
+                .map(entry -> new Usage(
+                        "resource " + entry.getKey(),
+                        new Service("agent", entry.getValue().agent()),
+                        agents,
+                        (type, agent) -> new AgentTrial(
+                                        runner, agents, agents.only(type, (ResourceAgent) agent), self, state)
+                                .refusal(entry.getKey(), entry.getValue())));
+    }
+
+    private Stream<Usage> devices(ClusterState state) {
+        return FencingDevices.on(self, state).all().stream()
+                .map(device -> new Usage(
+                        "fence device " + device.id(),
+                        new Service("fencing", device.type()),
+                        drivers,
+                        (type, driver) -> tryDriver(device, (FencingDriver) driver)));
+    }
+
+    private Optional<String> tryDriver(FencingDevices.Device device, FencingDriver driver) {
+        Optional<FencingDriver.Metadata> current = fencing.metadata(device.type());
+        if (current.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> wrongBefore =
+                FencingParameters.problems(device.type(), current.get(), device.parameters()).stream()
+                        .map(FencingParameters.Problem::parameter)
+                        .toList();
+        try (FencingWorker candidate = new FencingWorker(drivers.only(device.type(), driver))) {
+            return FencingParameters.problems(device.type(), driver.metadata(), device.parameters()).stream()
+                    .filter(problem -> !wrongBefore.contains(problem.parameter()))
+                    .findFirst()
+                    .map(problem -> (problem.unknown() ? "it does not know" : "it requires") + " the parameter "
+                            + problem.parameter())
+                    // A second attempt, because a device may allow only one session.
+                    .or(() -> candidate
+                            .reach(device, DEVICE_TIMEOUT)
+                            .filter(failure ->
+                                    fencing.reach(device, DEVICE_TIMEOUT).isEmpty())
+                            .flatMap(failure -> candidate.reach(device, DEVICE_TIMEOUT))
+                            .map(failure -> "its monitor fails: " + failure));
+        }
+    }
+
+    private Stream<Usage> alerts(ClusterState state) {
+        RuleContext rules = RuleContext.at(
+                state.evaluationTime().instant(), state.evaluationTime().zone());
+        return Alert.allOf(state.configuration(), rules).stream()
+                .filter(alert -> notifiers.count(alert.notifierType()) > 0)
+                .map(alert -> new Usage(
+                        "alert " + alert.id(),
+                        new Service("notifier", alert.notifierType()),
+                        notifiers,
+                        (type, notifier) -> tryNotifier(alert, (Notifier) notifier)));
+    }
+
+    private Optional<String> tryNotifier(Alert alert, Notifier notifier) {
+        List<ResourceAgent.Parameter> current = new LocalNotifiers(notifiers).parameters(alert.notifierType());
+        return alert.recipients().stream()
+                .flatMap(recipient ->
+                        ParameterCompatibility.refusal(current, notifier.parameters(), recipient.parameters()).stream())
+                .findFirst();
+    }
+}

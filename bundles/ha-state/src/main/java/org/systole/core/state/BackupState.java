@@ -1,0 +1,46 @@
+package org.systole.core.state;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.core.plugin.ClusterPlugins;
+import org.systole.core.plugin.PluginCodec;
+
+/** What a backup needs of the replicated state besides the configuration. It contains secrets. */
+public final class BackupState {
+    public static final String ELEMENT = "backup-state";
+
+    /** Where a restored node keeps it until the cluster exists, relative to the node's directory. */
+    public static final String FILE = "var/restored.xml";
+
+    private BackupState() {}
+
+    public static Element of(ClusterState state) {
+        ClusterPlugins installed =
+                new ClusterPlugins(state.plugins().installed(), Optional.empty(), List.of(), new TreeMap<>());
+        return Element.of(ELEMENT, "witnesses", EntryCodec.names(state.roll().witnesses()))
+                .withChildren(Stream.of(state.secrets().write(), state.users().write(), PluginCodec.write(installed))
+                        .flatMap(part -> part)
+                        .toList());
+    }
+
+    /** Adds what the initial CIB of a restored cluster carries. */
+    static ClusterState restore(ClusterState state, Element cib) {
+        if (cib.child(ELEMENT).isEmpty()) {
+            return state;
+        }
+        Element saved = cib.childOrEmpty(ELEMENT);
+        SortedSet<NodeId> witnesses = new TreeSet<>(EntryCodec.nodes(saved.attribute("witnesses", "")));
+        witnesses.retainAll(state.nodes().keySet());
+        Roll roll = state.roll();
+        return state.withSecrets(KeptSecrets.read(saved.children("secret")))
+                .withUsers(ClusterUsers.read(saved.children("user")))
+                .withPlugins(PluginCodec.state(saved.childOrEmpty("plugins")))
+                .withRoll(new Roll(roll.voters(), roll.addresses(), witnesses, roll.pace()));
+    }
+}

@@ -1,0 +1,172 @@
+package org.systole.core.state;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.cib.view.Primitive;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+
+/**
+ * The resources that the cluster has neither started nor adopted with their present parameters. Whatever makes the probe
+ * of such a resource fail does not belong to the cluster. So it is not stopped, and the resource starts on no node.
+ *
+ * @param failures for each such primitive, the nodes on which its latest probe failed, with the reason
+ */
+public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> failures) {
+    static final NewResources NONE = new NewResources(Collections.emptySortedMap());
+
+    public boolean contains(ResourceId resource) {
+        return !failures.isEmpty() && failures.containsKey(primitive(resource));
+    }
+
+    private static ResourceId primitive(ResourceId instance) {
+        int colon = instance.value().lastIndexOf(':');
+        return colon < 0 ? instance : new ResourceId(instance.value().substring(0, colon));
+    }
+
+    /** Why the resource must not start. */
+    public Optional<String> blocked(ResourceId resource) {
+        return Optional.ofNullable(failures.get(primitive(resource)))
+                .filter(nodes -> !nodes.isEmpty())
+                .map(nodes -> "its first probe failed on " + nodes.firstKey() + ": " + nodes.get(nodes.firstKey()));
+    }
+
+    public List<Problem> problems() {
+        return failures.entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .map(id -> ProblemCode.RESOURCE_FAILED
+                        .of(id, id + " is blocked, because " + blocked(id).orElseThrow())
+                        .withRemedy(
+                                "Nothing was started or stopped. Correct or delete the resource, or fix the node and run:"
+                                        + " crm_resource --cleanup --resource " + id))
+                .toList();
+    }
+
+    /** Records the result of a probe; an empty failure clears an earlier one. */
+    NewResources withProbe(ResourceId resource, NodeId node, Optional<String> failure) {
+        return withFailures(resource, nodes -> nodes.compute(node, (key, before) -> failure.orElse(null)));
+    }
+
+    NewResources cleanedUp(ResourceId resource, Optional<NodeId> node) {
+        return withFailures(resource, nodes -> node.ifPresentOrElse(nodes::remove, nodes::clear));
+    }
+
+    private NewResources withFailures(ResourceId resource, Consumer<SortedMap<NodeId, String>> change) {
+        if (!contains(resource)) {
+            return this;
+        }
+        SortedMap<NodeId, String> nodes = new TreeMap<>(failures.get(primitive(resource)));
+        change.accept(nodes);
+        if (nodes.equals(failures.get(primitive(resource)))) {
+            return this;
+        }
+        SortedMap<ResourceId, SortedMap<NodeId, String>> all = new TreeMap<>(failures);
+        all.put(primitive(resource), nodes);
+        return new NewResources(all);
+    }
+
+    /** A resource that is added, or changed while it is stopped, is new and gets probed. */
+    static ClusterState configured(ClusterState before, ClusterState after) {
+        if (after.level() < LogLevel.NEW_RESOURCES
+                || before.configuration()
+                        .child("resources")
+                        .equals(after.configuration().child("resources"))) {
+            return after;
+        }
+        SortedMap<ResourceId, SortedMap<NodeId, String>> all = new TreeMap<>(after.newResources().failures);
+        all.keySet()
+                .removeIf(id -> after.facts().of(id).isEmpty()
+                        && records(after, id)
+                                .allMatch(record -> record.pending().isEmpty()));
+        ClusterState next = after;
+        for (ResourceId id : after.facts().services()) {
+            if (!before.facts().definition(id).equals(after.facts().definition(id))
+                    && (all.containsKey(id) || records(after, id).allMatch(NewResources::isIdle))) {
+                all.put(id, Collections.emptySortedMap());
+                for (ResourceId instance : instances(after, id)) {
+                    next = next.mapNodes(node -> History.forgotten(node, instance));
+                }
+            }
+        }
+        return next.withNewResources(new NewResources(all));
+    }
+
+    private static boolean isIdle(ResourceRecord record) {
+        return record.certainlyInactive() && record.pending().isEmpty() && record.lockedSince() == 0;
+    }
+
+    /** The resources among these that are being started, or have been adopted, are no longer new. */
+    static ClusterState operated(ClusterState state, Stream<ResourceId> resources) {
+        List<ResourceId> known = resources
+                .filter(state.newResources()::contains)
+                .filter(id -> isStarting(state, id) || isAdopted(state, id))
+                .map(NewResources::primitive)
+                .toList();
+        if (known.isEmpty()) {
+            return state;
+        }
+        SortedMap<ResourceId, SortedMap<NodeId, String>> all = new TreeMap<>(state.newResources().failures);
+        known.forEach(all::remove);
+        return state.withNewResources(new NewResources(all));
+    }
+
+    private static boolean isStarting(ClusterState state, ResourceId id) {
+        return records(state, id).anyMatch(ResourceRecord::isStarting);
+    }
+
+    private static boolean isAdopted(ClusterState state, ResourceId id) {
+        return state.newResources().blocked(id).isEmpty()
+                && records(state, id).anyMatch(ResourceRecord::runs)
+                && records(state, id).noneMatch(record -> record.known() == Known.UNHEARD);
+    }
+
+    private static Stream<ResourceRecord> records(ClusterState state, ResourceId id) {
+        return instances(state, id).stream().flatMap(instance -> state.nodes().values().stream()
+                .flatMap(node -> Stream.ofNullable(node.resources().get(instance))));
+    }
+
+    /** The ids of its histories. Only a clone can have several. */
+    private static List<ResourceId> instances(ClusterState state, ResourceId id) {
+        boolean numbered = state.facts().exclusive(id)
+                && state.facts().primitive(id).filter(Primitive::cloned).isPresent();
+        return state.nodes().values().stream()
+                .map(NodeRecord::resources)
+                .flatMap(records -> numbered
+                        ? records.keySet().stream()
+                                .filter(other -> primitive(other).equals(primitive(id)))
+                        : Stream.of(id).filter(records::containsKey))
+                .distinct()
+                .toList();
+    }
+
+    Stream<Element> write() {
+        return failures.entrySet().stream()
+                .map(entry -> Element.of("new-resource", "id", entry.getKey().value())
+                        .withChildren(entry.getValue().entrySet().stream()
+                                .map(failure -> Element.of(
+                                        "failure", "node", failure.getKey().value(), "reason", failure.getValue()))
+                                .toList()));
+    }
+
+    static NewResources read(Element snapshot) {
+        SortedMap<ResourceId, SortedMap<NodeId, String>> all = new TreeMap<>();
+        snapshot.children("new-resource").forEach(resource -> {
+            SortedMap<NodeId, String> nodes = new TreeMap<>();
+            resource.children()
+                    .forEach(
+                            failure -> nodes.put(EntryCodec.node(failure, "node"), EntryCodec.need(failure, "reason")));
+            all.put(new ResourceId(resource.id()), nodes);
+        });
+        return new NewResources(all);
+    }
+}

@@ -1,0 +1,40 @@
+package org.systole.support;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** How large each kind of input may be. Nothing beyond a limit is read into memory. */
+public enum InputLimit {
+    /** A key, a token, a password, or a list of keys. */
+    SECRET(64 << 10),
+    /** A settings file of a node, of a plug-in or of another product. */
+    SETTINGS(1 << 20),
+    CONFIGURATION(16 << 20);
+
+    private final int bytes;
+
+    InputLimit(int bytes) {
+        this.bytes = bytes;
+    }
+
+    public byte[] read(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(file.toString(), in);
+        }
+    }
+
+    public byte[] read(String name, InputStream in) throws IOException {
+        return check(name, in.readNBytes(bytes + 1));
+    }
+
+    /** Returns the content if it is within the limit. */
+    public byte[] check(String name, byte[] content) throws IOException {
+        if (content.length > bytes) {
+            throw new IOException(name + " exceeds the limit of "
+                    + (bytes < 1 << 20 ? (bytes >> 10) + " KiB" : (bytes >> 20) + " MiB") + "; is it the right file?");
+        }
+        return content;
+    }
+}

@@ -1,0 +1,126 @@
+package org.systole.itests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.TestCluster;
+import org.systole.itests.platform.SiteBundles;
+import org.systole.testbed.Bed;
+import org.systole.testbed.Programs;
+
+/** Makes seeded mistakes on three nodes under a client. The kernel shows whether anything else was touched. */
+@Tag("cluster")
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
+class MistakesIT {
+    private static final String DEPLOY = "/var/lib/systole/deploy/";
+    private TestCluster cluster;
+
+    @Test
+    void aMistakeHarmsNothingAndCanBeUndone(@TempDir Path directory) throws Exception {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        try (TestCluster started = TestCluster.start("mistakes", ClusterSpec.ofNodes(3), SystoleStack::new)) {
+            cluster = started;
+            MistakeGenerator generator = new MistakeGenerator(Long.getLong("seed", 1), cluster.bed());
+            prepare(new SiteBundles(directory), generator);
+            List<String> before = untouchable();
+            for (int i = 0; i < Integer.getInteger("mistakes", 200); i++) {
+                long since = System.nanoTime();
+                MistakeGenerator.Mistake mistake = generator.next();
+                makeAndUndo("node" + (1 + i % 3), mistake);
+                assertThat(cluster.fencings()).as(mistake.command()).isEmpty();
+                assertThat(untouchable()).as(mistake.command()).isEqualTo(before);
+                assertThat(cluster.longestOutage(since)).as(mistake.command()).isLessThan(Duration.ofSeconds(3));
+            }
+            refuseALocalUpdate();
+            assertThat(cluster.fencings()).isEmpty();
+            assertThat(cluster.ranTwice()).isFalse();
+        }
+    }
+
+    private void prepare(SiteBundles bundles, MistakeGenerator generator) throws Exception {
+        Map<String, Path> jars = new TreeMap<>(Map.of("good", bundles.build(1, "", "")));
+        for (int i = 0; i < MistakeGenerator.FAULTY_UPDATES.size(); i++) {
+            List<String> fault = MistakeGenerator.FAULTY_UPDATES.get(i);
+            jars.put("faulty" + i, bundles.build(2 + i, fault.get(0), fault.get(1)));
+        }
+        for (String node : cluster.bed().nodes()) {
+            for (Map.Entry<String, Path> jar : jars.entrySet()) {
+                Files.copy(jar.getValue(), cluster.bed().inside(node, "/var/tmp/" + jar.getKey() + ".jar"));
+            }
+            cluster.require(
+                    node,
+                    "cd /run; mkdir local; mkfs.ext4 -q local.img 4M; mount -o loop local.img local;"
+                            + " ln -s $(findmnt -no SOURCE /run/local) local-disk");
+        }
+        cluster.require("node1", "systole plugin install /var/tmp/good.jar");
+        generator
+                .kinds()
+                .forEach(kind -> cluster.require(
+                        "node1", "systole resource create " + kind.id() + " " + kind.agent() + " " + kind.running()));
+        awaitHealthy("node1", "the set-up");
+    }
+
+    private void makeAndUndo(String node, MistakeGenerator.Mistake mistake) {
+        Programs.Ended dryRun = cluster.run(node, mistake.command() + " --dry-run");
+        Programs.Ended real = cluster.run(node, mistake.command());
+        System.out.println(
+                mistake.command() + " -> " + real.exit() + " " + real.text().strip());
+        if (mistake.command().contains("plugin install")) {
+            assertThat(real.text()).contains("rolled back", "resource site");
+        } else {
+            assertThat(dryRun.exit())
+                    .as("%s: %s", mistake.command(), dryRun.text())
+                    .isEqualTo(real.exit());
+        }
+        if (real.exit() == 0) {
+            cluster.require(node, "crm_resource --wait --timeout=30s; " + mistake.undo());
+        }
+        awaitHealthy(node, mistake.command());
+    }
+
+    private void refuseALocalUpdate() {
+        cluster.require("node3", "cp /var/tmp/good.jar " + DEPLOY + "site.jar");
+        awaitSuccess("systole plugin show demo.site | grep 'local *active'");
+        cluster.require("node3", "cp /var/tmp/faulty0.jar " + DEPLOY + "site.jar");
+        awaitSuccess("systole status | grep 'site.jar.refused.*resource site'; cmp /var/tmp/good.jar " + DEPLOY
+                + "site.jar");
+        cluster.require("node3", "rm " + DEPLOY + "site.jar.refused");
+        awaitHealthy("node3", "a local update");
+    }
+
+    private void awaitSuccess(String script) {
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> cluster.require("node3", script));
+    }
+
+    private void awaitHealthy(String node, String after) {
+        await("HEALTHY after " + after)
+                .pollDelay(Duration.ZERO)
+                .atMost(Duration.ofSeconds(40))
+                .untilAsserted(() -> cluster.require(node, "crm_resource --wait --timeout=5s; systole status"));
+    }
+
+    /** The mounts with their ids, the addresses, and the daemon's process, without those of the edited resources. */
+    private List<String> untouchable() {
+        return cluster.bed().nodes().stream()
+                .map(node -> cluster.require(
+                        node,
+                        "grep -v ' /run/files ' /proc/self/mountinfo; cat /run/daemon.pid || true;"
+                                + " ip -o -4 addr | grep -vwF "
+                                + cluster.bed().addresses().virtual(1)))
+                .toList();
+    }
+}

@@ -1,0 +1,89 @@
+package org.systole.launcher.deploy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.boot.NodePlugins;
+
+/**
+ * Keeps a copy of each local plug-in that works, and puts it back in place of an update that was refused. A starting node
+ * has nothing to compare an update with, and would activate it.
+ *
+ * @param directory empty in a process that is not a node
+ */
+record AcceptedJars(Optional<Path> directory) {
+    private static final Logger log = LoggerFactory.getLogger(AcceptedJars.class);
+    private static final String REFUSED = ".refused";
+
+    private Optional<Path> copyOf(PlugInFile file) {
+        return directory
+                .filter(any ->
+                        file.origin() == NodePlugins.Origin.LOCAL && ClusterStore.isValidName(file.symbolicName()))
+                .map(path -> path.resolve(file.symbolicName() + ".jar"));
+    }
+
+    void keep(PlugInFile file) {
+        try {
+            Optional<Path> copy = copyOf(file).filter(path -> !hasContent(path, file));
+            if (copy.isPresent()) {
+                Files.createDirectories(copy.get().getParent());
+                copy(file.path(), copy.get());
+            }
+        } catch (IOException e) {
+            warn(file, e);
+        }
+    }
+
+    /** Does nothing if the file has been replaced again. */
+    void setAside(PlugInFile refused, String cause, Optional<PlugInFile> active) {
+        if (copyOf(refused).isEmpty() || !hasContent(refused.path(), refused)) {
+            return;
+        }
+        Path aside = Path.of(refused.path() + REFUSED);
+        try {
+            Files.writeString(hidden(aside), cause);
+            Files.move(refused.path(), aside, StandardCopyOption.ATOMIC_MOVE);
+            Optional<Path> copy = active.filter(file -> Files.notExists(file.path()))
+                    .flatMap(file -> copyOf(file).filter(path -> hasContent(path, file)));
+            if (copy.isPresent()) {
+                copy(copy.get(), active.get().path());
+            }
+        } catch (IOException e) {
+            warn(refused, e);
+        }
+    }
+
+    /** Why the file was set aside, beginning with a verb; empty for any other file. */
+    static Optional<String> reason(Path file) {
+        try {
+            return file.toString().endsWith(REFUSED)
+                    ? Optional.of("was refused, because " + Files.readString(hidden(file))
+                            + "; delete the file to clear this problem")
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean hasContent(Path path, PlugInFile file) {
+        return Checksums.orEmpty(path).equals(file.sha256());
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        Files.copy(from, hidden(to), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+        ClusterStore.sync(hidden(to));
+        Files.move(hidden(to), to, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static Path hidden(Path file) {
+        return file.resolveSibling("." + file.getFileName() + ".systole");
+    }
+
+    private static void warn(PlugInFile file, IOException e) {
+        log.warn("SY-2040 Cannot keep or restore the working version of {}: {}", file.label(), e.toString());
+    }
+}

@@ -1,0 +1,99 @@
+package org.systole.launcher.deploy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The content of a {@code .cfg} file: Java properties without unescaped white space at the end of a value. Messages quote
+ * neither keys nor values, which may be secret.
+ *
+ * @param ambiguity the first line whose value probably contains more than was intended
+ */
+record SettingsText(SortedMap<String, String> values, Optional<String> ambiguity) {
+    static final int MAX_BYTES = 1 << 20;
+
+    private static final Pattern PID = Pattern.compile("[\\w.$-]+(~[\\w.-]+)?");
+
+    /** New settings would restart these components, and with them the node. */
+    private static final Pattern RESERVED = Pattern.compile("org\\.systole\\..*|org\\.apache\\.felix\\.scr\\..*");
+
+    /** Throws {@link IllegalArgumentException} with the reason if the file cannot be used. */
+    static SettingsText parse(String pid, byte[] content) throws IOException {
+        require(PID.matcher(pid).matches(), "its name is not PID.cfg or FACTORY-PID~NAME.cfg");
+        require(!RESERVED.matcher(pid).matches(), "the node's own components do not take settings from .cfg files");
+        require(content.length <= MAX_BYTES, "it exceeds the limit of 1 MiB");
+        List<String> lines = decode(content).lines().toList();
+        Properties all = new Properties();
+        Optional<String> ambiguity = Optional.empty();
+        int next = 0;
+        while (next < lines.size()) {
+            int number = ++next;
+            StringBuilder entry = new StringBuilder(lines.get(number - 1).stripLeading());
+            if (entry.isEmpty() || "#!".indexOf(entry.charAt(0)) >= 0) {
+                continue;
+            }
+            while (isEscaped(entry, entry.length()) && next < lines.size()) {
+                entry.append('\n').append(lines.get(next++));
+            }
+            int end = entry.toString().stripTrailing().length();
+            String text = entry.substring(0, isEscaped(entry, end) ? Math.min(end + 1, entry.length()) : end);
+            Properties one = new Properties();
+            one.load(new StringReader(text));
+            all.putAll(one);
+            ambiguity = ambiguity.or(() -> one.values().stream()
+                    .findFirst()
+                    .flatMap(value -> ambiguity(text, value.toString()))
+                    .map(cause -> "line " + number + " " + cause));
+        }
+        SortedMap<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        all.stringPropertyNames().forEach(key -> values.put(key, all.getProperty(key)));
+        require(values.size() == all.size(), "two of its keys differ only in case");
+        return new SettingsText(values, ambiguity);
+    }
+
+    private static Optional<String> ambiguity(String text, String value) {
+        if (value.matches("([\"']).*\\1") && !isEscaped(text, text.length() - 1)) {
+            return Optional.of("has quotes, which are part of the value; remove them, or put a backslash before each");
+        }
+        return Stream.of(" #", "\t#").anyMatch(mark -> value.contains(mark) && text.contains(mark))
+                ? Optional.of("has a comment, which is part of the value; give it a line of its own, or write \\#")
+                : Optional.empty();
+    }
+
+    private static boolean isEscaped(CharSequence text, int position) {
+        int start = position;
+        while (start > 0 && text.charAt(start - 1) == '\\') {
+            start--;
+        }
+        return (position - start) % 2 == 1;
+    }
+
+    /** Editors on Windows begin the file with a byte order mark. */
+    private static String decode(byte[] content) {
+        try {
+            return UTF_8.newDecoder()
+                    .decode(ByteBuffer.wrap(content))
+                    .toString()
+                    .replaceFirst("^\\uFEFF", "");
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("it is not UTF-8 text", e);
+        }
+    }
+
+    private static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package org.systole.launcher.deploy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class SettingsTextTest {
+    private static SettingsText parse(String text) throws IOException {
+        return SettingsText.parse("a", text.getBytes(UTF_8));
+    }
+
+    @Test
+    void dropsTrailingWhiteSpaceUnlessItIsEscaped() throws IOException {
+        assertThat(parse("a = true \t\r\nb = x\\  \nc = 1,\\\n  2 \n").values())
+                .isEqualTo(Map.of("a", "true", "b", "x ", "c", "1,2"));
+    }
+
+    @Test
+    void reportsQuotesAndCommentsWithTheirLine() throws IOException {
+        assertThat(parse("# a\na = \"x\"").ambiguity().orElseThrow()).startsWith("line 2 has quotes");
+        assertThat(parse("a = 4 # retries").ambiguity().orElseThrow()).startsWith("line 1 has a comment");
+        assertThat(parse("a = #room\nb = x \\# y\nc = \\\"x\\\"\nd = http://h/#x")
+                        .ambiguity())
+                .isEmpty();
+    }
+
+    @Test
+    void readsWhatPropertiesHasWritten() throws IOException {
+        Random random = new Random(1);
+        for (int i = 0; i < 2000; i++) {
+            Properties written = new Properties();
+            for (String key : List.of("a", "b c", "#")) {
+                written.put(
+                        key,
+                        random.ints(random.nextInt(8), 0, 9)
+                                .mapToObj(at -> "a \\#=\n\"!ü".substring(at, at + 1))
+                                .collect(Collectors.joining())
+                                .stripTrailing());
+            }
+            StringWriter text = new StringWriter();
+            written.store(text, "a comment \\");
+            assertThat(parse(text.toString()).values()).isEqualTo(written);
+        }
+    }
+}
