@@ -32,7 +32,7 @@ public final class Platform implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Platform.class);
 
     /** Packages of the class path that bundles see; SLF4J also under the version that older libraries ask for. */
-    private static final String SYSTEM_PACKAGES = "org.systole.boot;version=1.1.0"
+    private static final String SYSTEM_PACKAGES = "org.systole.boot;version=1.2.0"
             + ",org.slf4j;version=2.0.20,org.slf4j.event;version=2.0.20,org.slf4j.helpers;version=2.0.20"
             + ",org.slf4j.spi;version=2.0.20,org.slf4j;version=1.7.36,org.slf4j.event;version=1.7.36"
             + ",org.slf4j.helpers;version=1.7.36,org.slf4j.spi;version=1.7.36";

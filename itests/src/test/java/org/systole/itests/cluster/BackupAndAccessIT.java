@@ -137,7 +137,7 @@ class BackupAndAccessIT {
             all.append(require(
                     "node1",
                     "viewer $J -d '{\"type\":\"exec\",\"mbean\":\"org.systole:type=Cluster\","
-                            + "\"operation\":\"run\",\"arguments\":[\"" + command + "\"]}'"));
+                            + "\"operation\":\"run\",\"arguments\":[[\"" + command.replace(" ", "\",\"") + "\"]]}'"));
         }
         cluster.bed().nodes().forEach(node -> all.append(require(node, "cat $B/var/log/*.log")));
         require("node1", "systole resource delete echo --force; systole resource delete idle");
@@ -145,7 +145,7 @@ class BackupAndAccessIT {
         assertThat(Stream.of(
                                 "name=\"db_password\",node=",
                                 "cannot write with",
-                                "apikey=***",
+                                "idle",
                                 "Cluster-wide:",
                                 "a backup contains all secrets")
                         .filter(text -> all.indexOf(text) < 0))

@@ -32,7 +32,8 @@ class MistakesIT {
     @Test
     void aMistakeHarmsNothingAndCanBeUndone(@TempDir Path directory) throws Exception {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (TestCluster started = TestCluster.start("mistakes", ClusterSpec.ofNodes(3), SystoleStack::new)) {
+        try (TestCluster started =
+                TestCluster.start("mistakes", ClusterSpec.ofNodes(3).withLocalDisks(), SystoleStack::new)) {
             cluster = started;
             MistakeGenerator generator = new MistakeGenerator(Long.getLong("seed", 1), cluster.bed());
             prepare(new SiteBundles(directory), generator);
@@ -46,6 +47,7 @@ class MistakesIT {
                 assertThat(cluster.longestOutage(since)).as(mistake.command()).isLessThan(Duration.ofSeconds(3));
             }
             refuseALocalUpdate();
+            blockAndAdopt();
             assertThat(cluster.fencings()).isEmpty();
             assertThat(cluster.ranTwice()).isFalse();
         }
@@ -63,8 +65,8 @@ class MistakesIT {
             }
             cluster.require(
                     node,
-                    "cd /run; mkdir local; mkfs.ext4 -q local.img 4M; mount -o loop local.img local;"
-                            + " ln -s $(findmnt -no SOURCE /run/local) local-disk");
+                    "cd /run; mkdir local; ln -s /dev/disk/by-label/label"
+                            + cluster.bed().number(node) + " local-disk; mount /run/local-disk /run/local");
         }
         cluster.require("node1", "systole plugin install /var/tmp/good.jar");
         generator
@@ -90,6 +92,19 @@ class MistakesIT {
             cluster.require(node, "crm_resource --wait --timeout=30s; " + mistake.undo());
         }
         awaitHealthy(node, mistake.command());
+    }
+
+    private void blockAndAdopt() {
+        cluster.require(
+                "node3",
+                "touch /run/new.fail-monitor /run/new.fail-stop; systole resource create new ocf:test:Daemon port=8001");
+        awaitSuccess("systole status | grep 'new is blocked.*node3'; systole why new | grep 'first probe'");
+        cluster.require(
+                "node3",
+                "rm /run/new.fail-*; crm_resource --cleanup --resource new; echo mine > /run/adopted;"
+                        + " systole resource create adopted ocf:demo:Site file=/run/adopted");
+        awaitHealthy("node3", "a cleanup and an adoption");
+        cluster.require("node3", "grep mine /run/adopted");
     }
 
     private void refuseALocalUpdate() {

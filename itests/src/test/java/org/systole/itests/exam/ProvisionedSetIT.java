@@ -40,7 +40,7 @@ public class ProvisionedSetIT {
         return options(
                 // What the launcher exports from its class path.
                 systemPackages(
-                        "org.systole.boot;version=1.1.0",
+                        "org.systole.boot;version=1.2.0",
                         "org.slf4j;version=2.0.20",
                         "org.slf4j.event;version=2.0.20",
                         "org.slf4j.helpers;version=2.0.20",

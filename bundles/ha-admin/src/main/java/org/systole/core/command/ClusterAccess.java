@@ -244,6 +244,14 @@ public interface ClusterAccess {
             return source.input().reported();
         }
 
+        /** The resources that a failed first probe keeps from starting, which the CIB does not show. */
+        public List<String> blockedResources() {
+            return source.input().readiness().stream()
+                    .flatMap(readiness -> readiness.get().blockedResources().stream())
+                    .map(Problem::subject)
+                    .toList();
+        }
+
         public Votes votes() {
             return source.input().votes();
         }

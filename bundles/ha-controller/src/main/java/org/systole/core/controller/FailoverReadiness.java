@@ -36,6 +36,10 @@ public final class FailoverReadiness {
         this.fencing = new FencingReadiness(state);
     }
 
+    public boolean needsFencing(NodeId lost) {
+        return state.fencingEnabled() && !state.node(lost).harmless();
+    }
+
     public List<Problem> blockedResources() {
         return state.newResources().problems();
     }

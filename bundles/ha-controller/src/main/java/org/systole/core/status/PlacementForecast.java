@@ -53,14 +53,14 @@ public final class PlacementForecast {
      * The top-level resources that run on the node or would be affected, with their nodes afterwards: those of the
      * primary for a promotable clone, and none if a part of the resource would stop.
      */
-    synchronized SortedMap<String, List<String>> without(String node, ClusterReport report) {
+    synchronized SortedMap<String, List<String>> without(String node, ClusterReport report, boolean fenced) {
         return cache.computeIfAbsent(node, lost -> {
             Places before = new Places(report, "");
             Places after = new Places(report, lost);
             Element down = withNodeDown(input.cib(), lost);
             Plan plan = plan(input.with(down));
             Set<String> stopped = stoppedDuringFencing(plan, report);
-            if (!stopped.isEmpty()) {
+            if (fenced && !stopped.isEmpty()) {
                 SortedMap<ResourceId, NodeId> returning = new TreeMap<>();
                 Places.runnable(plan).stream()
                         .filter(action -> action.operation() == Operation.START

@@ -124,6 +124,10 @@ public final class StatusModel {
                 : Optional.empty();
     }
 
+    private boolean isFenced(String node) {
+        return live.map(readiness -> readiness.needsFencing(new NodeId(node))).orElse(true);
+    }
+
     private boolean isAcknowledged(Problem problem) {
         return acknowledgements.stream().anyMatch(entry -> entry.covers(problem));
     }
@@ -185,7 +189,7 @@ public final class StatusModel {
     /** Costs a plan the first time, unless quorum or fencing already prevents the failover. */
     public Forecast ifLost(String node) {
         Coverage coverage = outage(health.problems())
-                .or(this::nothingManaged)
+                .or(() -> nothingManaged().filter(any -> isFenced(node)))
                 .map(Coverage::none)
                 .or(() -> live.map(readiness -> readiness.ifLost(new NodeId(node))))
                 .orElseGet(() -> input.votes().margin() > 0
@@ -200,7 +204,7 @@ public final class StatusModel {
             return new Forecast(coverage.obstacle(), "", destinations, List.of());
         }
         if (report.node(node).filter(line -> line.running() > 0).isPresent()) {
-            destinations.putAll(placement.without(node, report));
+            destinations.putAll(placement.without(node, report, isFenced(node)));
         }
         List<String> lost = report.resources().stream()
                 .filter(item -> List.of().equals(destinations.get(item.id())))

@@ -1,12 +1,14 @@
 package org.systole.core.command.program;
 
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.report.ClusterReport;
@@ -18,6 +20,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
 import org.systole.policy.Action;
+import org.systole.policy.Plan;
 
 /** Forgetting failures, and waiting until the cluster has nothing left to do. */
 final class ResourceRepair {
@@ -75,6 +78,7 @@ final class ResourceRepair {
             return asked;
         }
         TreeSet<String> failed = failed(session.snapshot().report());
+        failed.addAll(session.snapshot().blockedResources());
         // An instance of a globally unique clone is named after its primitive, with a number.
         return given.isEmpty()
                 ? List.copyOf(failed)
@@ -130,10 +134,24 @@ final class ResourceRepair {
     /** @param leftOut resources whose steps do not count */
     static boolean settled(Snapshot snapshot, Set<String> leftOut) {
         return snapshot.plan()
-                .map(p -> p.steps().stream()
+                .map(p -> withoutBlockedStarts(p, snapshot.blockedResources())
                         .filter(s -> s.blocked().isEmpty())
                         .noneMatch(s -> isWork(s.action(), leftOut)))
                 .orElse(false);
+    }
+
+    private static Stream<Plan.Step> withoutBlockedStarts(Plan plan, List<String> resources) {
+        BitSet blocked = new BitSet();
+        for (int count = -1; !resources.isEmpty() && count != blocked.cardinality(); ) {
+            count = blocked.cardinality();
+            plan.steps().stream()
+                    .filter(step -> step.after().stream().anyMatch(blocked::get)
+                            || (step.action() instanceof Action.ResourceAction o
+                                    && o.operation() == Action.Operation.START
+                                    && resources.contains(o.resource().value())))
+                    .forEach(step -> blocked.set(step.id()));
+        }
+        return plan.steps().stream().filter(step -> !blocked.get(step.id()));
     }
 
     private static boolean isWork(Action action, Set<String> leftOut) {

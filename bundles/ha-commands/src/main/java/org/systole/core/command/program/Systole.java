@@ -194,6 +194,13 @@ final class Systole implements Command {
         String resource = session.words().operand(1, "the resource");
         Optional<String> node = session.words().operands().stream().skip(2).findFirst();
         session.print(Why.of(session.planned(), session.forecast(), resource, node));
+        if (!session.snapshot().blockedResources().isEmpty()) {
+            session.snapshot()
+                    .status()
+                    .readiness()
+                    .blockedResources()
+                    .forEach(problem -> session.println("Note: " + problem.cause()));
+        }
         return ExitCode.OK;
     }
 
