@@ -14,7 +14,7 @@ import org.systole.api.notify.Notifier;
 public final class FileNotifier implements Notifier {
     @Override
     public List<Parameter> parameters() {
-        return List.of(new Parameter("api_key", false, true, "", "a secret with an ordinary name"));
+        return List.of(new Parameter("site_code", false, true, "", "a secret with an ordinary name"));
     }
 
     @Override

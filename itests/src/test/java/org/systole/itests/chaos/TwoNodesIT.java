@@ -150,7 +150,7 @@ class TwoNodesIT {
     @Test
     void theManualEnablesTheModeAndPriorityChoosesTheSurvivor() {
         cluster.succeed("node1", "crm_attribute -n two-node -D");
-        cluster.awaitStatus("node1", "nowhere (no quorum)");
+        cluster.awaitStatus("node1", "is not survived");
         assertThat(cluster.command("node1", "crm_verify -LV").text()).contains("two nodes lose quorum");
         Page.of("two-nodes.md").commands().get(0).lines().forEach(line -> cluster.succeed("node1", line));
         cluster.succeed("node1", "crm_attribute -n priority-fencing-delay -v 20s");

@@ -145,7 +145,7 @@ class BackupAndAccessIT {
         assertThat(Stream.of(
                                 "name=\"db_password\",node=",
                                 "cannot write with",
-                                "idle",
+                                "apikey='***'",
                                 "Cluster-wide:",
                                 "a backup contains all secrets")
                         .filter(text -> all.indexOf(text) < 0))
@@ -193,6 +193,31 @@ class BackupAndAccessIT {
                 "node1",
                 "systole plugin list | grep 'demo.other.cfg.*cluster *active *all'; systole status",
                 "HEALTHY");
+    }
+
+    @Test
+    void inputOfManyTimesTheUsualSizeIsProcessed() {
+        long pid = cluster.pid("node1", "java");
+        assertThat(
+                        require(
+                                "node1",
+                                """
+                seq -f 'resource create r%.0f ocf:pacemaker:Dummy' 100 | systole batch --dry-run
+                printf %02000d 1 | cibsecret set site pin - --dry-run
+                mkdir padded; cp -p $B/{ha.cf,authkeys} padded; seq -f '# note %.0f' 50000 >> padded/ha.cf
+                systole configure imported --import padded
+                """))
+                .contains("r100");
+        assertThat(output("node1", "yes '1 2 3 4' | head -c 1000000 > near; systole pvfs2 setup $PWD/near a=LABEL=a"))
+                .contains("Alias lines");
+        assertThat(output(
+                        "node1",
+                        "(echo '<resources>'; seq -f '<a id=\"a%.0f\"/>' 390000; echo '</resources>') > near.xml;"
+                                + " cibadmin -R -o resources -x near.xml 2>&1 | head -c 2000"))
+                .containsPattern("invalid|limit");
+        awaitOutput("node1", "systole status", "HEALTHY");
+        assertThat(cluster.pid("node1", "java")).isEqualTo(pid);
+        assertThat(cluster.fencings()).isEmpty();
     }
 
     @Test

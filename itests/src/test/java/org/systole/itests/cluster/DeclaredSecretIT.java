@@ -18,15 +18,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.itests.platform.DemoBundle;
 import org.systole.testbed.Bed;
 
-/** A plug-in on node1 declares {@code api_key} secret. A viewer asks node2, which never had the plug-in. */
+/** A plug-in on node1 declares {@code site_code} secret. A viewer asks node2, which never had the plug-in. */
 @Tag("cluster")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class DeclaredSecretIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String VALUE = "open-sesame";
-    private static final String MASKED = "name=\"api_key\" value=\"***\"";
+    private static final String MASKED = "name=\"site_code\" value=\"***\"";
     private static final String JAR = "/var/lib/systole/deploy/file.jar";
-    private static final String PAIR = "<nvpair id='k' name='api_key' value='%s'/>";
+    private static final String PAIR = "<nvpair id='k' name='site_code' value='%s'/>";
 
     @TempDir
     private Path work;
@@ -60,7 +60,7 @@ class DeclaredSecretIT {
                     .as("an administrator")
                     .contains(VALUE + "-2");
             assertThat(asViewer("systole", "history", "audit"))
-                    .contains("api_key")
+                    .contains("site_code")
                     .doesNotContain(VALUE);
             assertThat(cluster.ask("node2", "cd /var/tmp; systole report --output r.tgz >&2; tar -xzOf r.tgz"))
                     .contains(MASKED)

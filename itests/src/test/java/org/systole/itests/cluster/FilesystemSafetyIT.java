@@ -1,6 +1,7 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -118,7 +119,10 @@ class FilesystemSafetyIT {
         String expiry = "<meta_attributes id='meta'><nvpair id='expiry' name='failure-timeout' value='2s'/>"
                 + "</meta_attributes>";
 
-        cluster.configure("resources", filesystem("system", expiry + parameters("s", disk, "/var/data", "ext4")));
+        assertThatThrownBy(() -> cluster.configure(
+                        "resources", filesystem("system", expiry + parameters("s", disk, "/var/data", "ext4"))))
+                .hasMessageContaining("outside the cluster");
+        cluster.ask("node1", "cibadmin -R -o resources -x /var/tmp/section.xml --force");
 
         await().atMost(SOON).until(() -> cluster.status("node1").contains("is a system mount point"));
         // The failure expires several times meanwhile. The superblock counts even a brief mount.

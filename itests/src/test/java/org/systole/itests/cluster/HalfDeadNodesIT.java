@@ -187,7 +187,7 @@ class HalfDeadNodesIT {
                     .contains("NO QUORUM   online 1/3", "coordinator none")
                     .containsPattern("r\\d +unknown +node3")
                     .doesNotContain("running");
-            assertThat(nextIfLost).contains("nowhere (no quorum)");
+            assertThat(nextIfLost).contains("nowhere", "votes that quorum needs");
             assertThat(dryRun).contains("would have no quorum");
         }
     }

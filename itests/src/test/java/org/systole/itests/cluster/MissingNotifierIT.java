@@ -50,7 +50,7 @@ class MissingNotifierIT {
             String third = others.get(1);
 
             Programs.Ended refused = cluster.bed().exec(SOON, third, "systole", "notify", "test");
-            assertThat(refused.text()).contains("refused on " + coordinator, "no notifier 'file'");
+            assertThat(refused.text()).contains("not delivered by " + coordinator, "no notifier 'file'");
             assertThat(refused.exit()).isEqualTo(1);
 
             Files.copy(jar, cluster.bed().inside(owner, "/var/lib/systole/deploy/file.jar"));

@@ -22,7 +22,8 @@ class QuickstartPageIT {
             cluster.type(3);
 
             cluster.run("node1", setOutlets + "'node1:1;node2:42'; ! systole fencing drill");
-            assertThat(cluster.run("node1", "! systole status")).contains("node2 failed their device check");
+            assertThat(cluster.run("node1", "! systole status"))
+                    .contains("node2 cannot be fenced: power failed its device check");
 
             cluster.run("node1", setOutlets + "'node1:1;node2:2'; systole fencing drill");
             cluster.awaitHealthy();

@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 import org.systole.boot.NodePlugins;
 
 /**
- * Keeps a copy of each local plug-in that works, and puts it back in place of an update that was refused. A starting node
- * has nothing to compare an update with, and would activate it.
+ * Keeps a copy of each local plug-in that works, and puts it back in place of an update that was refused. A starting
+ * node has nothing to compare an update with, and would activate it.
  *
  * @param directory empty in a process that is not a node
  */

@@ -20,7 +20,9 @@ import org.slf4j.LoggerFactory;
 import org.systole.boot.NodePlugins;
 import org.systole.boot.NodePlugins.Origin;
 
-/** Keeps the configurations of Config Admin equal to the {@code .cfg} files; a local one takes precedence. One thread. */
+/**
+ * Keeps the configurations of Config Admin equal to the {@code .cfg} files; a local one takes precedence. One thread.
+ */
 final class ConfigurationFiles {
     static final String SUFFIX = ".cfg";
 

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The content of a {@code .cfg} file: Java properties without unescaped white space at the end of a value. Messages quote
- * neither keys nor values, which may be secret.
+ * The content of a {@code .cfg} file: Java properties without unescaped white space at the end of a value. Messages
+ * quote neither keys nor values, which may be secret.
  *
  * @param ambiguity the first line whose value probably contains more than was intended
  */

@@ -25,6 +25,10 @@ record MountConflicts(Call call) {
         }
         Optional<String> inDirectory = table.mounts().stream()
                 .filter(mount -> isWithin(mount, point.value()) && !isReleased(mount))
+                // An NFS server's state is commonly mounted over the kernel's rpc_pipefs.
+                .filter(mount -> mount.point().equals(point.value())
+                        || mount.source().contains("/")
+                        || call.records().hasOwner(mount))
                 .findFirst()
                 .map(mount -> "directory=" + settings.directory() + " of " + settings.resource()
                         + " holds another mount, " + mount.source() + " on " + mount.point()

@@ -246,9 +246,12 @@ public interface ClusterAccess {
 
         /** The resources that a failed first probe keeps from starting, which the CIB does not show. */
         public List<String> blockedResources() {
+            return failedFirstProbes().stream().map(Problem::subject).toList();
+        }
+
+        public List<Problem> failedFirstProbes() {
             return source.input().readiness().stream()
                     .flatMap(readiness -> readiness.get().blockedResources().stream())
-                    .map(Problem::subject)
                     .toList();
         }
 

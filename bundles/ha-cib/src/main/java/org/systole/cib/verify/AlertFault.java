@@ -59,7 +59,9 @@ public enum AlertFault {
         return findings;
     }
 
-    /** The findings with which events are lost. One node with the notifier is enough, because the others forward to it. */
+    /**
+     * The findings with which events are lost. One node with the notifier is enough, because the others forward to it.
+     */
     public static List<Finding> undeliverable(
             List<Alert> alerts, SortedMap<NodeId, ? extends Collection<String>> published) {
         List<Alert> failing = alerts.stream()

@@ -5,7 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the success of a fence agent means, as far as its name and parameters show. Its metadata can only weaken that. */
+/**
+ * What the success of a fence agent means, as far as its name and parameters show. Its metadata can only weaken that.
+ */
 public enum FenceAgentClass {
     /** The machine has stopped. */
     POWER,

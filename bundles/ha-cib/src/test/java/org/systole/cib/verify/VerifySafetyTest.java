@@ -23,7 +23,7 @@ class VerifySafetyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"passwd_file,/etc/x", "password,@/etc/secret", "passwd,''", "bypass,x", "auth_protocol,SHA"})
+    @CsvSource({"passwd_file,/etc/x", "password,file:/etc/secret", "passwd,''", "bypass,x", "auth_protocol,SHA"})
     void doesNotMindReferences(String name, String value) {
         assertThat(resources(agent("a", "Thing", name, value))).isEmpty();
     }

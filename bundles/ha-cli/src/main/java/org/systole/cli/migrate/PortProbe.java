@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tests Systole's ports before any node runs. It is started on all nodes at once: each sends to the ports of the others,
- * and reports from which of them nothing has arrived.
+ * Tests Systole's ports before any node runs. It is started on all nodes at once: each sends to the ports of the
+ * others, and reports from which of them nothing has arrived.
  */
 final class PortProbe implements AutoCloseable {
     /** The second port of a node is this far above the first. */

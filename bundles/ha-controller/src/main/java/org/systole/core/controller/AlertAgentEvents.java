@@ -14,6 +14,7 @@ import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.ClusterEvent.Kind;
 import org.systole.cib.Element;
 import org.systole.cib.report.OperationLine;
+import org.systole.cib.verify.Secrets;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
@@ -132,7 +133,7 @@ public final class AlertAgentEvents {
     }
 
     private ClusterEvent attribute(NodeRecord node, String name) {
-        String value = node.attributes().getOrDefault(name, "");
+        String value = Secrets.shown(name, node.attributes().getOrDefault(name, ""));
         return event(
                 node.node() + "." + name,
                 Kind.ATTRIBUTE_CHANGED,

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.cib.verify.Secrets;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
@@ -42,7 +43,7 @@ final class AttributeChanges {
             return verb.name() + " of " + verb.node()
                     + verb.increment()
                             .map(i -> " was changed by " + i.amount())
-                            .or(() -> verb.value().map(x -> " is now " + x))
+                            .or(() -> verb.value().map(x -> " is now " + Secrets.shown(verb.name(), x)))
                             .orElse(" is no longer set");
         }
     }

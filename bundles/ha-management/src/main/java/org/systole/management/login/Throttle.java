@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 /** Makes each further wrong password of somebody cost twice as long, and holds no thread meanwhile. */
 final class Throttle {
     private static final long FIRST_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long RESET_NANOS = Duration.ofMinutes(15).toNanos();
     private static final int MOST_DOUBLINGS = 5;
 
     /** How many are remembered; who comes from so many addresses, or under so many names, is not stopped by waiting. */
@@ -41,7 +42,9 @@ final class Throttle {
     /** The password was wrong. */
     synchronized void failed(String from) {
         Wrong last = wrong.remove(from);
-        int times = last == null ? 0 : Math.min(last.times() + 1, MOST_DOUBLINGS);
+        int times = last == null || nanos.getAsLong() - last.until() > RESET_NANOS
+                ? 0
+                : Math.min(last.times() + 1, MOST_DOUBLINGS);
         wrong.put(from, new Wrong(times, nanos.getAsLong() + (FIRST_NANOS << times)));
     }
 

@@ -16,8 +16,9 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 
 /**
- * The resources that the cluster has neither started nor adopted with their present parameters. Whatever makes the probe
- * of such a resource fail does not belong to the cluster. So it is not stopped, and the resource starts on no node.
+ * The resources that the cluster has neither started nor adopted with their present parameters. Whatever makes the
+ * probe of such a resource fail does not belong to the cluster. So it is not stopped, and the resource starts on no
+ * node.
  *
  * @param failures for each such primitive, the nodes on which its latest probe failed, with the reason
  */

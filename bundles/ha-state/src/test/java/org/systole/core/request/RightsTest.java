@@ -29,6 +29,7 @@ import org.systole.cib.Xml;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
+import org.systole.core.state.LoginUpdate;
 
 class RightsTest {
     private static final Element CIB = document("/commands/five.xml");
@@ -87,6 +88,7 @@ class RightsTest {
                 new TicketChange("t", new TreeMap<>(Map.of("granted", "true")), new TreeSet<>(), false),
                 CibRequest.class,
                 request("<primitive id='mail' description='changed'/>")));
+        samples.put(LoginUpdate.class, new LoginUpdate.Logout("ola", "id", 9));
         samples.put(List.class, List.of("10.0.0.2"));
         samples.put(NodesChange.class, new NodesChange.Witness(new NodeId("node2"), true));
         return Optional.ofNullable(samples.get(component.getType()))

@@ -33,6 +33,8 @@ final class OperationEditor {
     /** The ids of the operations that this command has set, so that a second {@code op monitor} adds another. */
     private final Set<String> assigned = new TreeSet<>();
 
+    private final Set<String> recommended = new TreeSet<>();
+
     OperationEditor(Draft draft, Element primitive) {
         this.draft = draft;
         this.primitive = primitive;
@@ -52,7 +54,7 @@ final class OperationEditor {
             if (RECOMMENDED.contains(name)
                     && action.attribute("depth", "0").equals("0")
                     && matching(name, values).isEmpty()) {
-                add(name, values);
+                recommended.add(add(name, values).id());
             }
         }
     }
@@ -152,6 +154,17 @@ final class OperationEditor {
                 level == null ? Map.of() : Map.of(CHECK_LEVEL, level));
         operations.set(operations.indexOf(op), changed);
         assigned.add(changed.id());
+        recommended.remove(changed.id());
+        if (name.equals("monitor")) {
+            // A recommended monitor for another role gives up its interval.
+            String interval = changed.attribute("interval", "");
+            monitors()
+                    .filter(other ->
+                            recommended.contains(other.id()) && hasInterval(other, Map.of("interval", interval)))
+                    .findFirst()
+                    .ifPresent(other -> operations.set(
+                            operations.indexOf(other), other.with("interval", unusedInterval(interval))));
+        }
     }
 
     /** Reads {@code ACTION [interval=TIME] [role=ROLE]}, and removes that operation. */

@@ -32,11 +32,15 @@ final class CrmAttribute implements Command {
                         "-N NODE -P PATTERN -G | -v VALUE | -D -l reboot",
                         "--promotion [RESOURCE] -G | -v VALUE | -D"),
                 List.of(
-                        Option.value('n', "name", "NAME", "the option or attribute"),
-                        Option.flag('G', "query", "print the value"),
-                        Option.value('v', "update", "VALUE", "set the value; value++ and value+=N increment it"),
-                        Option.flag('D', "delete", "delete the option or attribute"),
-                        Option.value('N', "node", "NODE", "an attribute of this node"),
+                        Option.value('n', "name", "NAME", "the option or attribute")
+                                .alias("attr-name"),
+                        Option.flag('G', "query", "print the value").alias("get-value"),
+                        Option.value('v', "update", "VALUE", "set the value; value++ and value+=N increment it")
+                                .alias("attr-value"),
+                        Option.flag('D', "delete", "delete the option or attribute")
+                                .alias("delete-attr"),
+                        Option.value('N', "node", "NODE", "an attribute of this node")
+                                .alias("node-uname"),
                         Option.value('U', "uname", "NODE", "same as --node (Heartbeat's spelling)"),
                         Option.value('l', "lifetime", "TIME", "for node attributes: forever (default) or reboot"),
                         Option.value(
@@ -48,7 +52,8 @@ final class CrmAttribute implements Command {
                         Option.value('P', "pattern", "REGEX", "all node attributes whose name matches"),
                         Option.value('t', "type", "SECTION", "crm_config (default), rsc_defaults or op_defaults"),
                         Option.value('s', "set-name", "ID", "the set with this id"),
-                        Option.value('i', "id", "ID", "the nvpair with this XML id, instead of a name"),
+                        Option.value('i', "id", "ID", "the nvpair with this XML id, instead of a name")
+                                .alias("attr-id"),
                         Option.value('d', "default", "VALUE", "value to print if it is not set"),
                         Option.flag('q', "quiet", "print the value only"),
                         Option.flag('Q', "quiet", "same as -q (older spelling)"),
@@ -113,8 +118,8 @@ final class CrmAttribute implements Command {
         Element holder = session.cib().childOrEmpty("configuration").childOrEmpty(section);
         boolean options = section.equals("crm_config");
         String set = options ? "cluster_property_set" : "meta_attributes";
-        String setId = words.value("set-name").orElse(options ? "cib-bootstrap-options" : section + "-options");
-        Pairs pairs = new Pairs(holder, set, setId);
+        String setId = options ? "cib-bootstrap-options" : section + "-options";
+        Pairs pairs = new Pairs(holder, set, setId).inSet(words.value("set-name"));
         if (words.has("update")) {
             return new PairUpdate(session, Operation.MODIFY_OR_CREATE, value -> Element.of(section)
                             .and(pairs.setting(name, value)))

@@ -28,10 +28,14 @@ final class CrmFailcount implements Command {
                 "shows or clears the fail count of a resource on a node",
                 List.of("-r RESOURCE [-N NODE] -G [-n OPERATION [-I INTERVAL]]", "-r RESOURCE [-N NODE] -D"),
                 List.of(
-                        Option.value('r', "resource", "RESOURCE", "the resource"),
-                        Option.flag('G', "query", "print the count"),
-                        Option.flag('D', "delete", "clear the resource's failures on the node"),
-                        Option.value('N', "node", "NODE", "the node; default: the local node"),
+                        Option.value('r', "resource", "RESOURCE", "the resource")
+                                .alias("resource-id"),
+                        Option.flag('G', "query", "print the count").alias("get-value"),
+                        Option.flag('D', "delete", "clear the resource's failures on the node")
+                                .alias("delete-attr"),
+                        Option.value('v', "update", "0", "same as --delete").alias("attr-value"),
+                        Option.value('N', "node", "NODE", "the node; default: the local node")
+                                .alias("node-uname"),
                         Option.value('U', "uname", "NODE", "same as --node (Heartbeat's spelling)"),
                         Option.value('n', "operation", "OPERATION", "failures of this operation only"),
                         Option.value('I', "interval", "INTERVAL", "the interval of that operation"),
@@ -52,7 +56,10 @@ final class CrmFailcount implements Command {
                 .or(() -> words.value("uname"))
                 .orElse(session.snapshot().self().value());
         NodeId node = new NodeId(new ResourceTree(session.cib()).node(name).attribute("uname", name));
-        if (words.has("delete")) {
+        if (!words.value("update").orElse("0").equals("0")) {
+            throw new UsageError("a fail count can only be set to 0");
+        }
+        if (words.has("delete") || words.has("update")) {
             return session.submit(new Verb.CleanUp(new ResourceId(resource), Optional.of(node), session.origin()));
         }
         String counted = "fail-count-" + resource + FailedOperation.named(words);

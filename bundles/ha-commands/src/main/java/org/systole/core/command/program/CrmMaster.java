@@ -18,11 +18,13 @@ final class CrmMaster implements Command {
                 "shows and changes the promotion score of a resource on a node",
                 List.of("[-r RESOURCE] [-N NODE] -G | -v SCORE | -D [-l reboot|forever]"),
                 List.of(
-                        Option.value('r', "resource", "RESOURCE", "the resource; an agent can omit it"),
-                        Option.flag('G', "query", "print the score"),
-                        Option.value('v', "update", "SCORE", "set the score"),
-                        Option.flag('D', "delete", "delete the score"),
-                        Option.value('N', "node", "NODE", "the node; default: the local node"),
+                        Option.value('r', "resource", "RESOURCE", "the resource; an agent can omit it")
+                                .alias("resource-id"),
+                        Option.flag('G', "query", "print the score").alias("get-value"),
+                        Option.value('v', "update", "SCORE", "set the score").alias("attr-value"),
+                        Option.flag('D', "delete", "delete the score").alias("delete-attr"),
+                        Option.value('N', "node", "NODE", "the node; default: the local node")
+                                .alias("node-uname"),
                         Option.value('U', "uname", "NODE", "same as --node (Heartbeat's spelling)"),
                         Option.value('l', "lifetime", "TIME", "reboot (default) or forever"),
                         Option.value('d', "default", "SCORE", "score to print if it is not set"),

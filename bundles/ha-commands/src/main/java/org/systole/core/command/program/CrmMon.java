@@ -204,6 +204,7 @@ final class CrmMon implements Command {
     /** Lines below the text report: what it has no place for. */
     private static String remarks(Snapshot snapshot) {
         List<String> lines = new ArrayList<>(Problem.causes(snapshot.problems()));
+        lines.addAll(Problem.causes(snapshot.failedFirstProbes()));
         snapshot.report()
                 .leftovers()
                 .forEach(id -> lines.add("constraint " + id

@@ -1,6 +1,7 @@
 package org.systole.core.command.program;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.report.ClusterReport.NodeLine;
@@ -46,12 +47,13 @@ final class CrmNode implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
-        List<String> asked = QUESTIONS.stream().filter(words::has).toList();
-        if (asked.size() != 1) {
+        Optional<String> asked = words.lastOf(QUESTIONS);
+        if (asked.isEmpty()
+                || (words.has("remove") && QUESTIONS.stream().filter(words::has).count() > 1)) {
             throw new UsageError("specify exactly one command: -l, -n, -i, -p, -q, -N ID or -R NODE");
         }
         Snapshot snapshot = session.snapshot();
-        switch (asked.get(0)) {
+        switch (asked.get()) {
             case "list" -> snapshot.report().nodes().forEach(n -> session.println(line(n)));
             case "name" -> session.println(snapshot.self().value());
             case "cluster-id" -> session.println(new ResourceTree(snapshot.cib())

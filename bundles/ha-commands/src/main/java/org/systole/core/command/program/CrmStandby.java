@@ -24,13 +24,18 @@ final class CrmStandby implements Command {
                 "puts a node in standby, or brings it back online",
                 List.of("[-N NODE] -v on|off [-l reboot|forever]", "[-N NODE] --query", "[-N NODE] --delete"),
                 List.of(
-                        Option.value('N', "node", "NODE", "the node; default: the local node"),
+                        Option.value('N', "node", "NODE", "the node; default: the local node")
+                                .alias("node-uname"),
                         Option.value('U', "uname", "NODE", "same as --node (Heartbeat's spelling)"),
-                        Option.value('v', "update", "VALUE", "on (true) or off (false)"),
-                        Option.flag('G', "query", "print whether the node is in standby"),
-                        Option.flag('D', "delete", "delete the setting, so that the node runs resources"),
+                        Option.value('v', "update", "VALUE", "on (true) or off (false)")
+                                .alias("attr-value"),
+                        Option.flag('G', "query", "print whether the node is in standby")
+                                .alias("get-value"),
+                        Option.flag('D', "delete", "delete the setting, so that the node runs resources")
+                                .alias("delete-attr"),
                         Option.value('l', "lifetime", "TIME", "forever (default) or reboot"),
-                        Option.value('i', "id", "ID", "ignored; a node has only one standby setting"),
+                        Option.value('i', "id", "ID", "ignored; a node has only one standby setting")
+                                .alias("attr-id"),
                         Option.flag('q', "quiet", "with --query: print the value only"),
                         Option.flag('Q', "quiet", "same as -q (older spelling)"),
                         Common.TIMEOUT,

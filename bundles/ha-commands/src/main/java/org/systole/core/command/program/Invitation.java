@@ -19,6 +19,11 @@ final class Invitation {
 
     /** @param who the machine that is meant, if it is a certain one, with a comma behind */
     static ExitCode to(Session session, Optional<Replace> place, String who) throws Refusal {
+        if (session.words().has("dry-run")) {
+            session.users(); // like an invitation, this is only for administrators
+            session.println("Dry run, nothing was changed. A token for one machine would be issued.");
+            return ExitCode.OK;
+        }
         String token = session.invite(VALID, place);
         if (session.words().has("quiet")) {
             session.println(token);

@@ -63,7 +63,8 @@ final class NodeAttribute {
 
     private Pairs pairs() {
         String id = "nodes-" + Pairs.xmlId(node.id());
-        return new Pairs(node, set, set.equals("utilization") ? id + "-utilization" : id);
+        return new Pairs(node, set, set.equals("utilization") ? id + "-utilization" : id)
+                .inSet(session.words().value("set-name"));
     }
 
     Optional<String> permanent() {

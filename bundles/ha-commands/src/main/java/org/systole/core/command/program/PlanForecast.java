@@ -15,6 +15,7 @@ import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.NodeRetention;
 import org.systole.cib.change.Outcome;
+import org.systole.cib.verify.Secrets;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
@@ -190,7 +191,7 @@ public final class PlanForecast implements Session.Forecast {
                     StatusEdits.attribute(cib, request.node().value(), request.name(), request.value()),
                     "Node " + request.node() + " would "
                             + request.value()
-                                    .map(v -> "have " + request.name() + "=" + v)
+                                    .map(v -> "have " + request.name() + "=" + Secrets.shown(request.name(), v))
                                     .orElse("lose " + request.name())
                             + " until it reboots."));
         }

@@ -1,5 +1,6 @@
 package org.systole.core.command.program;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -81,8 +82,24 @@ final class ResourceParameters {
     }
 
     private Pairs pairs() {
-        String own = session.words().value("set-name").orElse(resource().id() + "-" + set);
-        return new Pairs(resource(), set, own);
+        return new Pairs(resource(), set, resource().id() + "-" + set)
+                .inSet(session.words().value("set-name"));
+    }
+
+    /** A member's own value would override that of its group or clone, so it is changed too. */
+    private List<Element> memberChanges(Element parent, String value) {
+        List<Element> changes = new ArrayList<>();
+        for (Element member : parent.children()) {
+            if (member.name().matches("primitive|group")) {
+                Pairs own = new Pairs(member, set, "");
+                List<Element> parts = memberChanges(member, value);
+                own.pair(name).ifPresent(pair -> parts.add(own.setting(name, value)));
+                if (!parts.isEmpty()) {
+                    changes.add(Element.of(member.name(), "id", member.id()).withChildren(parts));
+                }
+            }
+        }
+        return changes;
     }
 
     static ExitCode set(Session session) throws Refusal, UsageError {
@@ -121,6 +138,11 @@ final class ResourceParameters {
         Element resource = parameter.resource();
         Element payload = Element.of(resource.name(), "id", resource.id())
                 .and(parameter.pairs().setting(parameter.name, value));
+        if (parameter.set.equals("meta_attributes")
+                && !session.words().has("force")
+                && !session.words().has("set-name")) {
+            payload = parameter.memberChanges(resource, value).stream().reduce(payload, Element::and);
+        }
         ExitCode code = session.change(Operation.MODIFY_OR_CREATE, payload);
         Element pair = payload.children().get(0).children().get(0);
         session.done(

@@ -23,6 +23,7 @@ import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ConfigurationVersions.Version;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.NodeReports;
 import org.systole.core.command.NodeReports.PackedFile;
 import org.systole.core.command.NodeReports.Part;
 import org.systole.core.command.NodeReports.Wanted;
@@ -74,7 +75,12 @@ final class SupportReport {
                         + DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss")
                                 .format(now.atZone(session.clock().getZone()))
                         + ".tar.gz");
-        SortedMap<NodeId, Part> parts = session.reports().ask(nodes, wanted);
+        NodeReports reports = session.reports();
+        if (session.words().has("dry-run")) {
+            session.println("Dry run, nothing was changed. The report would be written to " + file + ".");
+            return ExitCode.OK;
+        }
+        SortedMap<NodeId, Part> parts = reports.ask(nodes, wanted);
         byte[] content = content(session, wanted, folder(file), parts);
         if (content.length > LARGEST) {
             throw new Refusal(

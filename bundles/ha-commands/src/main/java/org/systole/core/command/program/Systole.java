@@ -175,7 +175,22 @@ final class Systole implements Command {
                 throw new UsageError("--" + option.name() + " does not apply to " + verb);
             }
         }
+        List<String> operands = session.words().operands();
+        if (operands.size() - 1 > maxOperands(verb)) {
+            throw new UsageError(
+                    "unexpected argument '" + operands.get(maxOperands(verb) + 1) + "'; see systole --help");
+        }
         return task.run(session);
+    }
+
+    /** For the subcommands that change something, and do not count their operands themselves. */
+    private static int maxOperands(String verb) {
+        return switch (verb) {
+            case "invite", "apply" -> 0;
+            case "standby", "online", "drain", "remove" -> 1;
+            case "move", "replace", "notify" -> 2;
+            default -> Integer.MAX_VALUE;
+        };
     }
 
     @Override
@@ -194,13 +209,7 @@ final class Systole implements Command {
         String resource = session.words().operand(1, "the resource");
         Optional<String> node = session.words().operands().stream().skip(2).findFirst();
         session.print(Why.of(session.planned(), session.forecast(), resource, node));
-        if (!session.snapshot().blockedResources().isEmpty()) {
-            session.snapshot()
-                    .status()
-                    .readiness()
-                    .blockedResources()
-                    .forEach(problem -> session.println("Note: " + problem.cause()));
-        }
+        session.snapshot().failedFirstProbes().forEach(problem -> session.println("Note: " + problem.cause()));
         return ExitCode.OK;
     }
 

@@ -125,6 +125,11 @@ public final class ResourceTree {
                 .children("node")
                 .filter(n -> n.attribute("uname", "").equals(name) || n.id().equals(name))
                 .findFirst()
+                .or(() -> configuration
+                        .childOrEmpty("nodes")
+                        .children("node")
+                        .filter(n -> n.attribute("uname", "").equalsIgnoreCase(name))
+                        .findFirst())
                 .orElseThrow(() -> new Refusal(
                         ExitCode.NO_SUCH_OBJECT, "There is no node '" + name + "'." + DidYouMean.hint(name, nodes())));
     }

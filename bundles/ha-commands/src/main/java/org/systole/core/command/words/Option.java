@@ -1,5 +1,6 @@
 package org.systole.core.command.words;
 
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -10,8 +11,17 @@ import java.util.Objects;
  * @param argument name of its argument for the help text, in brackets when it can be left out; empty when it takes
  *     none
  * @param help what it does, in a sentence without a full stop
+ * @param aliases older long forms, which the help does not show
  */
-public record Option(char letter, String name, String argument, String help) {
+public record Option(char letter, String name, String argument, String help, List<String> aliases) {
+    public Option(char letter, String name, String argument, String help) {
+        this(letter, name, argument, help, List.of());
+    }
+
+    public Option alias(String... names) {
+        return new Option(letter, name, argument, help, List.of(names));
+    }
+
     public Option {
         Objects.requireNonNull(name);
         Objects.requireNonNull(argument);

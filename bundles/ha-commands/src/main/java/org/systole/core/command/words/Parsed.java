@@ -1,9 +1,10 @@
 package org.systole.core.command.words;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The words of a command, sorted into options and operands.
@@ -13,7 +14,7 @@ import java.util.TreeMap;
  */
 public record Parsed(Map<String, List<String>> options, List<String> operands) {
     public Parsed {
-        options = Map.copyOf(new TreeMap<>(options));
+        options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
         operands = List.copyOf(operands);
     }
 
@@ -43,5 +44,10 @@ public record Parsed(Map<String, List<String>> options, List<String> operands) {
             throw new UsageError(called + " is missing");
         }
         return operands.get(index);
+    }
+
+    /** Which of these options was given last. */
+    public Optional<String> lastOf(List<String> names) {
+        return options.keySet().stream().filter(names::contains).reduce((earlier, later) -> later);
     }
 }

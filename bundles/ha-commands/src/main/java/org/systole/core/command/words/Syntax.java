@@ -1,10 +1,12 @@
 package org.systole.core.command.words;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.systole.cib.Nearest;
 
@@ -73,11 +75,11 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
      * @throws UsageError for an unknown option, with the nearest known one; for an argument missing or too many
      */
     public Parsed parse(List<String> words) throws UsageError {
-        Map<String, List<String>> found = new TreeMap<>();
+        Map<String, List<String>> found = new LinkedHashMap<>(16, 0.75f, true); // in the order of their last use
         List<String> operands = new ArrayList<>();
-        List<String> rest = new ArrayList<>(words);
+        Deque<String> rest = new ArrayDeque<>(words);
         while (!rest.isEmpty()) {
-            String word = rest.remove(0);
+            String word = rest.remove();
             if (word.equals("--")) {
                 operands.addAll(rest);
                 rest.clear();
@@ -92,7 +94,7 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
         return new Parsed(found, operands);
     }
 
-    private void longOption(String word, List<String> rest, Map<String, List<String>> found) throws UsageError {
+    private void longOption(String word, Deque<String> rest, Map<String, List<String>> found) throws UsageError {
         int equals = word.indexOf('=');
         String name = equals < 0 ? word : word.substring(0, equals);
         Option option = named(name);
@@ -107,8 +109,9 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
     }
 
     private Option named(String name) throws UsageError {
-        Optional<Option> exact =
-                options.stream().filter(o -> o.name().equals(name)).findFirst();
+        Optional<Option> exact = options.stream()
+                .filter(o -> o.name().equals(name) || o.aliases().contains(name))
+                .findFirst();
         if (exact.isPresent() || PARTIAL_HELP.matcher(name).matches()) {
             return exact.orElse(HELP_ALL);
         }
@@ -119,7 +122,7 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
         throw new UsageError("unknown option --" + name + hint);
     }
 
-    private void letters(String letters, List<String> rest, Map<String, List<String>> found) throws UsageError {
+    private void letters(String letters, Deque<String> rest, Map<String, List<String>> found) throws UsageError {
         for (int i = 0; i < letters.length(); i++) {
             char letter = letters.charAt(i);
             Option option = options.stream()
@@ -132,18 +135,22 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
                 add(found, option, attached.isEmpty() ? argument("-" + letter, option, rest) : attached);
                 return;
             }
+            if (option.mayTakeArgument() && letters.substring(i + 1).matches("[02-9]")) { // -1 is an option
+                add(found, option, letters.substring(i + 1));
+                return;
+            }
             add(found, option, "");
         }
     }
 
-    private static String argument(String word, Option option, List<String> rest) throws UsageError {
-        if (option.mayLackArgument() && (rest.isEmpty() || rest.get(0).startsWith("-"))) {
+    private static String argument(String word, Option option, Deque<String> rest) throws UsageError {
+        if (option.mayLackArgument() && (rest.isEmpty() || rest.element().startsWith("-"))) {
             return "";
         }
         if (rest.isEmpty()) {
             throw new UsageError(word + " needs an argument: " + option.argument());
         }
-        return rest.remove(0);
+        return rest.remove();
     }
 
     private static void add(Map<String, List<String>> found, Option option, String value) {

@@ -131,4 +131,11 @@ class ResourceTypeTest {
         assertThat(cluster.refusal("resource create g Filesystem device=" + second))
                 .contains("same device");
     }
+
+    @Test
+    void aRecommendedMonitorGivesUpTheIntervalOfTheUsers() {
+        assertThat(cluster.run("resource create db ocf:a:Database op monitor interval=10s", "resource show db")
+                        .lines())
+                .contains("  op monitor interval=10s", "  op monitor interval=12s role=Promoted");
+    }
 }

@@ -104,7 +104,9 @@ public record NodeSnapshot(
                 && (time == other.time || expiring() == other.expiring());
     }
 
-    /** Counts what leaves the status by time alone: acknowledgements, and the fencings that the circuit breaker sees. */
+    /**
+     * Counts what leaves the status by time alone: acknowledgements, and the fencings that the circuit breaker sees.
+     */
     public long expiring() {
         return Acknowledgement.parse(state.options().get(Acknowledgement.OPTION, ""), Instant.ofEpochSecond(time))
                         .size()

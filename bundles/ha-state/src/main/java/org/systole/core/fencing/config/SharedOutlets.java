@@ -13,7 +13,9 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.view.FenceAgentClass;
 import org.systole.core.fencing.config.FencingDevices.Device;
 
-/** Finds nodes that are mapped to the same outlet. Fencing one of them may switch off the other and leave it running. */
+/**
+ * Finds nodes that are mapped to the same outlet. Fencing one of them may switch off the other and leave it running.
+ */
 public final class SharedOutlets {
     /** These ignore the plug, because a management controller belongs to one machine. */
     private static final Pattern SINGLE_MACHINE =
