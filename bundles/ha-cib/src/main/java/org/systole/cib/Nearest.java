@@ -6,10 +6,16 @@ import java.util.TreeSet;
 
 /** The known name that a mistyped one was probably meant to be. */
 public final class Nearest {
+    /** A suggestion costs the product of the lengths, for every name. */
+    private static final long MAX_COST = 1_000_000;
+
     private Nearest() {}
 
     /** The nearest of the names, at most a third of the letters away; the alphabetically first of equals. */
     public static Optional<String> to(String name, Collection<String> names) {
+        if ((long) name.length() * name.length() > MAX_COST / Math.max(1, names.size())) {
+            return Optional.empty();
+        }
         String best = null;
         int bestDistance = Math.max(1, name.length() / 3) + 1;
         for (String candidate : new TreeSet<>(names)) {

@@ -214,7 +214,9 @@ class BackupAndAccessIT {
                         "node1",
                         "(echo '<resources>'; seq -f '<a id=\"a%.0f\"/>' 390000; echo '</resources>') > near.xml;"
                                 + " cibadmin -R -o resources -x near.xml 2>&1 | head -c 2000"))
-                .containsPattern("invalid|limit");
+                .contains("limit of 20000");
+        assertThat(output("node1", "sed -i 20000,390000d near.xml; cibadmin -C -o resources -x near.xml"))
+                .contains("ended after 100 errors");
         awaitOutput("node1", "systole status", "HEALTHY");
         assertThat(cluster.pid("node1", "java")).isEqualTo(pid);
         assertThat(cluster.fencings()).isEmpty();

@@ -103,7 +103,7 @@ final class ReadinessSimulation {
                 simulation.agenda.now() - cut <= promisedMillis(forecast),
                 "R2 the node is fenced in the forecast time");
         before.values().removeIf(List::isEmpty);
-        before.replaceAll(forecast.destinations()::getOrDefault);
+        before.replaceAll((id, nodes) -> forecast.destinations().getOrDefault(id, nodes));
         history.check.expect("R3 the services run as forecast " + before, 20_000, () -> places().entrySet()
                 .containsAll(before.entrySet()));
     }

@@ -12,6 +12,7 @@ import org.systole.cib.patch.CibPatch;
 import org.systole.cib.path.Place;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Finding.Severity;
+import org.systole.cib.verify.Known;
 import org.systole.cib.verify.Secrets;
 import org.systole.cib.verify.Verifier;
 
@@ -42,6 +43,11 @@ public final class CibChanges {
 
     /** The highest {@code admin_epoch} or {@code epoch} that a request may set. */
     private static final long MAX_VERSION_PART = Integer.MAX_VALUE;
+
+    /** The controller evaluates a change, and decides nothing else meanwhile. */
+    private static final int MAX_CHILDREN = 20_000;
+
+    private static final int MAX_NEW_ERRORS = 100;
 
     private CibChanges() {}
 
@@ -77,6 +83,12 @@ public final class CibChanges {
         }
         Element payload =
                 request.payload().map(p -> Sections.part(p, request.target())).orElse(Element.of("none"));
+        Optional<Element> crowded = payload.descendants()
+                .filter(element -> element.children().size() > MAX_CHILDREN)
+                .findFirst();
+        if (crowded.isPresent()) {
+            return Edit.bad("<" + crowded.get().name() + "> exceeds the limit of " + MAX_CHILDREN + " elements");
+        }
         Placing placing = new Placing(cib, payload);
         return switch (request.operation()) {
             case CREATE -> placing.create(request.target());
@@ -210,8 +222,11 @@ public final class CibChanges {
                     "version " + CibVersion.of(after) + " leaves no room for later changes; set admin_epoch and epoch"
                             + " to at most " + MAX_VERSION_PART);
         }
-        List<Finding> found = Verifier.verify(after);
         List<Finding> foundBefore = Verifier.verify(before);
+        List<Finding> found = Verifier.verify(
+                after,
+                Known.NOTHING,
+                2 * (int) foundBefore.stream().filter(Finding::isError).count() + MAX_NEW_ERRORS);
         List<Finding> errors = Verifier.added(Severity.ERROR, found, foundBefore);
         if (!errors.isEmpty()) {
             return new Outcome.Refused(

@@ -52,16 +52,29 @@ final class Finder {
         return at;
     }
 
-    /** The ids that the payload declares and the configuration has already. */
-    static List<String> alreadyThere(Element cib, Element payload) {
-        Set<String> ids = new TreeSet<>();
-        cib.childOrEmpty("configuration").descendants().filter(Finder::declares).forEach(e -> ids.add(e.id()));
-        return payload.descendants()
+    /** How many of the objects can be added, in order, before one declares an id that is taken. */
+    static int countWithFreeIds(Element cib, List<Element> objects) {
+        Set<String> taken = new TreeSet<>(declaredIds(cib.childOrEmpty("configuration")));
+        int count = 0;
+        while (count < objects.size()
+                && declaredIds(objects.get(count)).stream().allMatch(taken::add)) {
+            count++;
+        }
+        return count;
+    }
+
+    private static List<String> declaredIds(Element element) {
+        return element.descendants()
                 .filter(Finder::declares)
                 .map(Element::id)
-                .filter(ids::contains)
                 .distinct()
                 .toList();
+    }
+
+    /** The ids that the payload declares and the configuration has already. */
+    static List<String> alreadyThere(Element cib, Element payload) {
+        Set<String> ids = new TreeSet<>(declaredIds(cib.childOrEmpty("configuration")));
+        return declaredIds(payload).stream().filter(ids::contains).toList();
     }
 
     private static boolean declares(Element element) {

@@ -2,6 +2,7 @@ package org.systole.cib.change;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.path.Place;
@@ -82,6 +83,20 @@ final class Placing {
 
     /** Creates every child of a container payload in the container of that name. */
     private Edit createIn(Element start, Place container, Element contents) {
+        if (!container.isRoot()
+                && contents.children().stream()
+                        .noneMatch(child -> Sections.isContainer(child.name())
+                                || child.name().equals("status"))) {
+            // In one step, because each addition searches the whole configuration.
+            List<Element> objects = contents.children();
+            int free = Finder.countWithFreeIds(start, objects);
+            Element next = container.edit(
+                    start,
+                    e -> Optional.of(e.withChildren(Stream.concat(
+                                    e.children().stream(), objects.stream().limit(free))
+                            .toList())));
+            return free == objects.size() ? new Edit.Done(next) : add(next, container, objects.get(free));
+        }
         Edit edit = new Edit.Done(start);
         for (Element child : contents.children()) {
             edit = edit.then(now -> createChild(now, container, child));

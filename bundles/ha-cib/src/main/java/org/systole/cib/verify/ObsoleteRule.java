@@ -49,7 +49,7 @@ final class ObsoleteRule implements Rule {
 
     /** Whether this rule has something to say of the pair. */
     static boolean isObsolete(Occurrence nvpair) {
-        Report trial = new Report();
+        Report trial = new Report(Integer.MAX_VALUE);
         if (nvpair.parentName().equals("cluster_property_set")) {
             option(nvpair, trial);
         } else {

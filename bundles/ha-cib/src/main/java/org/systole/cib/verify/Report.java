@@ -8,8 +8,22 @@ import java.util.List;
 final class Report {
     private final List<Finding> findings = new ArrayList<>();
 
+    private int errorsLeft;
+
+    /** Ends the verification. */
+    static final class TooManyErrors extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    Report(int maxErrors) {
+        errorsLeft = maxErrors;
+    }
+
     void error(String code, Occurrence at, String sentence, String fix) {
         add(Finding.Severity.ERROR, code, at, sentence, fix);
+        if (--errorsLeft == 0) {
+            throw new TooManyErrors();
+        }
     }
 
     void warning(String code, Occurrence at, String sentence, String fix) {

@@ -1,6 +1,9 @@
 package org.systole.cib.verify;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 
@@ -38,8 +41,30 @@ public final class Verifier {
 
     /** The findings, errors first. */
     public static List<Finding> verify(Element cib, Known known) {
-        return run(
-                cib, known, Stream.concat(STRUCTURE.stream(), MEANING.stream()).toList());
+        return verify(cib, known, Integer.MAX_VALUE);
+    }
+
+    /** The same, which ends at this number of errors. */
+    public static List<Finding> verify(Element cib, Known known, int maxErrors) {
+        Report report = new Report(maxErrors);
+        try {
+            return run(
+                    cib,
+                    known,
+                    Stream.concat(STRUCTURE.stream(), MEANING.stream()).toList(),
+                    report);
+        } catch (Report.TooManyErrors e) {
+            return Stream.concat(
+                            report.sorted().stream(),
+                            Stream.of(new Finding(
+                                    Finding.Severity.ERROR,
+                                    "too-many-errors",
+                                    cib.location(),
+                                    "cib",
+                                    "the check ended after " + maxErrors + " errors",
+                                    "correct them first")))
+                    .toList();
+        }
     }
 
     /** The invalid and contradictory settings of a {@code <configuration>}; they do not depend on the time. */
@@ -65,7 +90,10 @@ public final class Verifier {
     }
 
     private static List<Finding> run(Element cib, Known known, List<Rule> rules) {
-        Report report = new Report();
+        return run(cib, known, rules, new Report(Integer.MAX_VALUE));
+    }
+
+    private static List<Finding> run(Element cib, Known known, List<Rule> rules, Report report) {
         Occurrence root = Occurrence.root(cib);
         long configurations = cib.children("configuration").count();
         if (!cib.name().equals("cib")) {
@@ -85,9 +113,12 @@ public final class Verifier {
 
     /** What the first list has of a severity and the second has not. */
     public static List<Finding> added(Finding.Severity severity, List<Finding> after, List<Finding> before) {
+        Map<String, List<Finding>> byObject =
+                before.stream().collect(Collectors.groupingBy(Finding::object, TreeMap::new, Collectors.toList()));
         return after.stream()
                 .filter(a -> a.severity() == severity)
-                .filter(a -> before.stream().noneMatch(a::sameAs))
+                .filter(a ->
+                        byObject.getOrDefault(a.object(), List.of()).stream().noneMatch(a::sameAs))
                 .toList();
     }
 }

@@ -52,8 +52,9 @@ public final class FailoverReadiness {
     private Knowledge without(NodeId lost) {
         SortedMap<NodeId, Incarnation> others = new TreeMap<>(view.members());
         others.remove(lost);
-        NodeId self =
-                state.coordinator().filter(others::containsKey).orElse(others.isEmpty() ? lost : others.firstKey());
+        NodeId self = state.coordinator()
+                .filter(node -> others.containsKey(node))
+                .orElse(others.isEmpty() ? lost : others.firstKey());
         Knowledge known = new Knowledge(
                 ControllerSettings.of(self, List.copyOf(state.nodes().keySet()), Duration.ZERO),
                 new PolicyBrain(),

@@ -62,7 +62,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
         return withFailures(resource, nodes -> node.ifPresentOrElse(nodes::remove, nodes::clear));
     }
 
-    private NewResources withFailures(ResourceId resource, Consumer<SortedMap<NodeId, String>> change) {
+    private NewResources withFailures(ResourceId resource, Consumer<Map<NodeId, String>> change) {
         if (!contains(resource)) {
             return this;
         }
@@ -117,7 +117,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
             return state;
         }
         SortedMap<ResourceId, SortedMap<NodeId, String>> all = new TreeMap<>(state.newResources().failures);
-        known.forEach(all::remove);
+        known.forEach(id -> all.remove(id));
         return state.withNewResources(new NewResources(all));
     }
 
@@ -145,7 +145,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
                 .flatMap(records -> numbered
                         ? records.keySet().stream()
                                 .filter(other -> primitive(other).equals(primitive(id)))
-                        : Stream.of(id).filter(records::containsKey))
+                        : Stream.of(id).filter(key -> records.containsKey(key)))
                 .distinct()
                 .toList();
     }

@@ -69,7 +69,7 @@ final class PluginEntries {
             // A faulty plug-in can leave all nodes unclean. The others catch up after the coordinator's turn.
             state.coordinator()
                     .filter(node -> state.node(node).life() == Life.UNCLEAN)
-                    .ifPresent(nodes::add);
+                    .ifPresent(node -> nodes.add(node));
         }
         return new RolloutRules(state.plugins(), nodes);
     }

@@ -57,7 +57,7 @@ public final class SharedOutlets {
 
     private static String values(Device device, List<String> names) {
         return names.stream()
-                .map(device.parameters()::get)
+                .map(key -> device.parameters().get(key))
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining(" "));
     }
