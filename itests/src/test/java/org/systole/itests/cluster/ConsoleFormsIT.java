@@ -147,10 +147,9 @@ class ConsoleFormsIT {
                 .click("Cancel");
         webForm("other", "<b>it's</b>")
                 .click("Preview")
-                .click("Execute")
-                .sees("The command failed")
-                .sees("<b>it's</b>")
-                .click("Close");
+                .sees("<b>it's</b> of other-address is not a numeric IP address")
+                .cannotClick("Execute")
+                .click("Cancel");
         assertThat(cluster.run("node1", "cibadmin -Q -o configuration")).isEqualTo(before);
     }
 

@@ -89,6 +89,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
                 .removeIf(id -> after.facts().of(id).isEmpty()
                         && records(after, id)
                                 .allMatch(record -> record.pending().isEmpty()));
+        all.replaceAll((id, nodes) -> after.facts().of(id).isEmpty() ? Collections.emptySortedMap() : nodes);
         ClusterState next = after;
         for (ResourceId id : after.facts().services()) {
             if (!before.facts().definition(id).equals(after.facts().definition(id))

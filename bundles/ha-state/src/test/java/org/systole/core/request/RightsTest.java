@@ -141,7 +141,7 @@ class RightsTest {
         assertThat(may(OUTSIDER, CIB, verb)).isFalse();
 
         assertThat(may(ANA, with("<acl_permission id='w' kind='write' xpath='/cib'/>"), verb))
-                .isEqualTo(!(verb instanceof Verb.ChangePlugin));
+                .isEqualTo(!(verb instanceof Verb.ChangePlugin || verb instanceof Verb.UpdateLogin));
         assertThat(may(ANA, with("<acl_permission id='w' kind='read' xpath='/cib'/>"), verb))
                 .isFalse();
         assertThat(may(ANA, with(""), verb)).isFalse();

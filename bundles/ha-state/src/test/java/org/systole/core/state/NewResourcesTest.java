@@ -80,11 +80,13 @@ class NewResourcesTest {
 
     @Test
     void deletingItDuringTheProbeLeavesNothingToStop() {
+        cluster.intent("monitor", "new", "n2").result("new", "n2", 1);
         cluster.intent("monitor", "new", "n1");
         configure();
         cluster.result("new", "n1", 1);
 
         assertThat(cluster.node("n1").resources()).isEmpty();
+        assertThat(cluster.state().newResources().problems()).isEmpty();
     }
 
     @Test
