@@ -142,7 +142,10 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
                 invalid && (question.active() || !question.was().isEmpty())
                         ? run(question, question.was(), end)
                         : Optional.empty();
+        // An OCF script starts with a parameter that its metadata lacks, although validation reports it.
+        boolean undeclared = question.agent().startsWith("ocf:") && text.contains("is unknown to this agent");
         if (question.active()
+                && !undeclared
                 && was.filter(before -> before.result().status() == Status.OK).isPresent()) {
             // The restart would fail, and with most agents so would the stop after it, which gets the node fenced.
             return Optional.of(new Finding(question.resource(), false, false, Status.INVALID_PARAMETER.code(), text));

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Xml;
@@ -76,6 +77,9 @@ class ChangeCheckTest {
             assertThat(request.operation()).isEqualTo(Operation.VALIDATE);
             if (request.parameters().containsKey("slow")) {
                 never.await();
+            }
+            if (request.parameters().containsKey("undeclared")) {
+                return metadata().refusal(request).orElseThrow();
             }
             String mode = request.parameter("mode");
             if (!List.of("", "on", "off").contains(mode)) {
@@ -305,5 +309,26 @@ class ChangeCheckTest {
 
         assertThat(commits).hasValue(3);
         assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void aScriptRefusesWhatWouldBreakARunningResourceButNotAnUndeclaredParameter() {
+        assertThat(refusesWhileRunning("mode")).isTrue();
+        assertThat(refusesWhileRunning("undeclared")).isFalse();
+    }
+
+    private boolean refusesWhileRunning(String parameter) {
+        ParameterCheck.Question question = new ParameterCheck.Question(
+                new ResourceId("old"),
+                "ocf:test:Script",
+                new TreeMap<>(Map.of(parameter, "x")),
+                new TreeMap<>(),
+                true,
+                "");
+        return local(SELF)
+                .check(new ParameterCheck.Sheet(List.of(question), Duration.ofSeconds(30)))
+                .join()
+                .get(0)
+                .refuses();
     }
 }
