@@ -96,8 +96,12 @@ class ProblemCodesIT {
         provoke("crm_resource --wait; rm /run/flag", "resource-failed");
         repair(
                 "systole resource update flag meta is-managed=true; crm_resource --wait; systole resource delete flag --force");
+        // While the disk is not mounted, so that the first probe succeeds.
+        run("systole resource disable service; crm_resource --wait; systole resource create twin Filesystem"
+                + " device=LABEL=label0 directory=/san/twin fstype=ext4 --disabled --force; crm_resource --wait");
+        repair("systole resource enable service; crm_resource --wait");
         provoke(
-                "systole resource create twin Filesystem device=LABEL=label0 directory=/san/twin fstype=ext4 --force",
+                "systole constraint location twin avoids $(crm_resource -Q -W -r disk); systole resource enable twin",
                 "recovery-blocked");
         repair("systole resource delete twin --force");
     }
