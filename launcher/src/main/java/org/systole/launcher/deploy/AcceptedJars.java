@@ -39,14 +39,14 @@ record AcceptedJars(Optional<Path> directory) {
     }
 
     /** Does nothing if the file has been replaced again. */
-    void setAside(PlugInFile refused, String cause, Optional<PlugInFile> active) {
+    void revert(PlugInFile refused, String cause, Optional<PlugInFile> active) {
         if (copyOf(refused).isEmpty() || !hasContent(refused.path(), refused)) {
             return;
         }
-        Path aside = Path.of(refused.path() + REFUSED);
+        Path renamed = Path.of(refused.path() + REFUSED);
         try {
-            Files.writeString(hidden(aside), cause);
-            Files.move(refused.path(), aside, StandardCopyOption.ATOMIC_MOVE);
+            Files.writeString(hidden(renamed), cause);
+            Files.move(refused.path(), renamed, StandardCopyOption.ATOMIC_MOVE);
             Optional<Path> copy = active.filter(file -> Files.notExists(file.path()))
                     .flatMap(file -> copyOf(file).filter(path -> hasContent(path, file)));
             if (copy.isPresent()) {
@@ -57,7 +57,7 @@ record AcceptedJars(Optional<Path> directory) {
         }
     }
 
-    /** Why the file was set aside, beginning with a verb; empty for any other file. */
+    /** Why the file was refused, beginning with a verb; empty for any other file. */
     static Optional<String> reason(Path file) {
         try {
             return file.toString().endsWith(REFUSED)

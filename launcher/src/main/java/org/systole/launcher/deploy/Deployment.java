@@ -245,7 +245,7 @@ final class Deployment {
                 if (failure.state() == State.REFUSED
                         && working.filter(it -> it.sha256().equals(file.sha256()))
                                 .isEmpty()) {
-                    acceptedJars.setAside(file, failure.cause(), working);
+                    acceptedJars.revert(file, failure.cause(), working);
                 }
             }
         };

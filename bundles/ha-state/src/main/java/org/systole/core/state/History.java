@@ -118,7 +118,8 @@ final class History {
     private void settleIntent(Entry.Result result, ResourceRecord record, Intent intent) {
         OperationRecord line = line(result, intent, ended(result), result.rc());
         boolean failed = failed(intent, line);
-        if (intent.isProbe() && newResources.contains(result.resource()) && !record.runs()) {
+        // Not for numbered instances: they share one entry, so the probe of one would clear the failure of another.
+        if (intent.isProbe() && newResources.failures().containsKey(result.resource()) && !record.runs()) {
             if (failed) {
                 settleFailedFirstProbe(result, record, intent);
                 return;

@@ -106,4 +106,12 @@ class NewResourcesTest {
 
         assertThat(cluster.known("new", "n1").failed()).isTrue();
     }
+
+    @Test
+    void anotherInstanceDoesNotHideAFailedProbe() {
+        cluster.intent("monitor", "new:0", "n1").result("new:0", "n1", 1);
+        cluster.absent("new:1", "n1").absent("new:0", "n2");
+
+        assertThat(cluster.intent("start", "new:0", "n2").last().accepted()).isFalse();
+    }
 }
