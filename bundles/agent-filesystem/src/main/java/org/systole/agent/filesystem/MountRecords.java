@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.linux.Mount;
@@ -91,11 +92,19 @@ record MountRecords(Path directory) {
 
     /** Whether any resource has recorded this mount. */
     boolean hasOwner(Mount mount) {
+        return hasOwner(mount, file -> true);
+    }
+
+    boolean hasOtherOwner(Mount mount, Settings settings) {
+        return hasOwner(mount, file -> !file.equals(file(settings)));
+    }
+
+    private boolean hasOwner(Mount mount, Predicate<Path> counts) {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*[!~]")) {
             for (Path file : files) {
                 Properties values = new Properties();
                 values.load(new ByteArrayInputStream(Files.readAllBytes(file)));
-                if (parse(values).mount().equals(identity(mount))) {
+                if (counts.test(file) && parse(values).mount().equals(identity(mount))) {
                     return true;
                 }
             }

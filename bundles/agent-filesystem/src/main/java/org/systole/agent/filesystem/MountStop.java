@@ -41,6 +41,9 @@ final class MountStop {
         if (found.isRefused() && !resource.isExclusive() && resource.all(table).isEmpty()) {
             return call.steps().refused(found);
         }
+        if (belongsToAnotherResource(resource, table)) {
+            return call.steps().ok();
+        }
         Optional<String> trouble = resource.doubtful(table).map(mount -> doubt(resource, mount));
         trouble = trouble.isPresent() ? trouble : unmountAll(resource, endBy);
         trouble = trouble.isPresent() ? trouble : remainingUse(resource, table, endBy);
@@ -49,6 +52,13 @@ final class MountStop {
         }
         call.records().forget(settings);
         return call.steps().ok();
+    }
+
+    /** This resource has never had the disk. The claim of the other one keeps it from starting on another node. */
+    private boolean belongsToAnotherResource(ResourceMounts resource, MountTable table) {
+        return resource.atDirectory(table).isEmpty()
+                && call.records().recall(settings).isEmpty()
+                && resource.all(table).stream().anyMatch(mount -> call.records().hasOtherOwner(mount, settings));
     }
 
     /** A mount that waits in the kernel survives the timeout of its start. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,8 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.testkit.AgentCalls;
 import org.systole.testkit.NeedsRoot;
 
@@ -260,5 +265,31 @@ class MountStopTest {
                 .filteredOn(step -> step.what().startsWith("send term_signals to"))
                 .singleElement()
                 .satisfies(step -> assertThat(step.took()).isBetween(Duration.ofMillis(500), Duration.ofMillis(4500)));
+    }
+
+    @Test
+    void aResourceThatCouldNotStartLeavesTheDiskToTheResourceThatMountedIt() throws Exception {
+        AgentCalls twin = node.calls(device, disk.dir.resolve("twin"));
+        Map<String, String> parameters = new TreeMap<>();
+        twin.agent()
+                .metadata()
+                .parameters()
+                .forEach(parameter -> parameters.put(parameter.name(), parameter.defaultValue()));
+        parameters.putAll(node.calls(device, disk.point).parameters());
+        var start = new ResourceAgent.Request(
+                ResourceAgent.Operation.START,
+                new ResourceId("first"),
+                new NodeId("node1"),
+                parameters,
+                twin.timeout(),
+                0,
+                false);
+        assertThat(twin.agent().run(start).reason()).isEmpty();
+        var mounted = node.table();
+
+        assertThat(twin.start().reason()).contains("already mounted");
+        assertThat(twin.stop().status()).isEqualTo(Status.OK);
+
+        assertThat(node.table()).isEqualTo(mounted);
     }
 }
