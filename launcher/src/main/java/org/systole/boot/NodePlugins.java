@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -151,8 +152,12 @@ public interface NodePlugins {
         Optional<String> refusal(List<Service> previous, Map<Service, Object> candidates) throws InterruptedException;
     }
 
-    /** Applies the check to all later activations, except those of shipped plug-ins. */
-    void checkUpdatesWith(UpdateCheck check);
+    /**
+     * Applies the check to all later activations, except those of shipped plug-ins.
+     *
+     * @param isReady whether the check knows the configuration; a jar that was replaced before the start waits for that
+     */
+    void checkUpdatesWith(UpdateCheck check, BooleanSupplier isReady);
 
     /**
      * Wraps a {@code .cfg} file in a jar, whose settings apply while it is a plug-in of the cluster.

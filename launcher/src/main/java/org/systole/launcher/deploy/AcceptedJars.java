@@ -1,17 +1,22 @@
 package org.systole.launcher.deploy;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodePlugins;
 
 /**
  * Keeps a copy of each local plug-in that works, and puts it back in place of an update that was refused. A starting
- * node has nothing to compare an update with, and would activate it.
+ * node activates the copy first, so that an update from the time it was stopped is tried too.
  *
  * @param directory empty in a process that is not a node
  */
@@ -24,6 +29,38 @@ record AcceptedJars(Optional<Path> directory) {
                 .filter(any ->
                         file.origin() == NodePlugins.Origin.LOCAL && ClusterStore.isValidName(file.symbolicName()))
                 .map(path -> path.resolve(file.symbolicName() + ".jar"));
+    }
+
+    /** For each local file that differs from the last working version, that version. */
+    Map<PlugInFile, PlugInFile> predecessors(List<PlugInFile> files) {
+        Map<PlugInFile, PlugInFile> found = new HashMap<>();
+        for (PlugInFile file : files) {
+            Optional<Path> copy = copyOf(file).filter(Files::exists).filter(path -> !hasContent(path, file));
+            try {
+                if (copy.isPresent()) {
+                    PlugInFile kept = PlugInFile.read(copy.get(), Stamp.of(copy.get()), file.origin());
+                    found.put(
+                            file,
+                            files.stream()
+                                    .filter(other -> other.origin() == kept.origin()
+                                            && other.sha256().equals(kept.sha256()))
+                                    .findFirst()
+                                    .orElse(kept));
+                }
+            } catch (IOException | PlugInFile.NotABundle e) {
+                warn(file, e);
+            }
+        }
+        return found;
+    }
+
+    /** Deletes the copies of plug-ins that are no longer in {@code deploy}. */
+    void retain(Stream<PlugInFile> files) {
+        List<Path> needed = files.flatMap(file -> copyOf(file).stream()).toList();
+        directory.map(path -> path.toFile().listFiles()).stream()
+                .flatMap(Stream::of)
+                .filter(copy -> !needed.contains(copy.toPath()))
+                .forEach(File::delete);
     }
 
     void keep(PlugInFile file) {
@@ -47,10 +84,13 @@ record AcceptedJars(Optional<Path> directory) {
         try {
             Files.writeString(hidden(renamed), cause);
             Files.move(refused.path(), renamed, StandardCopyOption.ATOMIC_MOVE);
-            Optional<Path> copy = active.filter(file -> Files.notExists(file.path()))
-                    .flatMap(file -> copyOf(file).filter(path -> hasContent(path, file)));
-            if (copy.isPresent()) {
-                copy(copy.get(), active.get().path());
+            Optional<Path> copy = active.flatMap(file -> copyOf(file).filter(path -> hasContent(path, file)));
+            Optional<Path> target = copy.map(path -> path.equals(active.get().path())
+                            ? refused.path()
+                            : active.get().path())
+                    .filter(Files::notExists);
+            if (target.isPresent()) {
+                copy(copy.get(), target.get());
             }
         } catch (IOException e) {
             warn(refused, e);
@@ -83,7 +123,7 @@ record AcceptedJars(Optional<Path> directory) {
         return file.resolveSibling("." + file.getFileName() + ".systole");
     }
 
-    private static void warn(PlugInFile file, IOException e) {
+    private static void warn(PlugInFile file, Exception e) {
         log.warn("SY-2040 Cannot keep or restore the working version of {}: {}", file.label(), e.toString());
     }
 }

@@ -47,6 +47,11 @@ public final class Deployer implements AutoCloseable {
     private final Optional<ClusterChanges> changes;
     private final Optional<NodePlugins> service;
     private final List<Thread> threads = new ArrayList<>();
+    private final AcceptedJars acceptedJars;
+
+    /** Jars that were replaced before the start, with the versions that run until they can be tried. */
+    private Map<PlugInFile, PlugInFile> deferred;
+
     private long lastCheck = System.nanoTime();
     private long lastRetry = System.nanoTime();
     private volatile boolean closed;
@@ -66,12 +71,8 @@ public final class Deployer implements AutoCloseable {
         settings = new ConfigurationFiles(configAdmin, System::nanoTime);
         RefusedBundles refused = new RefusedBundles(
                 Stream.of(context.getBundles()).map(Bundle::getSymbolicName).collect(Collectors.toSet()));
-        deployment = new Deployment(
-                runtime,
-                refused,
-                quarantine,
-                configAdmin,
-                new AcceptedJars(where.markers().map(path -> path.resolveSibling("accepted-plugins"))));
+        acceptedJars = new AcceptedJars(where.markers().map(path -> path.resolveSibling("accepted-plugins")));
+        deployment = new Deployment(runtime, refused, quarantine, configAdmin, acceptedJars);
         Optional<ClusterStore> store = where.cluster().map(ClusterStore::new);
         changes = store.map(it -> new ClusterChanges(deployment, it, quarantine));
         service = store.map(it -> new PlugInService(runtime, inventory, refused, it, changes.orElseThrow(), settings));
@@ -174,6 +175,7 @@ public final class Deployer implements AutoCloseable {
         List<String> problems = readDirectories();
         List<PlugInFile> all =
                 directories.stream().flatMap(d -> d.plugIns().stream()).toList();
+        deferUpdates(all);
         Map<Path, Stamp> settingsFiles = new HashMap<>();
         local.ifPresent(directory -> settingsFiles.putAll(directory.settings()));
         all.stream().filter(SettingsJar::is).forEach(jar -> settingsFiles.put(jar.path(), jar.stamp()));
@@ -181,9 +183,15 @@ public final class Deployer implements AutoCloseable {
             deployment.onNewSettings();
         }
         if (problems.isEmpty()) {
-            quarantine.retainLocal(all);
+            quarantine.retainLocal(
+                    Stream.concat(all.stream(), deferred.values().stream()).toList());
+            acceptedJars.retain(
+                    Stream.concat(all.stream(), deployment.allActive().stream().map(ActivePlugIn::file)));
         }
-        SortedMap<String, List<PlugInFile>> files = Wanted.bySymbolicName(all);
+        SortedMap<String, List<PlugInFile>> files = Wanted.bySymbolicName(all.stream()
+                .map(file -> deferred.getOrDefault(file, file))
+                .distinct()
+                .toList());
         boolean busy = deployment.reconcile(files, this::isUnreadable);
         if (System.nanoTime() - lastCheck > CHECK_INTERVAL.toNanos()) {
             lastCheck = System.nanoTime();
@@ -198,6 +206,18 @@ public final class Deployer implements AutoCloseable {
                 problems);
         changes.ifPresent(ClusterChanges::reply);
         return busy;
+    }
+
+    private void deferUpdates(List<PlugInFile> files) {
+        if (deferred == null) {
+            deferred = acceptedJars.predecessors(files);
+        }
+        deferred.values()
+                .removeIf(previous -> deployment
+                                .failure(previous)
+                                .or(() -> deployment.objection(previous))
+                                .isPresent()
+                        || runtime.checkReady().get().getAsBoolean());
     }
 
     private boolean isUnreadable(Path file) {

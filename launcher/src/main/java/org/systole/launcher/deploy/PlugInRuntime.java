@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -22,7 +23,8 @@ record PlugInRuntime(
         ServiceGate gate,
         Duration limit,
         Runnable onProgress,
-        AtomicReference<NodePlugins.UpdateCheck> updateCheck) {
+        AtomicReference<NodePlugins.UpdateCheck> updateCheck,
+        AtomicReference<BooleanSupplier> checkReady) {
     /** Treats the bundles that are installed now as the platform. Does not register the hooks yet. */
     static PlugInRuntime of(BundleContext context, Duration limit, Runnable onProgress) {
         List<Bundle> platform = List.of(context.getBundles());
@@ -37,6 +39,7 @@ record PlugInRuntime(
                 gate,
                 limit,
                 onProgress,
-                new AtomicReference<>((previous, candidates) -> Optional.empty()));
+                new AtomicReference<>((previous, candidates) -> Optional.empty()),
+                new AtomicReference<>(() -> false));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodePlugins;
@@ -57,8 +58,9 @@ final class PlugInService implements NodePlugins {
     }
 
     @Override
-    public void checkUpdatesWith(UpdateCheck check) {
+    public void checkUpdatesWith(UpdateCheck check, BooleanSupplier isReady) {
         runtime.updateCheck().set(check);
+        runtime.checkReady().set(isReady);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -294,5 +295,39 @@ class DeployerTest {
                 .asString()
                 .contains("deploy/s.jar is not used: it is not a jar file", "previous version (s 1.0.0) stays active"));
         assertThat(listed("s")).containsExactly("LOCAL 1.0.0 ACTIVE", "SHIPPED 9.0.0 OVERRIDDEN");
+    }
+
+    private void replaceWhileStopped() throws Exception {
+        jar("deploy/a.jar", "a", "1");
+        start();
+        stop();
+        jar("deploy/a.jar", "a", "2");
+        start();
+        assertThat(listed("a")).containsExactly("LOCAL 1.0.0 ACTIVE");
+    }
+
+    @Test
+    void aJarThatWasReplacedBeforeTheStartTakesOverAfterItsTrial() throws Exception {
+        replaceWhileStopped();
+
+        plugins.checkUpdatesWith((previous, candidates) -> Optional.empty(), () -> true);
+
+        awaitListed("a", "LOCAL 2.0.0 ACTIVE");
+    }
+
+    @Test
+    void theWorkingJarIsPutBackIfThatTrialFails() throws Exception {
+        replaceWhileStopped();
+        AtomicInteger trials = new AtomicInteger();
+
+        plugins.checkUpdatesWith(
+                (previous, candidates) ->
+                        Optional.of("it would break web").filter(any -> trials.getAndIncrement() == 0),
+                () -> true);
+
+        await().atMost(SOON).until(() -> trials.get() == 2);
+        awaitListed("a", "LOCAL 1.0.0 ACTIVE");
+        assertThat(plugins.inspect(base.resolve("deploy/a.jar")).version()).isEqualTo("1.0.0");
+        assertThat(base.resolve("deploy/a.jar.refused")).exists();
     }
 }

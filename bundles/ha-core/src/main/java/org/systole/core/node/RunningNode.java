@@ -176,7 +176,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     /** Publishes the launcher's plug-ins, and follows those of the cluster. Call it before {@link #start}. */
     void manage(NodePlugins launcher) {
-        launcher.checkUpdatesWith(plugIns.updateTrial(settings.self(), () -> now().state()));
+        launcher.checkUpdatesWith(plugIns.updateTrial(settings.self(), () -> now().state()), () -> now().quorate());
         bundles = Optional.of(services.add(new PluginService(settings.base(), launcher, this::now, dispatch)));
     }
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,7 +64,7 @@ class PluginReconcilerTest {
     /** The jar {@link #V1} is the plug-in "library" if "demo" needs one. */
     private final class FakeLauncher implements NodePlugins {
         @Override
-        public void checkUpdatesWith(UpdateCheck check) {}
+        public void checkUpdatesWith(UpdateCheck check, BooleanSupplier isReady) {}
 
         @Override
         public byte[] packageSettings(String fileName, byte[] content) {
