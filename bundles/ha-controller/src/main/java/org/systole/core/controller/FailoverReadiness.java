@@ -147,12 +147,24 @@ public final class FailoverReadiness {
 
     /** A single node promises no failover, and a cluster without resources needs no fencing yet. */
     public List<Problem> problems() {
+        return problems(false);
+    }
+
+    /** In a running cluster, a device counts only once it has been checked. */
+    public List<Problem> problems(boolean requiresDeviceChecks) {
         boolean needsFencing = state.fencingEnabled()
                 && !state.configuration().childOrEmpty("resources").children().isEmpty();
         List<Problem> all = new ArrayList<>(needsFencing ? fencing.problems() : List.of());
         for (NodeRecord node : state.nodes().values()) {
             if (node.online() && state.nodes().size() > 1) {
-                Optional<Problem> obstacle = outsideMaintenance(node.node()).obstacle();
+                Coverage coverage = outsideMaintenance(node.node());
+                Optional<Problem> obstacle = coverage.obstacle();
+                if (requiresDeviceChecks && needsFencing && obstacle.isEmpty() && !coverage.verified()) {
+                    all.add(ProblemCode.FENCE_DEVICE
+                            .of("", "a fence device has not been checked yet")
+                            .withRemedy(
+                                    "The nodes check it within seconds. If this lasts, run: systole fencing drill"));
+                }
                 obstacle.filter(problem -> problem.code() != ProblemCode.FAILOVER_NO_FENCING || needsFencing)
                         .ifPresent(all::add);
                 if (obstacle.isEmpty()

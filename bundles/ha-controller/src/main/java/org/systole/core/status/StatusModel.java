@@ -87,7 +87,7 @@ public final class StatusModel {
         all.addAll(input.reported());
         live.ifPresent(readiness -> all.addAll(readiness.blockedResources()));
         if (outage(all).isEmpty()) {
-            live.ifPresent(readiness -> all.addAll(readiness.problems()));
+            live.ifPresent(readiness -> all.addAll(readiness.problems(true)));
             nothingManaged().ifPresent(all::add);
         }
         AlertFault.undeliverable(

@@ -180,4 +180,14 @@ class FailoverReadinessTest {
         assertThat(causes).contains(expected);
         assertThat(causes.isEmpty()).as(causes).isEqualTo(expected.isEmpty());
     }
+
+    @Test
+    void aDeviceCountsOnlyWhenAnotherNodeHasCheckedIt() {
+        configure(PDU, "");
+        checkPdu(Members.NODE1, true);
+        assertThat(readiness().problems(true)).extracting(Problem::id).containsExactly("fence-device");
+
+        checkPdu(Members.NODE2, true);
+        assertThat(readiness().problems(true)).isEmpty();
+    }
 }
