@@ -1,5 +1,6 @@
 package org.systole.policy;
 
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -7,6 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 
@@ -28,6 +30,20 @@ public record Plan(
         placement = Collections.unmodifiableSortedMap(new TreeMap<>(placement));
         reasons = List.copyOf(reasons);
         warnings = List.copyOf(warnings);
+    }
+
+    /** The steps that are neither blocked nor refused, and wait for no such step. */
+    public List<Step> runnable(Predicate<Action> isRefused) {
+        BitSet blocked = new BitSet();
+        for (int count = -1; count != blocked.cardinality(); ) {
+            count = blocked.cardinality();
+            steps.stream()
+                    .filter(step -> !step.blocked().isEmpty()
+                            || isRefused.test(step.action())
+                            || step.after().stream().anyMatch(blocked::get))
+                    .forEach(step -> blocked.set(step.id()));
+        }
+        return steps.stream().filter(step -> !blocked.get(step.id())).toList();
     }
 
     /** Whether nothing is left to do, but for what nodes tidy up by themselves; what is in flight is left to do. */

@@ -101,9 +101,9 @@ class MistakesIT {
         awaitSuccess("systole status | grep 'new is blocked.*node3'; systole why new | grep 'first probe'");
         cluster.require(
                 "node3",
-                "rm /run/new.fail-*; crm_resource --cleanup --resource new; echo mine > /run/adopted;"
+                "rm /run/new.fail-*; echo mine > /run/adopted;"
                         + " systole resource create adopted ocf:demo:Site file=/run/adopted");
-        awaitHealthy("node3", "a cleanup and an adoption");
+        awaitHealthy("node3", "a retried probe and an adoption");
         cluster.require("node3", "grep mine /run/adopted");
     }
 

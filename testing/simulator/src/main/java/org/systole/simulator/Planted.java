@@ -173,6 +173,7 @@ final class Planted {
                 s.plugins(),
                 s.newResources(),
                 fencing,
+                s.graceEnds(),
                 s.calls(),
                 time,
                 s.facts());

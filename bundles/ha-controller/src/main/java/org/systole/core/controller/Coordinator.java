@@ -58,6 +58,7 @@ final class Coordinator {
     private final MemberDeadlines deadlines;
     private final Forgetting forgetting;
     private final MissingAgentProbes missingAgents;
+    private final FirstProbeRetries probeRetries;
     private final LockLimit lockLimit;
     private final DateRuleTimer dateRules;
     private final SortedSet<NodeId> membershipUnderWay = new TreeSet<>();
@@ -88,6 +89,7 @@ final class Coordinator {
         this.deadlines = new MemberDeadlines(known);
         this.forgetting = new Forgetting(known);
         this.missingAgents = new MissingAgentProbes(known);
+        this.probeRetries = new FirstProbeRetries(known);
         this.lockLimit = new LockLimit(known);
         this.dateRules = new DateRuleTimer(known);
     }
@@ -376,6 +378,7 @@ final class Coordinator {
             begin(planning.next());
         }
         forgetting.decide(planning);
+        probeRetries.decide();
         lockLimit.decide();
         unfencing.decide();
         fencing.decide(fences());

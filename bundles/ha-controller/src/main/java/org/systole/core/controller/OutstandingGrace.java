@@ -15,7 +15,7 @@ import org.systole.core.state.TwoNodeMode;
 /**
  * An isolated node judges its {@link QuorumGrace} by the last configuration that reached it. If a later one lets the
  * majority declare it down without a power cut, starts wait until that grace period is over. Every node tracks this,
- * because any may become the coordinator.
+ * because any may become the coordinator. One that has not seen the earlier configuration uses the replicated deadline.
  */
 final class OutstandingGrace {
     private final Knowledge known;
@@ -34,10 +34,24 @@ final class OutstandingGrace {
         if (previous.state.seeded() && !known.state.resolvesLike(previous.state)) {
             previous.state.nodes().values().forEach(this::configurationChanged);
         }
+        if (known.state.graceEnds() > known.state.time() && hasMissedAConfiguration()) {
+            Duration left = FencingTimes.limited(Duration.ofSeconds(known.state.graceEnds() - known.state.time()));
+            known.state
+                    .nodes()
+                    .keySet()
+                    .forEach(node -> endsMillis.merge(node, known.nowMillis + left.toMillis(), Math::max));
+        }
         previous.state = known.state;
         boolean waited = holdsStarts();
         endsMillis.values().removeIf(end -> known.nowMillis >= end);
         return waited && !holdsStarts();
+    }
+
+    private boolean hasMissedAConfiguration() {
+        return !previous.state.seeded()
+                || previous.state.version().adminEpoch()
+                        != known.state.version().adminEpoch()
+                || known.state.version().epoch() > previous.state.version().epoch() + 1;
     }
 
     private void configurationChanged(NodeRecord node) {

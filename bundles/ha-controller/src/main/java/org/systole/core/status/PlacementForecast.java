@@ -1,7 +1,6 @@
 package org.systole.core.status;
 
 import java.lang.ref.SoftReference;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -173,16 +172,7 @@ public final class PlacementForecast {
         }
 
         private static List<ResourceAction> runnable(Plan plan) {
-            BitSet blocked = new BitSet();
-            for (int count = -1; count != blocked.cardinality(); ) {
-                count = blocked.cardinality();
-                plan.steps().stream()
-                        .filter(step -> !step.blocked().isEmpty()
-                                || step.after().stream().anyMatch(blocked::get))
-                        .forEach(step -> blocked.set(step.id()));
-            }
-            return plan.steps().stream()
-                    .filter(step -> !blocked.get(step.id()))
+            return plan.runnable(action -> false).stream()
                     .map(Plan.Step::action)
                     .filter(ResourceAction.class::isInstance)
                     .map(ResourceAction.class::cast)

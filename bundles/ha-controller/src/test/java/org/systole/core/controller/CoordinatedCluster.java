@@ -21,6 +21,7 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.StateCodec;
 
 /**
  * The real coordinator, scheduler and state machine of three nodes, with agents that answer at once. Fencing attempts
@@ -45,7 +46,7 @@ final class CoordinatedCluster {
     final SortedSet<NodeId> hanging = new TreeSet<>();
 
     private final SortedSet<String> running = new TreeSet<>();
-    private final Coordinator coordinator;
+    private Coordinator coordinator;
     private int probes;
 
     CoordinatedCluster(String configuration) {
@@ -123,6 +124,13 @@ final class CoordinatedCluster {
     /** The fencing attempts that were ordered. */
     List<Fencing> fencings() {
         return List.copyOf(state().fencings().values());
+    }
+
+    /** The coordinator's process restarts, and reads the state from a snapshot. */
+    CoordinatedCluster restartCoordinator() {
+        members.known.state = StateCodec.decode(StateCodec.encode(state()));
+        coordinator = new Coordinator(members.known);
+        return settle();
     }
 
     /** The node reports that it has no agent for the services. */
@@ -291,7 +299,7 @@ final class CoordinatedCluster {
                 .contains(state().node(node).resources().get(intent.resource()).agent());
         if (intent.isProbe()) {
             probes++;
-            rc = running.contains(instance) ? 0 : NOT_RUNNING;
+            rc = failOnce.remove(operation) ? 1 : running.contains(instance) ? 0 : NOT_RUNNING;
         } else {
             operations.add(operation);
             if (failOnce.remove(operation)) {

@@ -45,4 +45,23 @@ class OutstandingGraceTest {
 
         assertThat(starts()).isEqualTo(2);
     }
+
+    @Test
+    void theGracePeriodSurvivesARestartOfTheCoordinator() {
+        cluster.replace(CoordinatedCluster.options("stonith-enabled=false"));
+
+        cluster.restartCoordinator().cutOff(Members.NODE2).runFor(30);
+        assertThat(starts()).isEqualTo(1);
+
+        cluster.runFor(10);
+        assertThat(starts()).isEqualTo(2);
+    }
+
+    @Test
+    void aRestartLongAfterTheChangeDelaysNothing() {
+        cluster.replace(CoordinatedCluster.options("stonith-enabled=false"));
+        cluster.runFor(40).clearFencingHistory().restartCoordinator().cutOff(Members.NODE2);
+
+        assertThat(starts()).isEqualTo(2);
+    }
 }

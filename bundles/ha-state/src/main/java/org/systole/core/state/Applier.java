@@ -33,8 +33,24 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             return new Applied(state, Verdict.refused("the cluster has no configuration yet"));
         }
         Applied applied = entry.accept(new Applier(state, position));
-        ClusterState next = LiveMigration.settled(state, applied.state(), entry.at());
+        ClusterState next = withGraceDeadline(state, LiveMigration.settled(state, applied.state(), entry.at()));
         return new Applied(PluginEntries.settled(LogLevel.settled(state, next)), applied.verdict());
+    }
+
+    /** A node that has not received a change still follows the previous {@code no-quorum-grace}. */
+    private static ClusterState withGraceDeadline(ClusterState before, ClusterState after) {
+        if (after.resolvesLike(before)
+                || !before.options().fencingEnabled()
+                || before.options().quorumGrace().isZero()) {
+            return after;
+        }
+        long untilNoticed = before.nodes().values().stream()
+                .mapToLong(node -> node.deadtime().multipliedBy(2).toSeconds())
+                .max()
+                .orElse(0);
+        // Three values are rounded down to seconds.
+        long seconds = untilNoticed + before.options().quorumGrace().toSeconds() + 3;
+        return after.withGraceEnds(Math.max(after.graceEnds(), after.time() + seconds));
     }
 
     private Applied changed(ClusterState next, long at) {
@@ -387,6 +403,8 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                                 n, entry.resource(), entry.node().isPresent())
                         : n);
         return changed(
-                next.withNewResources(next.newResources().cleanedUp(entry.resource(), entry.node())), entry.at());
+                next.withNewResources(next.newResources()
+                        .cleanedUp(entry.resource(), entry.node().map(next::node))),
+                entry.at());
     }
 }

@@ -38,6 +38,7 @@ import org.systole.core.plugin.ClusterPlugins;
  * @param users who comes in by a password
  * @param plugins what is installed cluster-wide, and what each node runs
  * @param fencing who is to be fenced, attempts under way and what came of earlier ones
+ * @param graceEnds cluster time until which an isolated node may rely on the grace period of a replaced configuration
  * @param calls how many history lines were ever recorded
  * @param time cluster time in seconds since the epoch: the greatest that an entry carried since it was last set back
  */
@@ -56,6 +57,7 @@ public record ClusterState(
         ClusterPlugins plugins,
         NewResources newResources,
         FencingRecords fencing,
+        long graceEnds,
         long calls,
         long time,
         ResourceFacts facts) {
@@ -93,6 +95,7 @@ public record ClusterState(
                 ClusterPlugins.NONE,
                 NewResources.NONE,
                 FencingRecords.none(),
+                0,
                 0,
                 0,
                 ResourceFacts.of(nothing));
@@ -298,6 +301,10 @@ public record ClusterState(
         return changed(next -> next.fencing = now);
     }
 
+    ClusterState withGraceEnds(long at) {
+        return changed(next -> next.graceEnds = at);
+    }
+
     /** The same at another time. */
     ClusterState withTime(long now) {
         return changed(next -> next.time = now);
@@ -334,6 +341,7 @@ public record ClusterState(
         private ClusterPlugins plugins;
         private NewResources newResources;
         private FencingRecords fencing;
+        private long graceEnds;
         private long calls;
         private long time;
         private ResourceFacts facts;
@@ -353,6 +361,7 @@ public record ClusterState(
             this.plugins = state.plugins;
             this.newResources = state.newResources;
             this.fencing = state.fencing;
+            this.graceEnds = state.graceEnds;
             this.calls = state.calls;
             this.time = state.time;
             this.facts = state.facts;
@@ -374,6 +383,7 @@ public record ClusterState(
                     plugins,
                     newResources,
                     fencing,
+                    graceEnds,
                     calls,
                     time,
                     facts);

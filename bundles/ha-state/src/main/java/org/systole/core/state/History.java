@@ -97,6 +97,7 @@ final class History {
         if (unheard && offers(state, node.agents(), record)) {
             node = node.without(result.resource());
         } else if (unheard) {
+            newResources = newResources.withProbe(result.resource(), node.node(), Optional.empty());
             OperationRecord line = line(result, intent, Ended.NOT_INSTALLED, RC_NOT_INSTALLED);
             put(result.resource(), record.settled(Known.STOPPED, result.intent(), lastId(result), line, false));
         } else {
@@ -118,8 +119,7 @@ final class History {
     private void settleIntent(Entry.Result result, ResourceRecord record, Intent intent) {
         OperationRecord line = line(result, intent, ended(result), result.rc());
         boolean failed = failed(intent, line);
-        // Not for numbered instances: they share one entry, so the probe of one would clear the failure of another.
-        if (intent.isProbe() && newResources.failures().containsKey(result.resource()) && !record.runs()) {
+        if (intent.isProbe() && newResources.contains(result.resource()) && !record.runs()) {
             if (failed) {
                 settleFailedFirstProbe(result, record, intent);
                 return;

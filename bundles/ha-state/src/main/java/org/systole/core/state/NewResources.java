@@ -20,13 +20,14 @@ import org.systole.core.model.ProblemCode;
  * probe of such a resource fail does not belong to the cluster. So it is not stopped, and the resource starts on no
  * node.
  *
- * @param failures for each such primitive, the nodes on which its latest probe failed, with the reason
+ * @param failures for each such primitive, the nodes on which its latest probe failed, with the reason.
+ *     A numbered clone instance has an entry of its own.
  */
 public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> failures) {
     static final NewResources NONE = new NewResources(Collections.emptySortedMap());
 
     public boolean contains(ResourceId resource) {
-        return !failures.isEmpty() && failures.containsKey(primitive(resource));
+        return !failures.isEmpty() && (failures.containsKey(resource) || failures.containsKey(primitive(resource)));
     }
 
     private static ResourceId primitive(ResourceId instance) {
@@ -36,7 +37,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
 
     /** Why the resource must not start. */
     public Optional<String> blocked(ResourceId resource) {
-        return Optional.ofNullable(failures.get(primitive(resource)))
+        return Optional.ofNullable(failures.get(resource))
                 .filter(nodes -> !nodes.isEmpty())
                 .map(nodes -> "its first probe failed on " + nodes.firstKey() + ": " + nodes.get(nodes.firstKey()));
     }
@@ -45,11 +46,11 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
         return failures.entrySet().stream()
                 .filter(entry -> !entry.getValue().isEmpty())
                 .map(Map.Entry::getKey)
-                .map(id -> ProblemCode.RESOURCE_FAILED
+                .map(id -> ProblemCode.RECOVERY_BLOCKED
                         .of(id, id + " is blocked, because " + blocked(id).orElseThrow())
-                        .withRemedy(
-                                "Nothing was started or stopped. Correct or delete the resource, or fix the node and run:"
-                                        + " crm_resource --cleanup --resource " + id))
+                        .withRemedy("Nothing was started or stopped. Correct or delete the resource, or fix the node."
+                                + " The probe is retried every minute, or at once after:"
+                                + " crm_resource --cleanup --resource " + primitive(id)))
                 .toList();
     }
 
@@ -58,21 +59,26 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
         return withFailures(resource, nodes -> nodes.compute(node, (key, before) -> failure.orElse(null)));
     }
 
-    NewResources cleanedUp(ResourceId resource, Optional<NodeId> node) {
-        return withFailures(resource, nodes -> node.ifPresentOrElse(nodes::remove, nodes::clear));
+    /** If one online node is probed again, its failure stays until the result, so that a retry raises no alerts. */
+    NewResources cleanedUp(ResourceId resource, Optional<NodeRecord> node) {
+        return node.filter(NodeRecord::online).isPresent()
+                ? this
+                : withFailures(
+                        resource, nodes -> node.map(NodeRecord::node).ifPresentOrElse(nodes::remove, nodes::clear));
     }
 
     private NewResources withFailures(ResourceId resource, Consumer<Map<NodeId, String>> change) {
         if (!contains(resource)) {
             return this;
         }
-        SortedMap<NodeId, String> nodes = new TreeMap<>(failures.get(primitive(resource)));
+        SortedMap<NodeId, String> before = failures.getOrDefault(resource, Collections.emptySortedMap());
+        SortedMap<NodeId, String> nodes = new TreeMap<>(before);
         change.accept(nodes);
-        if (nodes.equals(failures.get(primitive(resource)))) {
+        if (nodes.equals(before)) {
             return this;
         }
         SortedMap<ResourceId, SortedMap<NodeId, String>> all = new TreeMap<>(failures);
-        all.put(primitive(resource), nodes);
+        all.put(resource, nodes);
         return new NewResources(all);
     }
 
@@ -96,6 +102,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
                     && (all.containsKey(id) || records(after, id).allMatch(NewResources::isIdle))) {
                 all.put(id, Collections.emptySortedMap());
                 for (ResourceId instance : instances(after, id)) {
+                    all.replace(instance, Collections.emptySortedMap());
                     next = next.mapNodes(node -> History.forgotten(node, instance));
                 }
             }
@@ -111,8 +118,9 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
     static ClusterState operated(ClusterState state, Stream<ResourceId> resources) {
         List<ResourceId> known = resources
                 .filter(state.newResources()::contains)
+                .filter(id -> state.newResources().blocked(id).isEmpty())
                 .filter(id -> isStarting(state, id) || isAdopted(state, id))
-                .map(NewResources::primitive)
+                .flatMap(id -> Stream.of(id, primitive(id)))
                 .toList();
         if (known.isEmpty()) {
             return state;
@@ -127,8 +135,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
     }
 
     private static boolean isAdopted(ClusterState state, ResourceId id) {
-        return state.newResources().blocked(id).isEmpty()
-                && records(state, id).anyMatch(ResourceRecord::runs)
+        return records(state, id).anyMatch(ResourceRecord::runs)
                 && records(state, id).noneMatch(record -> record.known() == Known.UNHEARD);
     }
 

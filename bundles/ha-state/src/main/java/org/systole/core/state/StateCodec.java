@@ -53,6 +53,7 @@ public final class StateCodec {
                 .with("change", s.lastChange())
                 .with("calls", String.valueOf(s.calls()))
                 .with("time", String.valueOf(s.time()));
+        root = s.graceEnds() == 0 ? root : root.with("grace-ends", String.valueOf(s.graceEnds()));
         Stream<Element> nodes = s.nodes().values().stream().map(StateCodec::write);
         Stream<Element> fencings = FencingCodec.write(s.fencing());
         Stream<Element> tickets =
@@ -90,6 +91,7 @@ public final class StateCodec {
                 PluginCodec.state(e.childOrEmpty("plugins")),
                 NewResources.read(e),
                 FencingCodec.records(e),
+                Long.parseLong(e.attribute("grace-ends", "0")),
                 number(e, "calls"),
                 number(e, "time"),
                 ResourceFacts.of(configuration));

@@ -29,6 +29,7 @@ final class TimeSetBack {
         TimeSetBack back = new TimeSetBack(state.time(), now);
         return state.mapNodes(back::node)
                 .withFencing(back.fencing(state.fencing()))
+                .withGraceEnds(Math.max(0, state.graceEnds() - back.ahead))
                 .withTime(now);
     }
 

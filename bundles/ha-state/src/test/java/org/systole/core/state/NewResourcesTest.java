@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
@@ -112,6 +113,18 @@ class NewResourcesTest {
         cluster.intent("monitor", "new:0", "n1").result("new:0", "n1", 1);
         cluster.absent("new:1", "n1").absent("new:0", "n2");
 
+        assertThat(cluster.node("n1").idle()).isTrue();
         assertThat(cluster.intent("start", "new:0", "n2").last().accepted()).isFalse();
+    }
+
+    @Test
+    void aRetryKeepsTheProblemUntilTheProbeSucceeds() {
+        failProbe();
+
+        cluster.apply(new Entry.CleanUp(ID, Optional.of(new NodeId("n1")), 100));
+        assertThat(cluster.state().newResources().problems()).hasSize(1);
+
+        cluster.absent("new", "n1");
+        assertThat(cluster.state().newResources().problems()).isEmpty();
     }
 }

@@ -1,7 +1,6 @@
 package org.systole.core.command.program;
 
 import java.time.Duration;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -135,23 +134,16 @@ final class ResourceRepair {
     static boolean settled(Snapshot snapshot, Set<String> leftOut) {
         return snapshot.plan()
                 .map(p -> withoutBlockedStarts(p, snapshot.blockedResources())
-                        .filter(s -> s.blocked().isEmpty())
                         .noneMatch(s -> isWork(s.action(), leftOut)))
                 .orElse(false);
     }
 
     private static Stream<Plan.Step> withoutBlockedStarts(Plan plan, List<String> resources) {
-        BitSet blocked = new BitSet();
-        for (int count = -1; !resources.isEmpty() && count != blocked.cardinality(); ) {
-            count = blocked.cardinality();
-            plan.steps().stream()
-                    .filter(step -> step.after().stream().anyMatch(blocked::get)
-                            || (step.action() instanceof Action.ResourceAction o
-                                    && o.operation() == Action.Operation.START
-                                    && resources.contains(o.resource().value())))
-                    .forEach(step -> blocked.set(step.id()));
-        }
-        return plan.steps().stream().filter(step -> !blocked.get(step.id()));
+        return plan
+                .runnable(action -> action instanceof Action.ResourceAction o
+                        && o.operation() == Action.Operation.START
+                        && resources.contains(o.resource().value()))
+                .stream();
     }
 
     private static boolean isWork(Action action, Set<String> leftOut) {
