@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent;
@@ -19,6 +21,8 @@ import org.systole.api.process.Deadline;
  * {@code systemctl} ended.
  */
 final class SystemdAgent implements AgentTemplate {
+    private static final Logger log = LoggerFactory.getLogger(SystemdAgent.class);
+
     private static final Duration LIMIT = Duration.ofSeconds(100);
     private static final Metadata METADATA = new Metadata(
             "A systemd unit",
@@ -119,7 +123,10 @@ final class SystemdAgent implements AgentTemplate {
         }
         // A socket cannot start once its service runs.
         for (String trigger : new StoppedTriggers(runtime, unit).take(steps)) {
-            systemd.run("start", trigger);
+            Completed restored = systemd.run("start", trigger);
+            if (!restored.ok()) {
+                log.warn("SY-2043 {} starts without {}, which failed to start: {}", unit, trigger, restored.summary());
+            }
         }
         Completed completed = systemd.run("start", unit);
         Checked<UnitState> after = systemd.waitWhile(unit, UnitState::isChanging);

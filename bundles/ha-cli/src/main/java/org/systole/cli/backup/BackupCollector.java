@@ -21,6 +21,7 @@ import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginCodec;
 import org.systole.core.plugin.PluginJar;
 import org.systole.core.state.BackupState;
+import org.systole.support.InputLimit;
 import org.systole.support.SecretNames;
 
 /** Collects the files from which a node of the restored cluster starts. */
@@ -100,10 +101,9 @@ public final class BackupCollector {
     }
 
     private void addXml(String name, Element content) throws IOException {
-        archive.add(
-                "base/" + name,
-                OWNER_ONLY,
-                new ByteArrayInputStream(Xml.print(content).getBytes(UTF_8)));
+        byte[] xml = Xml.print(content).getBytes(UTF_8);
+        InputLimit.CONFIGURATION.check("the backup could not be restored, because its " + name, xml);
+        archive.add("base/" + name, OWNER_ONLY, new ByteArrayInputStream(xml));
     }
 
     private void addAll(Path start, int depth, String names) throws IOException {

@@ -18,6 +18,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.api.linux.KernelFile;
 import org.systole.api.linux.ProcessTable;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -103,6 +104,10 @@ public final class SystoleNode implements ClusterAccess, Drainable {
             loaded.notes().forEach(n -> log.warn("SY-1217 {}", n));
             NodeSettings settings = loaded.settings();
             lookAtSeed(settings);
+            if (KernelFile.text(Path.of("/sys/fs/selinux/enforce")).orElse("").startsWith("1")) {
+                log.warn(
+                        "SY-2044 SELinux is enforcing, but Systole has no policy for it; test a failover of each service.");
+            }
             RunningPacemaker.refuse(ProcessTable.local());
             TakenPort.refuse(settings.transport());
             NodeNames.write(settings.base(), List.copyOf(settings.nodes()));
@@ -132,6 +137,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     private static void lookAtSeed(NodeSettings settings) throws BadSettings, IOException {
         Path file = settings.base().resolve("cib.xml");
         SeedSearch.restrictToOwner(file);
+        SeedSearch.checkRestoredState(settings.base());
         if (Files.exists(settings.base().resolve("var/raft")) || !Files.exists(file)) {
             return;
         }

@@ -109,7 +109,14 @@ public final class NodeAccounts implements Accounts {
     @Override
     public void logOut(String name, String session, long until) {
         submit(new LoginUpdate.Logout(name, session, until))
-                .handle((answer, failure) -> true)
+                .handle((answer, failure) -> {
+                    if (!(answer instanceof Answer.Done)) {
+                        log.warn(
+                                "SY-2042 The logout of {} applies only to this node; to end all sessions, change the password.",
+                                name);
+                    }
+                    return true;
+                })
                 .completeOnTimeout(false, 2, TimeUnit.SECONDS)
                 .join();
     }

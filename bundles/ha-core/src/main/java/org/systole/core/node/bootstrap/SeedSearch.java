@@ -66,6 +66,15 @@ public final class SeedSearch implements NodeServices.Service {
         }
     }
 
+    /** A damaged file would start the restored cluster without its users, secrets and plug-ins. */
+    public static void checkRestoredState(Path base) throws IOException {
+        Path file = base.resolve(BackupState.FILE);
+        if (Files.exists(file)
+                && backupState(InputLimit.CONFIGURATION.read(file)).isEmpty()) {
+            throw new IOException(file + " is damaged; empty " + base + ", and run systole restore again");
+        }
+    }
+
     private Path restored() {
         return settings.base().resolve(BackupState.FILE);
     }

@@ -118,7 +118,10 @@ public final class ChangeCheck {
                         INVALID,
                         "Nothing was changed, because a value is invalid. "
                                 + String.join(". ", verdict.refusals())
-                                + (verdict.forceable() ? ". Correct it, or repeat the command with --force." : ".")));
+                                + (verdict.forceable()
+                                        ? ". Correct it, or repeat the command with --force. If the agent then fails to stop the"
+                                                + " resource, its node is fenced."
+                                        : ".")));
             }
             return commit.get().thenApply(answer -> told(answer, verdict));
         });
