@@ -66,6 +66,7 @@
     <felix.framework.version>7.0.5</felix.framework.version>
     <felix.scr.version>2.2.18</felix.scr.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <snmp4j.version>3.13.1</snmp4j.version>
     <snmp4j-agent.version>3.8.3</snmp4j-agent.version>
@@ -141,6 +142,7 @@
       <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.util.function</artifactId><version>1.2.0</version></dependency>
 
       <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><version>${jgroups.version}</version></dependency>
+      <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId><version>${jgroups-raft.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>

@@ -12,6 +12,7 @@
   <name>Systole: the launcher</name>
 
   <dependencies>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.framework</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>

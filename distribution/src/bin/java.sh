@@ -163,6 +163,7 @@ if [ "$name" = systole ]; then
         export HA_SBIN_DIR="$home/bin" PATH="$home/bin:$PATH"
         before=
         for word; do
+            case $word in --base=*) before=--base word=${word#*=} ;; esac
             if [ "$before" = --base ]; then
                 case $word in
                 /*) export SYSTOLE_BASE="$word" ;;
@@ -202,20 +203,10 @@ if [ "$name" = systole ]; then
             -Dsun.net.httpserver.timerMillis=10000 -Dsun.net.httpserver.maxReqHeaderSize=65536 \
             $SYSTOLE_JAVA_OPTS -cp "$platform" org.systole.launcher.Main "$home" "$@"
         ;;
-    agent | migrate)
+    agent | configure | join | migrate)
         # shellcheck disable=SC2086
         SYSTOLE_HOME=$home SYSTOLE_LOG=${SYSTOLE_LOG:-WARN} exec "$java" $common -Djava.awt.headless=true \
             -cp "$client:$platform" org.systole.cli.Main systole "$@"
-        ;;
-    configure)
-        shift
-        # shellcheck disable=SC2086
-        exec "$java" $common -cp "$client" org.systole.core.settings.Configure "$@"
-        ;;
-    join)
-        shift
-        # shellcheck disable=SC2086
-        SYSTOLE_LOG=${SYSTOLE_LOG:-ERROR} exec "$java" $common -cp "$client:$platform" org.systole.core.joining.Join "$@"
         ;;
     fence-device)
         shift

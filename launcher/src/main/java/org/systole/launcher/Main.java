@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.core.command.words.LocalSubcommands;
+import org.systole.core.command.words.Subcommand;
 import org.systole.launcher.log.LineLogging;
 import org.systole.launcher.log.LineStream;
 
@@ -24,8 +26,8 @@ public final class Main {
     public static void main(String[] args) throws InterruptedException {
         LaunchMechanism.select(System.getProperties(), Runtime.version().feature());
         List<String> words = Arrays.asList(args).subList(1, args.length);
-        if (words.contains("--help")) {
-            System.out.print(Options.HELP);
+        if (Subcommand.asksForHelp(words)) {
+            System.out.print(LocalSubcommands.NODE.help());
             return;
         }
         try {

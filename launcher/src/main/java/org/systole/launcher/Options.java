@@ -2,11 +2,12 @@ package org.systole.launcher;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.systole.core.command.words.LocalSubcommands;
+import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.UsageError;
 import org.systole.launcher.deploy.Deployer;
 
 /**
@@ -21,59 +22,29 @@ import org.systole.launcher.deploy.Deployer;
  */
 record Options(
         Path home, Path base, Optional<String> nodeName, boolean witness, Duration drainLimit, Duration plugInLimit) {
-    static final String HELP =
-            """
-            systole node [--base DIR] [--node NAME] [--witness]
-            Runs one cluster node in the foreground. SIGTERM or Ctrl-C shuts it down cleanly: its resources are stopped or
-            moved first. SIGKILL counts as a crash: the other nodes will fence this node.
-
-              --base DIR    the node's directory, created by 'systole configure'
-                            (default: $SYSTOLE_BASE, else /var/lib/systole)
-              --node NAME   the node's name (default: $SYSTOLE_NODE, else the name of this machine, uname -n)
-              --witness     vote, but never run a resource
-              --help        show this help
-
-            Environment: SYSTOLE_LOG        log levels, such as INFO,org.systole.core.transport=DEBUG
-                         SYSTOLE_STOP_LIMIT timeout of a clean shutdown, in seconds (default 1200)
-                         SYSTOLE_PLUGIN_LIMIT timeout for starting or stopping a plug-in, in seconds (default 20)
-                         SYSTOLE_JAVA_OPTS  additional JVM options
-            Exit codes:  0 clean shutdown; 64 invalid arguments; 70 damaged installation; 73 cannot write in DIR;
-                         74 stopped after an I/O error; 75 another node uses DIR; 78 unusable configuration
-            """;
-
     private static final Duration DRAIN_LIMIT = Duration.ofMinutes(20);
 
     /** @param words what stands behind {@code systole node} */
     static Options parse(Path home, List<String> words, Map<String, String> environment) throws Refusal {
-        String base = environment.getOrDefault("SYSTOLE_BASE", "/var/lib/systole");
-        Optional<String> node = Optional.ofNullable(environment.get("SYSTOLE_NODE"));
-        boolean witness = false;
-        Deque<String> rest = new ArrayDeque<>(words);
-        while (!rest.isEmpty()) {
-            String word = rest.pop();
-            switch (word) {
-                case "--base" -> base = value(word, rest);
-                case "--node" -> node = Optional.of(value(word, rest));
-                case "--witness" -> witness = true;
-                default -> throw new Refusal(
-                        Refusal.USAGE, "'" + word + "' is not an option of systole node; see systole node --help");
-            }
+        try {
+            Parsed parsed = LocalSubcommands.NODE.parse(words);
+            String base = parsed.has("base")
+                    ? parsed.need("base")
+                    : environment.getOrDefault("SYSTOLE_BASE", "/var/lib/systole");
+            return new Options(
+                    home,
+                    Path.of(base).toAbsolutePath().normalize(),
+                    Optional.ofNullable(parsed.has("node") ? parsed.need("node") : environment.get("SYSTOLE_NODE")),
+                    parsed.has("witness"),
+                    drainLimit(environment),
+                    plugInLimit(environment));
+        } catch (UsageError e) {
+            throw new Refusal(
+                    Refusal.USAGE,
+                    words.stream().anyMatch(word -> word.matches("(un)?(standby|maintenance)|attribute|utilization"))
+                            ? "this runs a node; to change one, use systole standby, systole online or crm_attribute --node"
+                            : e.getMessage());
         }
-        return new Options(
-                home,
-                Path.of(base).toAbsolutePath().normalize(),
-                node,
-                witness,
-                drainLimit(environment),
-                plugInLimit(environment));
-    }
-
-    private static String value(String word, Deque<String> rest) throws Refusal {
-        String value = rest.poll();
-        if (value == null || value.isBlank()) {
-            throw new Refusal(Refusal.USAGE, word + " needs a value; see systole node --help");
-        }
-        return value;
     }
 
     private static Duration plugInLimit(Map<String, String> environment) throws Refusal {

@@ -49,7 +49,7 @@ class OptionsTest {
         Refusal refusal = catchThrowableOfType(Refusal.class, () -> parse(Map.of(), word));
 
         assertThat(refusal.code()).isEqualTo(64);
-        assertThat(refusal).hasMessageContaining(word).hasMessageContaining("see systole node --help");
+        assertThat(refusal).hasMessageContaining(word);
     }
 
     @Test

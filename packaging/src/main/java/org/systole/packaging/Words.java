@@ -65,26 +65,14 @@ final class Words {
     static Map<String, List<String>> verbs(Syntax syntax) {
         Map<String, List<String>> verbs = new LinkedHashMap<>();
         for (String usage : syntax.usage()) {
-            if (usage.matches("[a-z].* {2,}.*") || usage.matches("[a-z]+")) {
-                verb(usage.split(" {2,}")[0].split(" \\| "), verbs);
+            if (usage.matches("[a-z].* {2,}.*")) {
+                List<String> words = List.of(usage.split(" {2,}")[0].split(" "));
+                List<String> next = verbs.computeIfAbsent(words.get(0), verb -> new ArrayList<>());
+                boolean keyword = words.size() > 1 && words.get(1).matches("[a-z|-]+");
+                (keyword ? List.of(words.get(1).split("\\|")) : words.subList(1, words.size()))
+                        .stream().filter(word -> !next.contains(word)).forEach(next::add);
             }
         }
         return verbs;
-    }
-
-    /** {@code standby NODE | online NODE} are two verbs, {@code fencing check | drill} is one. */
-    private static void verb(String[] ways, Map<String, List<String>> verbs) {
-        String[] first = ways[0].split(" ");
-        List<String> next = new ArrayList<>(List.of(first).subList(1, first.length));
-        boolean apart = first.length > 1 && first[1].matches("[A-Z]+");
-        verbs.put(first[0], next);
-        for (int i = 1; i < ways.length; i++) {
-            String[] words = ways[i].split(" ");
-            if (apart && words[0].matches("[a-z].*")) {
-                verbs.put(words[0], List.of(words).subList(1, words.length));
-            } else {
-                next.add(words[0]);
-            }
-        }
     }
 }

@@ -14,27 +14,11 @@ import org.systole.cli.backup.BackupArchive;
 import org.systole.cli.backup.BackupCollector;
 import org.systole.cli.backup.BackupRestorer;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Terminal;
 
 /** {@code systole backup} and {@code systole restore}. The files are handled here, outside the node's process. */
-record BackupCommand(Path base, LocalTerminal terminal) {
-    private static final String HELP =
-            """
-            Usage:
-              systole backup FILE     on a running node: save everything that is needed to rebuild the cluster
-              systole restore FILE    on each empty machine, before Systole starts there
-            The file contains the cluster's keys and secrets. A restored cluster starts in maintenance mode.
-            """;
-
-    int run(String subcommand, List<String> arguments) {
-        if (arguments.contains("--help")) {
-            terminal.out(HELP);
-            return 0;
-        }
-        if (arguments.size() != 1 || arguments.get(0).startsWith("-")) {
-            terminal.err(HELP);
-            return ExitCode.USAGE.number();
-        }
-        Path file = Path.of(arguments.get(0)).toAbsolutePath();
+record BackupCommand(Path base, Terminal terminal) {
+    int run(String subcommand, Path file) {
         try {
             return subcommand.equals("backup") ? backup(file) : restore(file);
         } catch (NoSuchFileException e) {
@@ -56,7 +40,7 @@ record BackupCommand(Path base, LocalTerminal terminal) {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int code = new NodeClient(base, new LocalTerminal(InputStream.nullInputStream(), state, errors))
                 .run(List.of("systole", "backup-state"));
-        terminal.err(errors.toByteArray());
+        terminal.err(errors.toString(UTF_8));
         if (code == 0) {
             BackupArchive archive = new BackupCollector(base, Path.of("/"))
                     .collect(Xml.parseStored("the node's state", state.toString(UTF_8)));

@@ -23,6 +23,7 @@ import org.systole.cib.legacy.LegacyImport;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.program.StatusEdits;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.session.Texts;
@@ -98,6 +99,11 @@ final class FileCluster implements ClusterAccess {
     private Answer answer(Verb verb) {
         if (verb instanceof Verb.ChangeConfiguration change) {
             return changed(change);
+        }
+        if (verb instanceof Verb.SetTransientAttribute set && attributes().containsKey(set.node())) {
+            return written(
+                    StatusEdits.attribute(cib, set.node().value(), set.name(), set.value()),
+                    "changed " + set.name() + " of " + set.node());
         }
         if (verb instanceof Verb.RemoveNode remove) {
             return removed(remove);

@@ -82,6 +82,9 @@ final class LocalTerminal implements Terminal, FolderView {
 
     @Override
     public byte[] read(String path) throws IOException {
+        if (path.equals(SCREEN)) {
+            return new byte[System.console() == null ? 0 : 1];
+        }
         if (path.equals(PASSWORD) && System.console() != null) {
             return password(System.console());
         }

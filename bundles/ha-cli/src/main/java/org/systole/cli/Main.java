@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import org.systole.api.linux.KernelFile;
 import org.systole.cli.agent.AgentCommand;
 import org.systole.cli.device.DeployedTools;
-import org.systole.cli.migrate.MigrateCommand;
 import org.systole.cli.shadow.CrmShadow;
 import org.systole.cli.shadow.Shadows;
 import org.systole.core.command.ClusterAccess;
@@ -27,6 +26,7 @@ import org.systole.core.command.program.PlanForecast;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.socket.Conversation;
+import org.systole.core.command.words.Subcommand;
 
 /** Entry point of every command: the first argument is the name it was called by. */
 public final class Main {
@@ -82,17 +82,15 @@ public final class Main {
         if (line.size() > 1 && line.get(0).equals("systole") && line.get(1).equals("agent")) {
             return agent(line.subList(2, line.size()), given);
         }
-        if (line.size() > 1 && line.get(0).equals("systole") && line.get(1).equals("migrate")) {
+        String base = given.orElseGet(() -> environment.getOrDefault("SYSTOLE_BASE", DEFAULT_BASE));
+        Optional<Subcommand> setup =
+                line.size() > 1 && line.get(0).equals("systole") ? SetupCommands.named(line.get(1)) : Optional.empty();
+        if (setup.isPresent()) {
+            given.filter(any -> !line.get(1).equals("migrate"))
+                    .ifPresent(directory -> line.add(2, "--base=" + directory));
             Path home = Path.of(environment.getOrDefault("SYSTOLE_HOME", "/opt/systole"));
-            Path base = Path.of(given.orElseGet(() -> environment.getOrDefault("SYSTOLE_BASE", DEFAULT_BASE)));
-            return new MigrateCommand(home, base, hostName(), terminal)
-                    .run(line.subList(2, line.size()))
-                    .number();
-        }
-        if (line.size() > 1 && line.get(0).equals("systole") && line.get(1).matches("backup|restore")) {
-            Path base = Path.of(given.orElseGet(() -> environment.getOrDefault("SYSTOLE_BASE", DEFAULT_BASE)));
-            return new BackupCommand(base.toAbsolutePath().normalize(), terminal)
-                    .run(line.get(1), line.subList(2, line.size()));
+            return new SetupCommands(home, Path.of(base).toAbsolutePath().normalize(), hostName(), terminal)
+                    .run(setup.get(), line.subList(2, line.size()));
         }
         if (!line.isEmpty() && line.get(0).equals("crm_shadow")) {
             ClusterItself cluster = new ClusterItself(environment, given);
@@ -103,6 +101,10 @@ public final class Main {
         if (needsNoNode(line)) {
             return withoutNode(line, given);
         }
+        Optional<String> named = Commands.cibFile(line);
+        if (named.isPresent()) {
+            return onFile(line, named.get());
+        }
         Optional<String> copy = given.isEmpty() ? Shadows.active(environment) : Optional.empty();
         if (copy.isPresent() && !Files.exists(Shadows.file(environment, copy.get()))) {
             terminal.err(
@@ -111,7 +113,6 @@ public final class Main {
         }
         String cibFile = copy.map(name -> Shadows.file(environment, name).toString())
                 .orElseGet(() -> environment.getOrDefault("CIB_file", ""));
-        String base = given.orElseGet(() -> environment.getOrDefault("SYSTOLE_BASE", DEFAULT_BASE));
         boolean knownToNode = line.stream().anyMatch(w -> w.matches(ABOUT_AGENTS))
                 && Files.exists(Conversation.socketIn(Path.of(base)));
         if (!cibFile.isEmpty() && given.isEmpty() && !knownToNode) {
@@ -149,6 +150,7 @@ public final class Main {
             case "crm_verify" -> line.stream().noneMatch(w -> w.equals("--live-check") || w.matches("-[VQ]*L[VQ]*"));
             case "crm_simulate" -> line.stream().anyMatch(w -> w.matches(FILE_TO_SIMULATE));
             case "cibadmin" -> !Collections.disjoint(line, WITHOUT_NODE);
+            case "systole" -> line.size() == 1 || line.get(1).equals("-h");
             case "crm_diff", "crm_error", "iso8601" -> true;
             case "crm_rule" -> line.stream().anyMatch(w -> w.matches("-[cV]*X.*|--xml-text(=.*)?"));
             default -> false;

@@ -17,6 +17,11 @@ record AdministrationRoutes(Screens.Runner runner) {
                     AgentForm.json(output("crm_resource", "--show-metadata", name(form, "agent"))));
             case "/api/definition" -> Optional.of(output(
                     "systole", choice(form, "type", "resource|stonith"), "show", name(form, "id"), "--output-as=json"));
+            case "/api/objects" -> Optional.of(
+                    lines("systole", choice(form, "type", "constraint|clone|alert|property"), "list"));
+            case "/api/options" -> Optional.of(
+                    AgentForm.json(output("crm_attribute", "--list-options=cluster", "--output-as=xml")
+                            .replaceFirst("(?s).*(<resource-agent.*</resource-agent>).*", "$1")));
             case "/api/audit" -> Optional.of(lines("systole", "history", "audit"));
             case "/api/users" -> Optional.of(lines("systole", "user", "list"));
             case "/api/user" -> Optional.of(user(form));

@@ -57,6 +57,7 @@ class ConsoleFormsIT {
                 invalidInputChangesNothing();
                 theOtherGuidesGiveValidPlans();
                 editsRestartsAndBans();
+                editsTheSettings();
                 aViewerCannotChangeAnything();
 
                 cluster.bed.powerCut("node1");
@@ -201,6 +202,65 @@ class ConsoleFormsIT {
         user.click("web").click("Clear move or ban").execute();
         cluster.awaitWebServer("node1");
         user.click("node1").sees("web-address").click("×");
+    }
+
+    private void editsTheSettings() throws IOException, InterruptedException {
+        cluster.run("node1", "systole resource create helper Dummy --wait");
+        user.sees("helper")
+                .click("Settings")
+                .click("Add clone")
+                .fill("Resource", "helper")
+                .click("Preview")
+                .execute()
+                .sees("helper-clone");
+        user.click("Add location")
+                .fill("Resource", "pair")
+                .fill("Node", "node2")
+                .click("Preview")
+                .execute();
+        user.click("Add colocation")
+                .fill("Resource", "pair")
+                .fill("Runs with", "web")
+                .fill("Score", "-5")
+                .click("Preview")
+                .execute();
+        user.click("Add order")
+                .fill("First", "helper-clone")
+                .fill("Then", "pair")
+                .inspect("order-form", 1280);
+        user.click("Preview").execute();
+        user.click("Add alert agent")
+                .fill("Name", "log")
+                .fill("Path", "/bin/true")
+                .click("Preview")
+                .execute();
+        user.click("Add e-mail alert")
+                .fill("Name", "mail")
+                .fill("E-mail address", "ops@example.org")
+                .fill("Mail server", "127.0.0.1")
+                .click("Preview")
+                .sees("added alert mail")
+                .click("Cancel");
+        user.click("Set option")
+                .fill("Option", "batch-limit")
+                .fill("Value", "7")
+                .click("Preview")
+                .execute()
+                .sees("batch-limit")
+                .inspect("settings", 1280);
+        assertThat(cluster.run("node1", "systole config export"))
+                .contains(
+                        "clone: helper-clone",
+                        "location-pair-node2",
+                        "score: '-5'",
+                        "first: helper-clone",
+                        "path: /bin/true",
+                        "batch-limit: '7'");
+        user.browser().look(390, 900, true);
+        user.inspect("settings", 390);
+        user.browser().look(1280, 900, false);
+        user.click("Remove").sees("constraint delete location-web-node1").execute();
+        assertThat(cluster.run("node1", "systole constraint list")).doesNotContain("location-web-node1");
     }
 
     private void aViewerCannotChangeAnything() throws IOException, InterruptedException {

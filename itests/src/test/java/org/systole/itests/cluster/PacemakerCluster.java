@@ -31,7 +31,8 @@ final class PacemakerCluster {
         return "http://" + bed.addresses().virtual(0) + "/";
     }
 
-    void start() throws IOException {
+    /** Gives each node SSH, a substitute for systemd, and the files of Pacemaker, which does not start yet. */
+    void prepare() throws IOException {
         String key = require("node1", "ssh-keygen -q -t ed25519 -N '' -f /var/tmp/key; cat /var/tmp/key");
         String cib = resource("pacemaker-cib.xml")
                 .replace("@NODES@", String.join(" ", bed.nodes()))
@@ -47,6 +48,15 @@ final class PacemakerCluster {
             Files.writeString(bed.inside(node, "/var/tmp/setup"), resource("pacemaker-node.sh"));
             require(node, "sh /var/tmp/setup " + System.getProperty("java.home"));
         }
+    }
+
+    void start() throws IOException {
+        prepare();
+        launch();
+    }
+
+    void launch() {
+        bed.nodes().forEach(node -> require(node, "systemctl enable corosync pacemaker; systemctl start corosync"));
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(
                         run("node1", "corosync-quorumtool -l").text())
                 .contains(bed.nodes()));

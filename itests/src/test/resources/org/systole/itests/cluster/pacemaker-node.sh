@@ -22,10 +22,12 @@ for unit; do
     corosync) program="corosync -f" ;;
     pacemaker) program="env PCMK_logfacility=none pacemakerd" ;;
     systole) program="/opt/systole/bin/systole node" ;;
+    -*) continue ;;
     *) exit 1 ;;
     esac
     case $action in
     cat) ;;
+    show) printf 'LoadState=loaded\nActiveState=%s\n' "$(is_active && echo active || echo inactive)" ;;
     enable | mask) touch "$unit.$action" ;;
     disable) rm -f "$unit.enable" ;;
     unmask) rm -f "$unit.mask" ;;
@@ -72,5 +74,4 @@ events {}
 http { access_log off; server { listen 80; root /var/www; } }
 END
 mkdir -p /var/log/crmsh /var/log/nginx /var/lib/nginx /var/www
-/usr/sbin/systemctl enable corosync pacemaker
-/usr/sbin/systemctl start corosync
+ln -s /opt/systole/bin/systole /usr/sbin/systole

@@ -31,7 +31,9 @@ final class Purity extends TreeScanner<Void, Void> {
         IMPORTS.put(
                 Pattern.compile("java\\.io\\.(File|Random).*|java\\.nio\\.(file|channels).*|java\\.net\\..*"),
                 "no I/O here");
-        IMPORTS.put(Pattern.compile("org\\.systole\\.support\\.(?!SecretNames|Json\\b).*"), "no threads or I/O here");
+        IMPORTS.put(
+                Pattern.compile("org\\.systole\\.support\\.(?!SecretNames|Nearest|Json\\b).*"),
+                "no threads or I/O here");
         IMPORTS.put(Pattern.compile("java\\.util\\.concurrent\\..*"), "no threads here; return an effect");
         IMPORTS.put(
                 Pattern.compile("java\\.time\\.(Clock|InstantSource)|java\\.util\\.(Random|UUID)"),

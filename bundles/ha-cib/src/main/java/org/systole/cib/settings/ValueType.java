@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.systole.cib.Nearest;
+import org.systole.support.Nearest;
 
 /** The values that a setting accepts. */
 public final class ValueType {

@@ -2,7 +2,7 @@ package org.systole.cib.verify;
 
 import java.util.SortedSet;
 import org.systole.api.agent.AgentTemplate;
-import org.systole.cib.Nearest;
+import org.systole.support.Nearest;
 
 /** Agents that no deployed bundle offers, where the caller knows what is deployed: imported, shown, not started. */
 final class AgentRule implements Rule {

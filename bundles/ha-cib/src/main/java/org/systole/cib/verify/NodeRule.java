@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
-import org.systole.cib.Nearest;
+import org.systole.support.Nearest;
 
 /** Nodes: each name once; what is said of a node is said of one that exists, where the nodes are known. */
 final class NodeRule implements Rule {

@@ -3,6 +3,7 @@ package org.systole.cib.view;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.systole.cib.Element;
 
 /**
@@ -34,5 +35,12 @@ public final class AttributeLookup {
     /** The permanent attributes of a {@code <node>}. */
     public SortedMap<String, String> nodeAttributes(Element node) {
         return sets.of(node, "instance_attributes", context);
+    }
+
+    /** The values of a resource in sets of this element name, and those of the resources around it. */
+    public SortedMap<String, String> inherited(List<Element> path, String setName) {
+        SortedMap<String, String> values = new TreeMap<>();
+        path.forEach(resource -> values.putAll(sets.of(resource, setName, context)));
+        return values;
     }
 }

@@ -12,11 +12,11 @@ import org.systole.api.agent.AgentTemplate;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Status;
-import org.systole.cib.Nearest;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.edit.AgentNames;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.executor.OperationLedger;
 import org.systole.core.executor.OperationRunner;
@@ -24,6 +24,7 @@ import org.systole.core.registry.Offers;
 import org.systole.launcher.PlugInHost;
 import org.systole.launcher.Refusal;
 import org.systole.support.Json;
+import org.systole.support.Nearest;
 
 /** {@code systole agent}: calls one agent on this machine without a node. Its exit code is the agent's. */
 public final class AgentCommand {
@@ -55,7 +56,7 @@ public final class AgentCommand {
      */
     public static int run(List<String> line, Path home, Optional<Path> base, String machine, Terminal terminal) {
         if (line.isEmpty() || line.contains("--help")) {
-            terminal.out(AgentWords.SYNTAX.help());
+            terminal.out(LocalSubcommands.AGENT.help());
             return line.isEmpty() ? ExitCode.USAGE.number() : ExitCode.OK.number();
         }
         try {

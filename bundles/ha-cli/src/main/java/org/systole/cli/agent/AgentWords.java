@@ -11,9 +11,8 @@ import org.systole.api.agent.ResourceAgent.Metadata;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.text.FileText;
 import org.systole.core.command.session.Terminal;
-import org.systole.core.command.words.Option;
+import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.command.words.Parsed;
-import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /**
@@ -36,45 +35,9 @@ record AgentWords(
         int repeat,
         boolean probe,
         boolean json) {
-    static final Syntax SYNTAX = new Syntax(
-            "systole agent",
-            "calls one resource agent on this machine, bypassing the cluster",
-            List.of(
-                    "list [CLASS[:PROVIDER]]",
-                    "describe [CLASS:PROVIDER:]TYPE",
-                    "CLASS:PROVIDER:TYPE ACTION [--param NAME=VALUE]...",
-                    "CLASS:PROVIDER:TYPE check  [--param NAME=VALUE]...   start twice, stop twice, monitor in each state",
-                    "CLASS:PROVIDER:TYPE time   [--param NAME=VALUE]...   measure how long start, monitor and stop take"),
-            List.of(
-                    Option.value(
-                            'p',
-                            "param",
-                            "NAME=VALUE",
-                            "a resource parameter; not for secrets, since all users can read arguments"),
-                    Option.value(
-                            ' ',
-                            "params-from",
-                            "FILE",
-                            "read parameters from FILE, one NAME=VALUE per line; - for standard input"),
-                    Option.value(
-                            't',
-                            "timeout",
-                            "TIME",
-                            "timeout of each call, such as 20, 20s, 500ms or 2min (default: the agent's advice)"),
-                    Option.value(' ', "resource", "ID", "name of the resource (default: by_hand)"),
-                    Option.value(' ', "node", "NODE", "name of this node (default: the host name)"),
-                    Option.value(' ', "level", "N", "monitor depth, as in OCF_CHECK_LEVEL: 0, 10 or 20"),
-                    Option.value(' ', "repeat", "N", "number of measurement rounds (default: 5)"),
-                    Option.flag(' ', "probe", "run monitor as a probe: 'not running' is a normal result"),
-                    Option.value(' ', "output-as", "text|json", "output format")),
-            List.of(
-                    "systole agent ocf:heartbeat:IPaddr2 validate-all -p ip=192.0.2.7",
-                    "systole agent ocf:heartbeat:Filesystem check -p device=/dev/sdb1 -p directory=/srv",
-                    "systole agent ocf:external:PVFS2 meta-data"));
-
     /** @param machine the machine's own name */
     static AgentWords parse(List<String> line, String machine, Terminal terminal) throws UsageError {
-        Parsed words = SYNTAX.parse(line);
+        Parsed words = LocalSubcommands.AGENT.parse(line);
         String agent = words.operand(0, "the agent, such as ocf:heartbeat:IPaddr2,");
         boolean lists = agent.equals("list") || agent.equals("describe");
         if (agent.equals("describe")) {

@@ -17,6 +17,7 @@ import org.systole.api.fencing.FencingDriver;
 import org.systole.api.process.Ticker;
 import org.systole.cib.view.FenceAgentClass;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.registry.AgentDocument;
@@ -88,7 +89,7 @@ public final class FenceDevice {
         try {
             Optional<Order> order = Order.of(words);
             if (order.isEmpty()) {
-                out.print(Order.HELP);
+                out.print(LocalSubcommands.FENCE_DEVICE.help());
                 return 0;
             }
             return carryOut(order.get());

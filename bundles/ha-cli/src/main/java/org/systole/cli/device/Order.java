@@ -7,9 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.systole.core.command.words.DidYouMean;
-import org.systole.core.command.words.Option;
+import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.command.words.Parsed;
-import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /**
@@ -30,46 +29,6 @@ record Order(
         List<String> files,
         boolean json,
         Optional<Duration> timeout) {
-    static final String HELP =
-            """
-            systole fence-device: operate one fence device manually, without a cluster, to test it before use
-
-            Usage:
-              systole fence-device TYPE [OPTIONS] status|on|off|reboot PLUG
-              systole fence-device TYPE [OPTIONS] list|monitor|metadata
-
-            TYPE is apc, baytech, another driver of this distribution, a program fence_*, or a plug-in external/*.
-            PLUG is one outlet, or several separated by commas; it is optional if the parameter plug is set.
-
-            Options:
-              --param NAME=VALUE      a device parameter. The value file:/PATH is read from a file with mode 0600;
-                                      the value - is read from standard input, one line per parameter
-              --param-file FILE       read NAME=VALUE lines; blank lines and lines that start with # are ignored.
-                                      The file - is standard input
-              --timeout SECONDS       timeout of each call (default: 60, or more if the parameters require it);
-                                      reboot makes two calls
-              --output-as text|json   json includes the observed state, each step with its duration, and the reason
-
-            Exit codes: 0 confirmed (status: on), 1 failed, 2 status off, 3 unknown, 4 off confirmed but on failed,
-            64 invalid arguments, 65 invalid or missing parameter, 66 a file cannot be read.
-
-            Examples:
-              systole fence-device apc --param ip=10.0.0.9 --param community=file:/etc/systole/pdu.community status 3
-              systole fence-device apc metadata
-              systole fence-device fence_ipmilan --param-file /etc/systole/node2.ipmi monitor
-            """;
-
-    private static final Syntax SYNTAX = new Syntax(
-            "systole fence-device",
-            "",
-            List.of(),
-            List.of(
-                    Option.value('p', "param", "NAME=VALUE", ""),
-                    Option.value('f', "param-file", "FILE", ""),
-                    Option.value('t', "timeout", "SECONDS", ""),
-                    Option.value(' ', "output-as", "text|json", "")),
-            List.of());
-
     Order {
         plugs = List.copyOf(plugs);
         given = List.copyOf(given);
@@ -109,7 +68,7 @@ record Order(
      * @return empty when help was asked for
      */
     static Optional<Order> of(List<String> words) throws UsageError {
-        Parsed parsed = SYNTAX.parse(words);
+        Parsed parsed = LocalSubcommands.FENCE_DEVICE.parse(words);
         if (parsed.has("help")) {
             return Optional.empty();
         }

@@ -10,27 +10,38 @@ import org.systole.api.text.FileText;
 import org.systole.cib.Element;
 import org.systole.core.settings.BadSettings;
 import org.systole.core.settings.CorosyncConf;
+import org.systole.core.settings.CorosyncNames;
+import org.systole.core.settings.LocalNetwork;
 
 /** The nodes of a migration. Systole has the same directories on all of them. */
 record Installation(
         NodeShell shell,
         Path home,
         Path base,
-        List<String> nodes,
+        Map<String, String> addresses,
         Map<String, String> quorumOptions,
         List<String> quorumDifferences) {
     static Installation read(NodeShell shell, Path home, Path base) {
         String file = "/etc/corosync/corosync.conf";
         byte[] text = shell.require(shell.self(), "cat " + original(file)).getBytes(StandardCharsets.UTF_8);
         try {
-            Element conf = CorosyncConf.parse(file, FileText.lines(text));
-            List<String> nodes = CorosyncConf.nodeNames(conf);
-            if (!nodes.contains(shell.self())) {
-                throw new MigrationException(
-                        file + " does not list " + shell.self() + "; node names must be the output of 'uname -n'");
-            }
+            CorosyncNames names = new CorosyncNames(LocalNetwork.system(), note -> {});
+            String cib = shell.run(
+                            shell.self(),
+                            "cat " + CorosyncNames.PACEMAKER_CIB + " || cat " + quote(base.resolve("cib.xml")),
+                            "")
+                    .out();
+            Element conf = names.complete(CorosyncConf.parse(file, FileText.lines(text)), Map.of(), cib);
+            String self = names.local(conf, shell.self())
+                    .orElseThrow(() -> new MigrationException(
+                            file + " lists neither " + shell.self() + " nor an address of this machine"));
             return new Installation(
-                    shell, home, base, nodes, CorosyncConf.clusterOptions(conf), CorosyncConf.quorumDifferences(conf));
+                    new NodeShell(self, shell.ssh(), shell.timeout()),
+                    home,
+                    base,
+                    names.addresses(conf),
+                    CorosyncConf.clusterOptions(conf),
+                    CorosyncConf.quorumDifferences(conf));
         } catch (BadSettings e) {
             throw new MigrationException(e.getMessage(), e);
         }
@@ -39,6 +50,10 @@ record Installation(
     /** The shell text for a file of Pacemaker or Corosync that {@code systole clients} may have renamed. */
     static String original(String path) {
         return "$(ls %1$s.pacemaker 2>/dev/null || echo %1$s)".formatted(path);
+    }
+
+    List<String> nodes() {
+        return List.copyOf(addresses.keySet());
     }
 
     String systoleTool(String name) {
@@ -50,6 +65,6 @@ record Installation(
     }
 
     void onAllNodes(String script, String input) {
-        nodes.forEach(node -> shell.require(node, script, input));
+        nodes().forEach(node -> shell.require(node, script, input));
     }
 }

@@ -4,36 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Terminal;
+import org.systole.core.command.words.LocalSubcommands;
+import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.UsageError;
 
 /** The arguments and exit codes of {@code systole migrate}. */
 public final class MigrateCommand {
-    private static final String HELP =
-            """
-            systole migrate: switch between Pacemaker and Systole without stopping a service
-
-            Usage, as root on one node:
-              systole migrate check      report what a takeover would change; changes nothing
-              systole migrate takeover   replace Pacemaker and Corosync with Systole on all nodes
-              systole migrate back       return to Pacemaker, with the current configuration
-
-            After an interruption, repeat the command on the same node, or run the opposite one.
-
-            Options:
-              --ssh COMMAND       how root logs in to the other nodes (default: ssh -o BatchMode=yes)
-              --timeout SECONDS   the limit for each wait (default: 180)
-              --force             continue although services would be moved, restarted or stopped
-
-            Exit codes: 0 success; 1 not possible, or not finished; 64 invalid arguments
-            """;
-
     private final Path home;
     private final Path base;
     private final String self;
@@ -53,13 +34,13 @@ public final class MigrateCommand {
     /** Runs the command with the arguments that follow {@code migrate}. */
     public ExitCode run(List<String> arguments) {
         if (arguments.contains("--help") || arguments.contains("-h")) {
-            terminal.out(HELP);
+            terminal.out(LocalSubcommands.MIGRATE.help());
             return ExitCode.OK;
         }
         if (String.join(" ", arguments).matches("probe-ports \\d{1,5} .+")) {
             return probePorts(arguments);
         }
-        Optional<String> invalid = parse(new ArrayDeque<>(arguments));
+        Optional<String> invalid = parse(arguments);
         if (invalid.isPresent()) {
             terminal.err("systole migrate: " + invalid.get() + "; see: systole migrate --help\n");
             return ExitCode.USAGE;
@@ -93,32 +74,24 @@ public final class MigrateCommand {
         }
     }
 
-    private Optional<String> parse(Deque<String> arguments) {
-        while (!arguments.isEmpty()) {
-            String argument = arguments.pop();
-            if (argument.matches("--(ssh|timeout)=.*")) {
-                arguments.push(argument.substring(argument.indexOf('=') + 1));
-                argument = argument.substring(0, argument.indexOf('='));
-            }
-            String next = Objects.requireNonNullElse(arguments.peek(), "");
-            if (argument.equals("--force")) {
-                force = true;
-            } else if (argument.equals("--ssh") && !next.isBlank()) {
-                ssh = arguments.pop();
-            } else if (argument.equals("--timeout") && next.matches("[1-9][0-9]{0,4}")) {
-                timeout = Duration.ofSeconds(Long.parseLong(arguments.pop()));
-            } else if (argument.matches("check|takeover|back") && subcommand.isEmpty()) {
-                subcommand = argument;
-            } else {
-                return Optional.of("'" + argument + "' is not expected, or lacks a valid value");
-            }
+    private Optional<String> parse(List<String> arguments) {
+        try {
+            Parsed parsed = LocalSubcommands.MIGRATE.parse(arguments);
+            subcommand = String.join(" ", parsed.operands());
+            force = parsed.has("force");
+            ssh = parsed.has("ssh") ? parsed.need("ssh") : ssh;
+            timeout = parsed.seconds("timeout", timeout);
+            return subcommand.matches("check|takeover|back")
+                    ? Optional.empty()
+                    : Optional.of("specify check, takeover or back");
+        } catch (UsageError e) {
+            return Optional.of(e.getMessage());
         }
-        return subcommand.isEmpty() ? Optional.of("specify check, takeover or back") : Optional.empty();
     }
 
     private void execute() throws IOException {
         NodeShell shell = new NodeShell(self, ssh, timeout);
-        requireRoot(shell, self);
+        requireRoot(shell, self, "");
         Installation installation = Installation.read(shell, home, base);
         PacemakerStack pacemaker = new PacemakerStack(installation);
         SystoleStack systole = new SystoleStack(installation);
@@ -129,7 +102,7 @@ public final class MigrateCommand {
             out.accept("Systole would not move or restart any service. Continue with: systole migrate takeover");
             return;
         }
-        installation.nodes().forEach(node -> requireRoot(shell, node));
+        installation.addresses().forEach((node, address) -> requireRoot(installation.shell(), node, address));
         try (JournalStore store = new JournalStore(installation)) {
             if (subcommand.equals("takeover")) {
                 new Migration(pacemaker, systole, store, out)
@@ -142,9 +115,13 @@ public final class MigrateCommand {
     }
 
     /** A name that leads to another machine would leave the old manager running on the real node. */
-    private static void requireRoot(NodeShell shell, String node) {
+    private static void requireRoot(NodeShell shell, String node, String address) {
         String login = shell.require(node, "echo \"$(id -un)@$(uname -n)\"").strip();
-        if (!login.equals("root@" + node)) {
+        if (!login.equals("root@" + node)
+                && !(login.matches("root@\\S+")
+                        && !address.isEmpty()
+                        && !shell.require(node, "ip -o address show to " + NodeShell.quote(address))
+                                .isBlank())) {
             throw new MigrationException(
                     "commands must run as root@" + node + " and print nothing else, but the login gave: " + login);
         }

@@ -33,7 +33,7 @@ class JournalStoreTest {
     void isStoredPrivatelyUntilItIsFinished(@TempDir Path base) throws IOException {
         NodeShell shell = new NodeShell("n1", "false", Duration.ofMinutes(1));
         try (JournalStore store =
-                new JournalStore(new Installation(shell, base, base, List.of("n1"), Map.of(), List.of()))) {
+                new JournalStore(new Installation(shell, base, base, Map.of("n1", "192.0.2.1"), Map.of(), List.of()))) {
             store.claimCluster();
             store.write(SAVED);
             assertThat(store.read()).contains(SAVED);

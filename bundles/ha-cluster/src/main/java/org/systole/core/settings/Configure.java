@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.systole.api.text.FileText;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.model.Times;
 import org.systole.core.settings.HaCf.Medium;
 import org.systole.support.InputLimit;
@@ -45,10 +46,6 @@ public final class Configure {
         this.err = err;
     }
 
-    public static void main(String[] args) {
-        System.exit(new Configure(LocalNetwork.system(), System.in, System.out, System.err).run(List.of(args)));
-    }
-
     /** How it ended before its end. */
     private static final class Stop extends Exception {
         private static final long serialVersionUID = 1L;
@@ -68,7 +65,7 @@ public final class Configure {
      */
     public int run(List<String> words) {
         if (words.contains("--help") || words.contains("-h")) {
-            out.print(ConfigureWords.HELP);
+            out.print(LocalSubcommands.CONFIGURE.help());
             return 0;
         }
         try {
@@ -265,7 +262,9 @@ public final class Configure {
                     USAGE, file + " has no usable cluster key; add --key @FILE, with the same key on every node");
         }
         try {
-            Element conf = CorosyncConf.parse(file.toString(), SettingsFiles.lines(file));
+            CorosyncNames naming = new CorosyncNames(network, this::note);
+            Element conf = naming.complete(
+                    CorosyncConf.parse(file.toString(), SettingsFiles.lines(file)), asked.nodes(), oldCib(old));
             List<String> names = CorosyncConf.nodeNames(conf);
             CorosyncImport converted = new CorosyncImport(conf, network);
             String media = converted.media(asked.port()) + (asked.physical() ? "physical\n" : "");
@@ -273,10 +272,26 @@ public final class Configure {
             HaCf.parse("the converted " + file, text.lines().toList());
             write(asked, text, "auth 1\n1 sha1 " + key(asked.key()) + "\n");
             converted.notes().forEach(this::note);
+            Optional<String> local = naming.local(conf, self().orElse(""));
+            if (local.isPresent() && !local.equals(self())) {
+                Files.writeString(asked.directory().resolve(SettingsFiles.NODE_NAME), local.get() + "\n");
+                note("this machine is the node " + local.get() + ", although 'uname -n' differs; the file "
+                        + SettingsFiles.NODE_NAME + " records that");
+            }
             report(asked.directory(), names);
         } catch (BadSettings e) {
             throw new Stop(BAD_SETTINGS, e.getMessage());
+        } catch (IOException e) {
+            throw new Stop(CANNOT_WRITE, why(e));
         }
+    }
+
+    /** Beside the file, or else, for this machine's own corosync.conf, where Pacemaker keeps it. */
+    private static String oldCib(Path old) throws IOException {
+        Path file = old.toAbsolutePath().normalize().equals(Path.of("/etc/corosync"))
+                ? Path.of(CorosyncNames.PACEMAKER_CIB)
+                : old.resolve("cib.xml");
+        return Files.isReadable(file) ? FileText.of(InputLimit.CONFIGURATION.read(file)) : "";
     }
 
     private Optional<Element> importResources(Path directory, Path old, List<String> names) throws BadSettings {
@@ -290,7 +305,8 @@ public final class Configure {
             note(file + " was not imported, because ha.cf enables the CRM or " + directory + " has a cib.xml");
             return Optional.empty();
         }
-        boolean failback = !haCf.matches("(?ims).*^\\h*auto_failback\\h+(off|n|no|false|0)\\b.*");
+        boolean failback = !haCf.matches(
+                "(?ims).*^\\h*(auto_failback\\h+(off|n|no|false|0)|nice_failback\\h+(on|y|yes|true|1))\\b.*");
         HaResourcesImport resources = new HaResourcesImport(
                 names, name -> Files.exists(old.resolve("resource.d").resolve(name)));
         Optional<Element> cib = resources.convert(file.toString(), SettingsFiles.lines(file), failback);
@@ -299,8 +315,11 @@ public final class Configure {
     }
 
     private void importFrom(ConfigureWords asked, Path old) throws Stop {
-        if (!asked.key().isEmpty()) {
-            throw new Stop(USAGE, "--key applies only to a directory that has a corosync.conf and no ha.cf");
+        if (!asked.key().isEmpty() || !asked.nodes().isEmpty()) {
+            throw new Stop(
+                    USAGE,
+                    (asked.key().isEmpty() ? "NODE=ADDRESS" : "--key")
+                            + " applies only to a directory that has a corosync.conf and no ha.cf");
         }
         try {
             HaCf haCf = HaCf.parse(old.resolve("ha.cf").toString(), SettingsFiles.lines(old.resolve("ha.cf")));
@@ -310,12 +329,11 @@ public final class Configure {
             List<String> times = Stream.of(haCf.keepalive(), haCf.deadtime(), haCf.initdead())
                     .map(Times::format)
                     .toList();
-            write(
-                    asked,
-                    haCf("systole configure --import " + old, media(haCf), names, times),
-                    keys,
-                    importResources(asked.directory(), old, names));
-            haCf.notes().forEach(this::note);
+            Optional<Element> cib = importResources(asked.directory(), old, names);
+            write(asked, haCf("systole configure --import " + old, media(haCf), names, times), keys, cib);
+            haCf.notes().stream()
+                    .filter(note -> cib.isEmpty() || !note.contains("_failback"))
+                    .forEach(this::note);
             report(asked.directory(), names);
         } catch (BadSettings e) {
             throw new Stop(BAD_SETTINGS, e.getMessage());
@@ -378,7 +396,7 @@ public final class Configure {
     }
 
     private void report(Path directory, List<String> names) {
-        self().filter(self -> !names.contains(self))
+        self().filter(self -> !names.contains(self) && Files.notExists(directory.resolve(SettingsFiles.NODE_NAME)))
                 .ifPresent(self -> note("this machine's name is " + self
                         + ", which is not one of the nodes; start the node on this machine with --node NAME"));
         if (names.size() == 2) {

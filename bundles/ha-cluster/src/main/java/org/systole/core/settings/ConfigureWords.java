@@ -8,6 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.systole.core.command.words.LocalSubcommands;
+import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.UsageError;
 
 /**
  * What {@code systole configure} was told.
@@ -33,33 +36,6 @@ record ConfigureWords(
     /** The port the founding document of PVFS2 clusters chose. */
     static final int DEFAULT_PORT = 3335;
 
-    static final String HELP =
-            """
-            systole configure DIR MCAST-ADDRESS KEY NODE...
-            systole configure DIR --unicast KEY NODE=ADDRESS...
-            systole configure DIR --import OLD-DIR [--key KEY]
-            Prepares DIR for one node of a cluster: writes ha.cf and authkeys, and creates deploy, var and run. Run the same
-            command on every node, or copy ha.cf and authkeys (mode 600).
-
-              MCAST-ADDRESS     a multicast group that all nodes can reach, such as 239.192.0.1 or ff15::77
-              KEY               the cluster key, the same on every node. All users can read arguments, so prefer - to read
-                                it from standard input, or @FILE to read it from a file
-              NODE              the output of 'uname -n' on each node, including this one
-              --unicast         use unicast instead of multicast; specify each node with its address
-              --import OLD-DIR  import Heartbeat's ha.cf, authkeys and haresources, or a corosync.conf, and list
-                                the settings that are dropped
-              --key KEY         the cluster key for an import of corosync.conf
-              --port N          UDP port for multicast, TCP port for unicast (default: 3335)
-              --interface DEV   network device (default: the one that has this node's address); with multicast, repeat the
-                                option for each additional network, which is a fallback for the first
-              --physical        all nodes are physical machines, none is virtual: with two networks, a node that loses
-                                power fails over without waiting for deadtime
-              --force           replace existing files
-            Example: openssl rand -hex 20 > key && systole configure /var/lib/systole 239.192.0.1 @key node1 node2 node3
-            Exit codes: 0 success; 64 invalid arguments; 66 KEY or OLD-DIR cannot be read; 73 DIR cannot be written or is
-                        in use; 78 OLD-DIR contains unusable settings
-            """;
-
     /** Words that make no sense; the message is one sentence. */
     static final class Wrong extends Exception {
         private static final long serialVersionUID = 1L;
@@ -70,49 +46,32 @@ record ConfigureWords(
     }
 
     static ConfigureWords parse(List<String> words) throws Wrong {
-        Parser parser = new Parser();
-        parser.options(new ArrayDeque<>(words));
-        return parser.words();
+        try {
+            return new Parser(LocalSubcommands.CONFIGURE.parse(words)).words();
+        } catch (UsageError e) {
+            throw new Wrong(e.getMessage());
+        }
     }
 
     private static final class Parser {
-        private final Deque<String> positional = new ArrayDeque<>();
-        private boolean unicast;
-        private boolean force;
-        private int port = DEFAULT_PORT;
-        private final List<String> devices = new ArrayList<>();
-        private boolean physical;
-        private String importKey = "";
-        private Optional<Path> from = Optional.empty();
+        private final Deque<String> positional;
+        private final boolean unicast;
+        private final boolean force;
+        private final int port;
+        private final List<String> devices;
+        private final boolean physical;
+        private final String importKey;
+        private final Optional<Path> from;
 
-        void options(Deque<String> words) throws Wrong {
-            while (!words.isEmpty()) {
-                String word = words.pop();
-                switch (word) {
-                    case "--unicast" -> unicast = true;
-                    case "--key" -> importKey = value(word, words);
-                    case "--force" -> force = true;
-                    case "--physical" -> physical = true;
-                    case "--port" -> port = port(value(word, words));
-                    case "--interface" -> devices.add(value(word, words));
-                    case "--import" -> from = Optional.of(Path.of(value(word, words)));
-                    default -> positional(word);
-                }
-            }
-        }
-
-        private void positional(String word) throws Wrong {
-            if (word.startsWith("--")) {
-                throw new Wrong("'" + word + "' is not a valid option");
-            }
-            positional.add(word);
-        }
-
-        private static String value(String option, Deque<String> words) throws Wrong {
-            if (words.isEmpty()) {
-                throw new Wrong(option + " needs a value");
-            }
-            return words.pop();
+        Parser(Parsed parsed) throws Wrong {
+            positional = new ArrayDeque<>(parsed.operands());
+            unicast = parsed.has("unicast");
+            force = parsed.has("force");
+            port = port(parsed.value("port").orElse(String.valueOf(DEFAULT_PORT)));
+            devices = parsed.values("interface");
+            physical = parsed.has("physical");
+            importKey = parsed.value("key").orElse("");
+            from = parsed.value("import").map(Path::of);
         }
 
         private static int port(String text) throws Wrong {
@@ -125,12 +84,20 @@ record ConfigureWords(
         ConfigureWords words() throws Wrong {
             Path directory = Path.of(next("DIR")).toAbsolutePath().normalize();
             if (from.isPresent()) {
-                if (!positional.isEmpty() || unicast) {
+                if (!positional.stream().allMatch(word -> word.contains("=")) || unicast) {
                     throw new Wrong("--import takes all settings from the old files; '"
                             + (unicast ? "--unicast" : positional.peek()) + "' cannot be combined with it");
                 }
                 return new ConfigureWords(
-                        directory, Optional.empty(), importKey, Map.of(), port, devices, physical, from, force);
+                        directory,
+                        Optional.empty(),
+                        importKey,
+                        positional.isEmpty() ? Map.of() : nodes(true),
+                        port,
+                        devices,
+                        physical,
+                        from,
+                        force);
             }
             if (!importKey.isEmpty()) {
                 throw new Wrong("--key applies only to --import");
@@ -141,7 +108,7 @@ record ConfigureWords(
             }
             Optional<String> group = unicast ? Optional.empty() : Optional.of(group(next("MCAST-ADDRESS")));
             String key = next("KEY");
-            return new ConfigureWords(directory, group, key, nodes(), port, devices, physical, from, force);
+            return new ConfigureWords(directory, group, key, nodes(unicast), port, devices, physical, from, force);
         }
 
         private String next(String name) throws Wrong {
@@ -159,7 +126,7 @@ record ConfigureWords(
             return Addresses.plain(text, "");
         }
 
-        private Map<String, String> nodes() throws Wrong {
+        private Map<String, String> nodes(boolean unicast) throws Wrong {
             Map<String, String> nodes = new LinkedHashMap<>();
             if (positional.isEmpty()) {
                 throw new Wrong("no node is specified");

@@ -74,7 +74,7 @@ public final class CorosyncConf {
             names.add(name);
         }
         if (names.isEmpty()) {
-            throw error(conf, "there is no nodelist; add one, or name the nodes with systole configure");
+            throw error(conf, "there is no nodelist; add one, or give NODE=ADDRESS arguments to systole configure");
         }
         return names;
     }

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.systole.cib.Nearest;
+import org.systole.support.Nearest;
 
 /** The directives of Heartbeat 2 and 3 ({@code ha.cf(5)}) that mean nothing to Systole, each with the reason. */
 final class HaCfDirectives {

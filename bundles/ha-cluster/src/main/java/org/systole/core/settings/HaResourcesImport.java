@@ -17,11 +17,33 @@ import org.systole.cib.Element;
 final class HaResourcesImport {
     /** The positional arguments of Heartbeat's scripts, as parameters of the OCF agents of the same name. */
     private static final Map<String, List<String>> PARAMETERS = Map.of(
-            "Filesystem", List.of("device", "directory", "fstype", "options"),
-            "LVM", List.of("volgrpname"),
-            "MailTo", List.of("email", "subject"),
-            "Raid1", List.of("raidconf", "raiddev"),
-            "apache", List.of("configfile"));
+            "Filesystem",
+            List.of("device", "directory", "fstype", "options"),
+            "LVM",
+            List.of("volgrpname"),
+            "MailTo",
+            List.of("email", "subject"),
+            "Raid1",
+            List.of("raidconf", "raiddev"),
+            "apache",
+            List.of("configfile"),
+            "ldirectord",
+            List.of("configfile"),
+            "Delay",
+            List.of("startdelay", "stopdelay"),
+            "Xinetd",
+            List.of("service"),
+            "portblock",
+            List.of("protocol", "portno", "action"));
+
+    /** Those whose one argument has parts that are separated by slashes. */
+    private static final Map<String, List<String>> ADDRESS_PARTS = Map.of(
+            "IPv6addr",
+            List.of("ipv6addr", "cidr_netmask", "nic"),
+            "IPsrcaddr",
+            List.of("ipaddress", "cidr_netmask"),
+            "SendArp",
+            List.of("ip", "nic"));
 
     private static final String IPV4 = "[0-9]{1,3}(\\.[0-9]{1,3}){3}";
 
@@ -64,6 +86,7 @@ final class HaResourcesImport {
         }
         notes.add("the resources of " + source
                 + " are now monitored every 30 s; add fence devices with: systole stonith create");
+        notes.add("auto_failback " + (failback ? "on" : "off") + " became resource-stickiness=" + (failback ? 0 : 200));
         Element configuration = Element.of("configuration")
                 .and(Element.of("crm_config"))
                 .and(Element.of("nodes"))
@@ -120,14 +143,27 @@ final class HaResourcesImport {
                 || (name.matches(IPV4 + "(/.*)?") && arguments.isEmpty())) {
             return address(parts.get(parts.size() - 1)).map(parameters -> ocf(prefix, "IPaddr2", parameters));
         }
-        if (arguments.isEmpty()) {
+        if (ADDRESS_PARTS.containsKey(name) && !arguments.isEmpty()) {
+            arguments = List.of(String.join("::", arguments).split("/", -1));
+        }
+        if (name.equals("ldirectord")
+                && arguments.size() == 1
+                && !arguments.get(0).startsWith("/")) {
+            arguments = List.of("/etc/ha.d/" + arguments.get(0));
+        }
+        boolean hasDefaults = name.equals("Delay")
+                || (arguments.isEmpty()
+                        && name.matches("apache|ldirectord")
+                        && isHeartbeatScript.test(name)
+                        && initScripts.add(name));
+        if (arguments.isEmpty() && !hasDefaults) {
             // Two resources for one init script would stop each other's service.
             return name.matches("[\\w.-]+") && !isHeartbeatScript.test(name) && initScripts.add(name)
                     ? Optional.of(monitored(
                             Element.of("primitive", "id", prefix + "-" + name, "class", "service", "type", name)))
                     : Optional.empty();
         }
-        List<String> names = PARAMETERS.getOrDefault(name, List.of());
+        List<String> names = PARAMETERS.getOrDefault(name, ADDRESS_PARTS.getOrDefault(name, List.of()));
         if (arguments.size() > names.size()) {
             return Optional.empty();
         }
@@ -136,6 +172,11 @@ final class HaResourcesImport {
             parameters.put(names.get(i), arguments.get(i));
         }
         parameters.values().removeIf(String::isEmpty);
+        if (name.equals("Delay")) {
+            Optional.ofNullable(parameters.get("startdelay"))
+                    .ifPresent(delay -> parameters.putIfAbsent("stopdelay", delay));
+            parameters.put("mondelay", "0");
+        }
         return Optional.of(ocf(prefix, name, parameters));
     }
 

@@ -34,6 +34,11 @@ public interface LocalNetwork {
     /** The address a host name has according to the resolver; empty if it has none. */
     Optional<String> resolve(String name);
 
+    /** The host name of an address according to the resolver. */
+    default Optional<String> nameOf(String address) {
+        return Optional.empty();
+    }
+
     /** The device that has this address. */
     default Optional<String> deviceOf(String address) {
         return addressesLike(address).entrySet().stream()
@@ -96,6 +101,16 @@ public interface LocalNetwork {
 
         private static boolean isSingleHost(InterfaceAddress address) {
             return address.getNetworkPrefixLength() == address.getAddress().getAddress().length * Byte.SIZE;
+        }
+
+        @Override
+        public Optional<String> nameOf(String address) {
+            try {
+                InetAddress host = InetAddress.getByName(address);
+                return Optional.of(host.getCanonicalHostName()).filter(name -> !name.equals(host.getHostAddress()));
+            } catch (UnknownHostException e) {
+                return Optional.empty();
+            }
         }
 
         @Override

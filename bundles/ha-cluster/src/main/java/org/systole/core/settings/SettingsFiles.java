@@ -16,6 +16,9 @@ import org.systole.support.InputLimit;
 
 /** Makes a node's settings of {@code ha.cf} and {@code authkeys} in its directory and of the machine it is on. */
 public final class SettingsFiles {
+    /** The file with this node's name, which is read if ha.cf does not list the host name. */
+    static final String NODE_NAME = "node-name";
+
     private final Path base;
     private final LocalNetwork network;
 
@@ -54,7 +57,7 @@ public final class SettingsFiles {
         Path path = base.resolve("ha.cf");
         HaCf haCf = HaCf.parse(path.toString(), lines(path));
         KeyRing keys = AuthKeys.read(base.resolve("authkeys"));
-        NodeId name = new NodeId(self.isPresent() ? self.get() : hostName());
+        NodeId name = new NodeId(self.isPresent() ? self.get() : ownName(haCf));
         if (!haCf.nodes().contains(name)) {
             throw new BadSettings(path + " does not list this node, " + name + " ("
                     + (self.isPresent() ? "as specified at startup" : "uname -n") + "); it lists "
@@ -73,6 +76,17 @@ public final class SettingsFiles {
             settings = settings.with(WatchdogSettings.of(path + ": ", Path.of(dog.device()), dog.timeout()));
         }
         return new Loaded(settings, notes);
+    }
+
+    private String ownName(HaCf haCf) throws BadSettings {
+        Path file = base.resolve(NODE_NAME);
+        return haCf.nodes().contains(new NodeId(hostName())) || Files.notExists(file)
+                ? hostName()
+                : lines(file).stream()
+                        .map(String::strip)
+                        .filter(line -> !line.isEmpty())
+                        .findFirst()
+                        .orElse(hostName());
     }
 
     static List<String> lines(Path path) throws BadSettings {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
@@ -26,7 +27,7 @@ class HaResourcesImportTest {
     private HaResourcesImport converter;
 
     private Optional<Element> convert(String text) throws BadSettings {
-        converter = new HaResourcesImport(List.of("node1", "node2"), "custom"::equals);
+        converter = new HaResourcesImport(List.of("node1", "node2"), Set.of("custom", "apache")::contains);
         return converter.convert("file", text.lines().toList(), false);
     }
 
@@ -81,5 +82,24 @@ class HaResourcesImportTest {
                 assertThat(e.getMessage()).matches("file:[0-9]+: .*");
             }
         }
+    }
+
+    @Test
+    void convertsTheCommonScripts() throws BadSettings {
+        Element cib = convert(
+                        "node1 IPv6addr::2001:db8::7/64/eth0 IPsrcaddr::192.0.2.7 Delay::3 apache ldirectord::web.cf")
+                .orElseThrow();
+
+        assertThat(values(cib, "primitive", "class", "type"))
+                .containsExactly("ocf=IPv6addr", "ocf=IPsrcaddr", "ocf=Delay", "ocf=apache", "ocf=ldirectord");
+        assertThat(values(cib, "nvpair", "name", "value"))
+                .contains(
+                        "ipv6addr=2001:db8::7",
+                        "nic=eth0",
+                        "ipaddress=192.0.2.7",
+                        "stopdelay=3",
+                        "configfile=/etc/ha.d/web.cf")
+                .doesNotContain("target-role=Stopped");
+        assertThat(converter.notes()).contains("auto_failback off became resource-stickiness=200");
     }
 }

@@ -154,7 +154,7 @@ public final class OperationRunner implements AutoCloseable {
         synchronized (lock) {
             if (lines.withdrawn(call)) {
                 call.cancelTimer();
-            } else if (call.looksOnly() && running.contains(call)) {
+            } else if (call.looksOnly() && running.contains(call) && !call.setsPromotionScores()) {
                 giveUp(call);
             }
         }

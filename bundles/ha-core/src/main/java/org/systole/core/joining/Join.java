@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.systole.api.text.FileText;
 import org.systole.cib.Element;
+import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.settings.Addresses;
 import org.systole.core.settings.BadSettings;
 import org.systole.core.settings.HaCf;
@@ -44,15 +45,11 @@ public final class Join {
     private final PrintStream out;
     private final PrintStream err;
 
-    Join(LocalNetwork network, InputStream in, PrintStream out, PrintStream err) {
+    public Join(LocalNetwork network, InputStream in, PrintStream out, PrintStream err) {
         this.network = network;
         this.in = in;
         this.out = out;
         this.err = err;
-    }
-
-    public static void main(String[] arguments) {
-        System.exit(new Join(LocalNetwork.system(), System.in, System.out, System.err).run(List.of(arguments)));
     }
 
     /** Why nothing was done, in a sentence. */
@@ -67,9 +64,9 @@ public final class Join {
     }
 
     /** @return the exit code; see {@code systole join --help} */
-    int run(List<String> words) {
+    public int run(List<String> words) {
         if (words.contains("--help") || words.contains("-h")) {
-            out.print(JoinWords.HELP);
+            out.print(LocalSubcommands.JOIN.help());
             return 0;
         }
         try {

@@ -223,4 +223,9 @@ final class ClusterBean implements ClusterMXBean {
     public String run(List<String> words) {
         return operator.run(words);
     }
+
+    @Override
+    public String execute(List<String> arguments, String input) {
+        return operator.withInput(arguments, input);
+    }
 }

@@ -116,4 +116,9 @@ public interface ClusterMXBean {
 
     @Description("Runs a command as on the command line")
     String run(@Description("the command name, followed by its arguments") List<String> words);
+
+    @Description("Runs a command that reads its standard input, such as systole apply -f - or systole batch")
+    String execute(
+            @Description("the command name, followed by its arguments") List<String> arguments,
+            @Description("the standard input") String input);
 }

@@ -40,4 +40,12 @@ public interface ConfigMXBean {
     String dryRun(
             @Description("modify, delete or rollback") String verb,
             @Description("XML; for rollback the version") String argument);
+
+    @Description("The configuration as YAML")
+    String export();
+
+    @Description("Creates or updates the objects of a text; refused if running services would stop")
+    String apply(
+            @Description("YAML or XML") String text,
+            @Description("only show the difference and the plan") boolean dryRun);
 }

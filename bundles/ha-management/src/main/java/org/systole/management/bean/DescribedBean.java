@@ -23,6 +23,7 @@ final class DescribedBean<T> extends StandardEmitterMBean {
             "forecast",
             "dryRun",
             "query",
+            "export",
             "verify",
             "eventsSince",
             "audit",

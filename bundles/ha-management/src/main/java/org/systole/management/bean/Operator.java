@@ -2,16 +2,16 @@ package org.systole.management.bean;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import javax.management.openmbean.KeyAlreadyExistsException;
+import org.systole.core.command.ExitCode;
 import org.systole.core.console.Console;
 
 /** Runs commands for MBeans, as whoever called the MBean. */
 final class Operator {
     /** Exit code of {@code systole status} and the like when they found something to tell. */
     private static final int TOLD = 1;
-
-    /** The exit codes of a missing permission. */
-    private static final Set<Integer> NOT_PERMITTED = Set.of(4, 77);
 
     private final Console console;
 
@@ -27,7 +27,11 @@ final class Operator {
      *     have no class of ours
      */
     String run(List<String> words) {
-        Console.Reply reply = console.run(call(words));
+        return withInput(words, "");
+    }
+
+    String withInput(List<String> words, String input) {
+        Console.Reply reply = console.run(call(words, Objects.requireNonNullElse(input, "")));
         if (reply.exitCode() != 0) {
             throw failure(reply.errors() + reply.output(), reply.exitCode());
         }
@@ -37,13 +41,18 @@ final class Operator {
     /** Jolokia derives its status from the type. Other clients keep the type that they have always caught. */
     private static RuntimeException failure(String text, int exitCode) {
         String message = text.strip() + " [exit code " + exitCode + "]";
-        return NOT_PERMITTED.contains(exitCode) && CallingUser.isOverHttp()
-                ? new SecurityException(message)
-                : new IllegalStateException(message);
+        return switch (ExitCode.of(exitCode)
+                .filter(code -> CallingUser.isOverHttp())
+                .orElse(ExitCode.ERROR)) {
+            case NOT_ALLOWED, NO_PERMISSION -> new SecurityException(message);
+            case NO_SUCH_OBJECT -> new NoSuchElementException(message);
+            case EXISTS -> new KeyAlreadyExistsException(message);
+            default -> new IllegalStateException(message);
+        };
     }
 
-    private static Console.Call call(List<String> words) {
-        return new Console.Call(words, CallingUser.name(), "jmx", CallingUser.from());
+    private static Console.Call call(List<String> words, String input) {
+        return new Console.Call(words, CallingUser.name(), "jmx", CallingUser.from(), input);
     }
 
     String run(String... words) {
@@ -52,7 +61,7 @@ final class Operator {
 
     /** As {@link #run(List)}, for commands whose exit code 1 is part of the answer. */
     String tell(String... words) {
-        Console.Reply reply = console.run(call(List.of(words)));
+        Console.Reply reply = console.run(call(List.of(words), ""));
         if (reply.exitCode() > TOLD) {
             throw failure(reply.errors(), reply.exitCode());
         }

@@ -203,6 +203,20 @@ final class SmallBeans {
         }
 
         @Override
+        public String export() {
+            return operator.run("systole", "config", "export");
+        }
+
+        @Override
+        public String apply(String text, boolean dryRun) {
+            return operator.withInput(
+                    dryRun
+                            ? List.of("systole", "apply", "--file=-", "--dry-run")
+                            : List.of("systole", "apply", "--file=-"),
+                    text);
+        }
+
+        @Override
         public String rollback(String version) {
             return operator.run(words("rollback", version));
         }

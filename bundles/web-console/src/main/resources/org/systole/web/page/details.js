@@ -2,7 +2,7 @@
 
 import { byId, command, el, fill, line, long, quoted, table } from "./dom.js";
 import { load } from "./forms.js";
-import { part, resource, whoAmI } from "./live.js";
+import { part, resource, updates, whoAmI } from "./live.js";
 import { button, logIn, show } from "./orders.js";
 import { parameterSection } from "./parameters.js";
 import { read } from "./read.js";
@@ -41,6 +41,22 @@ function story(told) {
   ];
 }
 
+/** The state and the buttons of a service, kept current while they are shown. */
+function liveSummary(id) {
+  const content = el("div", {});
+  const draw = () => {
+    const known = resource(id);
+    const [word, look] = state(known);
+    const failures = known.failures < 1e6 ? plural(known.failures, "time") : "too often to be retried";
+    content.replaceChildren(
+      el("p", {}, el("span", { class: `chip ${look}` }, word), ` ${known.agent || known.kind}`, known.failures ? `, failed ${failures}` : ""),
+      orders(known));
+    updates.addEventListener(`resource ${id}`, () => content.isConnected && draw(), { once: true });
+  };
+  draw();
+  return content;
+}
+
 /** A service. */
 export async function service(id) {
   const known = resource(id);
@@ -48,11 +64,8 @@ export async function service(id) {
   const here = location.pathname + location.search;
   const before = location.hash.startsWith("#service/") ? "" : location.hash;
   history.replaceState(null, "", `#service/${encodeURIComponent(id)}`);
-  const [word, look] = state(known);
   const more = el("div", { class: "story" }, el("p", { class: "quiet" }, "Loading…"));
-  const box = show(id,
-    el("p", {}, el("span", { class: `chip ${look}` }, word), ` ${known.agent || known.kind}`, known.failures ? `, failed ${known.failures < 1e6 ? `${plural(known.failures, "time")}` : "too often to be retried"}` : ""),
-    orders(known), more);
+  const box = show(id, liveSummary(id), more);
   box.addEventListener("close", () => history.replaceState(null, "", here + before), { once: true });
   if (!whoAmI().token) {
     more.replaceChildren(el("p", {}, "Operations, scores and constraints require a login. ",

@@ -31,6 +31,7 @@ async function comeAlong() {
 
 export const part = (name) => parts.get(name);
 export const resource = (id) => parts.get(`resource ${id}`);
+export const updates = new EventTarget(); // an event is named after the part that changed
 export const whoAmI = () => session;
 
 /** The page goes to no other node while the function says so. */
@@ -77,6 +78,7 @@ export async function connect(listener = changed) {
     gone.forEach((name) => parts.delete(name));
     Object.entries(news.parts).forEach(([name, value]) => parts.set(name, value));
     changed(new Set([...gone, ...Object.keys(news.parts)]));
+    Object.keys(news.parts).forEach((name) => updates.dispatchEvent(new Event(name)));
   });
   source.addEventListener("tick", hear);
   source.addEventListener("error", () => {

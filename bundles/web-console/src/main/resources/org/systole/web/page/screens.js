@@ -10,11 +10,12 @@ import * as logs from "./logs.js";
 import { logIn } from "./orders.js";
 import * as plugins from "./plugins.js";
 import { permits } from "./roles.js";
+import * as settings from "./settings.js";
 import * as users from "./users.js";
 import * as whatif from "./whatif.js";
 
 const SCREENS = new Map([["what-if", whatif], ["configuration", configuration], ["fencing", fencing], ["plugins", plugins],
-  ["last-failover", failover], ["create", create], ["logs", logs], ["users", users]]);
+  ["last-failover", failover], ["create", create], ["settings", settings], ["logs", logs], ["users", users]]);
 let shown = "";
 
 const named = () => (SCREENS.has(location.hash.slice(1)) ? location.hash.slice(1) : "");

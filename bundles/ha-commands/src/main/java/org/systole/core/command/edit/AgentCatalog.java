@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
 import org.systole.api.fencing.FencingDriver;
-import org.systole.cib.Nearest;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.fencing.config.FencingParameters;
+import org.systole.support.Nearest;
 
 /** The cluster's resource agents and fencing drivers, and the check of parameters against their metadata. */
 public final class AgentCatalog {
@@ -78,7 +78,7 @@ public final class AgentCatalog {
 
     /** Empty if this node does not have the agent. */
     Optional<AgentDescription> describe(String agent) throws Refusal {
-        Optional<String> xml = session.describe(agent);
+        Optional<String> xml = session.cluster().describe(agent);
         try {
             return xml.isEmpty() ? Optional.empty() : Optional.of(AgentDescription.parse(xml.get()));
         } catch (XMLStreamException e) {
@@ -96,7 +96,7 @@ public final class AgentCatalog {
         }
         if (agent.startsWith(STONITH)) {
             String type = agent.substring(STONITH.length());
-            return session.fencing().metadata(type).stream()
+            return session.cluster().fencing().metadata(type).stream()
                     .flatMap(metadata -> Stream.concat(
                             FencingParameters.problems(type, metadata, parameters).stream(),
                             missingAddress(metadata, parameters)))

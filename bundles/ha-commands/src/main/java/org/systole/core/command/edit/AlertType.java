@@ -25,12 +25,16 @@ final class AlertType implements ObjectType {
     @Override
     public List<Subcommand> subcommands() {
         return List.of(
-                new Subcommand("create NAME TYPE|PATH " + CLAUSES, AlertType::create),
+                new Subcommand("create NAME TYPE|PATH " + CLAUSES, "send events to recipients", AlertType::create),
                 new Subcommand(
                         "update NAME " + CLAUSES,
+                        "change it, or add recipients",
                         (draft, arguments) -> draft.update(readClauses(draft, next(draft, arguments), arguments))),
-                new Subcommand("remove-recipient NAME ADDRESS", this::removeRecipient),
-                new Subcommand("delete NAME", (draft, arguments) -> draft.replace(next(draft, arguments), List.of())));
+                new Subcommand("remove-recipient NAME ADDRESS", "remove a recipient", this::removeRecipient),
+                new Subcommand(
+                        "delete NAME",
+                        "delete one",
+                        (draft, arguments) -> draft.replace(next(draft, arguments), List.of())));
     }
 
     private static void create(Draft draft, Arguments arguments) throws Refusal, UsageError {

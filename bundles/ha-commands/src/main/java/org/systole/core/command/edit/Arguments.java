@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.systole.cib.Nearest;
+import org.systole.cib.Element;
 import org.systole.cib.XmlCharacters;
 import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.SettingsTable;
@@ -20,6 +20,7 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.support.InputLimit;
+import org.systole.support.Nearest;
 
 /** Reads a subcommand's operands from left to right. No message repeats a value, which may be a secret. */
 public final class Arguments {
@@ -30,15 +31,17 @@ public final class Arguments {
     private final Deque<String> remaining;
     private String previous = "";
     private boolean inputRead;
+    private Optional<List<Element>> shown = Optional.empty();
 
-    /** The first two operands are the object type and the subcommand. A line of a batch has no terminal. */
-    public Arguments(Parsed parsed, Optional<Terminal> terminal) throws UsageError {
+    /** The first operands are the keywords of the subcommand. A line of a batch has no terminal. */
+    public Arguments(Parsed parsed, int keywords, Optional<Terminal> terminal) throws UsageError {
         if (parsed.operands().size() > MAX_OPERANDS) {
             throw new UsageError("a command takes at most " + MAX_OPERANDS + " arguments; use systole apply");
         }
         this.parsed = parsed;
         this.terminal = terminal;
-        this.remaining = new ArrayDeque<>(parsed.operands().stream().skip(2).toList());
+        this.remaining =
+                new ArrayDeque<>(parsed.operands().stream().skip(keywords).toList());
         for (String operand : remaining) {
             requireLegal(operand);
         }
@@ -51,6 +54,15 @@ public final class Arguments {
         return text;
     }
 
+    /** Makes the subcommand a query with this result. */
+    public void show(List<Element> objects) {
+        shown = Optional.of(objects);
+    }
+
+    public Optional<List<Element>> shown() {
+        return shown;
+    }
+
     boolean hasOption(String name) {
         return parsed.has(name);
     }
@@ -59,7 +71,7 @@ public final class Arguments {
         return parsed.value(name);
     }
 
-    Optional<String> peek() {
+    public Optional<String> peek() {
         return Optional.ofNullable(remaining.peek());
     }
 

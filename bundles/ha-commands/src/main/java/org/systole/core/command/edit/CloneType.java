@@ -21,12 +21,16 @@ final class CloneType implements ObjectType {
     @Override
     public List<Subcommand> subcommands() {
         return List.of(
-                new Subcommand("create RESOURCE [promotable] [NAME] [OPTION=VALUE...]", CloneType::create),
+                new Subcommand(
+                        "create RESOURCE [promotable] [NAME] [OPTION=VALUE...]",
+                        "run a resource on several nodes",
+                        CloneType::create),
                 new Subcommand(
                         "update NAME OPTION=VALUE...",
+                        "change its options",
                         (draft, arguments) ->
                                 draft.update(Containers.readOptions(draft, next(draft, arguments), arguments))),
-                new Subcommand("delete NAME", this::delete));
+                new Subcommand("delete NAME", "make its member an ordinary resource", this::delete));
     }
 
     private static void create(Draft draft, Arguments arguments) throws Refusal, UsageError {

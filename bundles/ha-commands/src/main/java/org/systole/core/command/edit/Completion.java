@@ -23,15 +23,13 @@ public record Completion(AgentCatalog agents, Draft draft) {
             return agentNames(false);
         }
         ObjectType type = typed.isEmpty() ? null : ObjectType.all(agents).get(typed.get(0));
-        if (type == null) {
+        if (type == null || typed.size() == 1) {
             return List.of();
         }
-        if (typed.size() == 1) {
-            return concat(
-                    type.subcommands().stream().map(ObjectType.Subcommand::name).toList(), List.of("show", "list"));
-        }
         String subcommand = typed.get(1);
-        if (typed.size() == 2 && subcommand.matches("update|delete|show|enable|disable|unset|remove-.*")) {
+        if (typed.size() == 2
+                && subcommand.matches(
+                        "update|delete|show|enable|disable|unset|remove.*|add|meta|(un)?manage|move|ban|clear|cleanup|refresh|restart")) {
             return type.ids(draft);
         }
         if (typed.get(typed.size() - 1).equals("--group")) {

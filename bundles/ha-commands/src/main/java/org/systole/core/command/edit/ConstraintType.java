@@ -13,6 +13,7 @@ import org.systole.core.command.words.UsageError;
 final class ConstraintType implements ObjectType {
     static final List<String> KINDS = List.of("location", "colocation", "order");
 
+    private static final String SETS = "\n| (set RESOURCE... [OPTION=VALUE...])... [setoptions OPTION=VALUE...]";
     private static final String SCORE = "[+-]?(INFINITY|\\d+)";
 
     @Override
@@ -28,15 +29,25 @@ final class ConstraintType implements ObjectType {
     @Override
     public List<Subcommand> subcommands() {
         return List.of(
-                new Subcommand("location RESOURCE prefers|avoids NODE[=SCORE]...", ConstraintType::location),
                 new Subcommand(
-                        "colocation [ROLE] RESOURCE with [ROLE] RESOURCE [score=SCORE] [OPTION=VALUE...]",
+                        "location RESOURCE prefers|avoids NODE[=SCORE]...\n| RESOURCE rule [score=SCORE] [role=ROLE] EXPRESSION",
+                        "choose its nodes",
+                        ConstraintType::location),
+                new Subcommand(
+                        "colocation [ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [OPTION=VALUE...]" + SETS,
+                        "keep two resources together or apart",
                         ConstraintType::colocation),
                 new Subcommand(
-                        "order [ACTION] RESOURCE then [ACTION] RESOURCE [OPTION=VALUE...]", ConstraintType::order),
-                new Subcommand("create location|colocation|order ...", ConstraintType::create),
-                new Subcommand("update NAME OPTION=VALUE...", this::update),
-                new Subcommand("delete NAME", (draft, arguments) -> draft.replace(next(draft, arguments), List.of())));
+                        "order [ACTION] RESOURCE then [ACTION] RESOURCE [OPTION=VALUE...]" + SETS,
+                        "order two actions",
+                        ConstraintType::order),
+                new Subcommand(
+                        "create location|colocation|order ...", "the same as these three", ConstraintType::create),
+                new Subcommand("update NAME OPTION=VALUE...", "change one", this::update),
+                new Subcommand(
+                        "delete NAME",
+                        "delete one",
+                        (draft, arguments) -> draft.replace(next(draft, arguments), List.of())));
     }
 
     private static void create(Draft draft, Arguments arguments) throws Refusal, UsageError {
@@ -66,6 +77,10 @@ final class ConstraintType implements ObjectType {
 
     private static void location(Draft draft, Arguments arguments) throws Refusal, UsageError {
         String resource = arguments.next("the resource");
+        if (arguments.accept("rule")) {
+            rule(draft, resource, arguments);
+            return;
+        }
         boolean avoids = arguments.accept("avoids");
         if (!avoids && !arguments.accept("prefers")) {
             throw new UsageError("the keyword 'prefers' or 'avoids' is missing");
@@ -89,7 +104,50 @@ final class ConstraintType implements ObjectType {
         } while (arguments.peek().isPresent());
     }
 
+    private static void rule(Draft draft, String resource, Arguments arguments) throws Refusal, UsageError {
+        Element location = Element.of("rsc_location", "rsc", resource);
+        Map<String, String> options = new LinkedHashMap<>();
+        while (arguments.peek().orElse("").matches("[a-z][a-z-]*=.*")) {
+            String[] pair = arguments.nextText("an option").split("=", 2);
+            switch (pair[0]) {
+                case "constraint-id" -> location = location.with("id", pair[1]);
+                case "resource-discovery" -> location = location.with(pair[0], pair[1]);
+                case "role" -> options.put(pair[0], OperationEditor.role(pair[1]));
+                default -> options.put(pair[0], pair[1]);
+            }
+        }
+        options.putIfAbsent("score", options.containsKey("score-attribute") ? "" : "INFINITY");
+        add(
+                draft,
+                location.and(NameValueSets.writeAttributes(RuleParser.parse(arguments), options)),
+                "location-" + resource);
+    }
+
+    /** Returns whether the arguments are resource sets. A resource may be called "set" too. */
+    private static boolean sets(Draft draft, Element empty, Arguments arguments) throws Refusal, UsageError {
+        Element constraint = empty;
+        while (arguments.hasSecondName("with", "then") && arguments.accept("set")) {
+            Element set = Element.of("resource_set");
+            while (arguments.hasName("set", "setoptions")) {
+                set = set.and(Element.of("resource_ref", "id", arguments.next("a resource")));
+            }
+            constraint = constraint.and(NameValueSets.writeAttributes(set, arguments.assignments()));
+        }
+        if (constraint.children().isEmpty()) {
+            return false;
+        }
+        arguments.accept("setoptions");
+        add(
+                draft,
+                NameValueSets.writeAttributes(constraint, options(empty.name(), arguments)),
+                empty.name().replace("rsc_", "") + "-set");
+        return true;
+    }
+
     private static void colocation(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        if (sets(draft, Element.of("rsc_colocation", "score", "INFINITY"), arguments)) {
+            return;
+        }
         if (arguments.hasSecondName("with")) {
             arguments.accept("add");
         } // as pcs writes it
@@ -115,6 +173,9 @@ final class ConstraintType implements ObjectType {
     }
 
     private static void order(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        if (sets(draft, Element.of("rsc_order"), arguments)) {
+            return;
+        }
         Map<String, String> values = new LinkedHashMap<>();
         readStep(arguments, "first", values);
         arguments.expect("then");
@@ -137,10 +198,7 @@ final class ConstraintType implements ObjectType {
     /** The scores of duplicate constraints would add up, so a repeated command is refused. */
     private static void add(Draft draft, Element constraint, String defaultId) throws Refusal {
         for (Element existing : draft.section("constraints").children()) {
-            if (!existing.id().startsWith("cli-")
-                    && existing.without("id")
-                            .without("score")
-                            .equals(constraint.without("id").without("score"))) {
+            if (!existing.id().startsWith("cli-") && meaning(existing).equals(meaning(constraint))) {
                 throw new Refusal(
                         ExitCode.EXISTS,
                         "This constraint already exists; change it with systole constraint update " + existing.id()
@@ -149,8 +207,20 @@ final class ConstraintType implements ObjectType {
         }
         draft.append(
                 "constraints",
-                constraint.with(
-                        "id",
-                        constraint.id().isEmpty() ? draft.generateId(defaultId) : draft.claimId(constraint.id())));
+                withIds(
+                        draft,
+                        constraint.id().isEmpty() ? constraint : constraint.with("id", draft.claimId(constraint.id())),
+                        defaultId));
+    }
+
+    private static Element meaning(Element part) {
+        return part.name().equals("resource_ref")
+                ? part
+                : part.without("id").without("score").mapChildren(ConstraintType::meaning);
+    }
+
+    private static Element withIds(Draft draft, Element part, String defaultId) {
+        String id = part.id().isEmpty() ? draft.generateId(defaultId) : part.id();
+        return part.with("id", id).mapChildren(child -> withIds(draft, child, id + "-" + child.name()));
     }
 }

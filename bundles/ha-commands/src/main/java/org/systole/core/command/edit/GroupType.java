@@ -27,9 +27,20 @@ final class GroupType implements ObjectType {
     @Override
     public List<Subcommand> subcommands() {
         return List.of(
-                new Subcommand("create NAME RESOURCE... [meta OPTION=VALUE...]", GroupType::create),
-                new Subcommand("update NAME [RESOURCE...] [meta OPTION=VALUE...]", this::update),
-                new Subcommand("delete NAME", this::delete));
+                new Subcommand(
+                        "create NAME RESOURCE... [meta OPTION=VALUE...]",
+                        "let resources run together, in order",
+                        GroupType::create),
+                new Subcommand(
+                        "update NAME [RESOURCE...] [meta OPTION=VALUE...]",
+                        "set all its members, or its options",
+                        this::update),
+                new Subcommand(
+                        "add NAME RESOURCE... [--before|--after RESOURCE]",
+                        "add members; the group may be new",
+                        GroupType::add),
+                new Subcommand("remove NAME RESOURCE...", "take members out, and keep them", this::remove),
+                new Subcommand("delete NAME", "dissolve it, and keep the members", this::delete));
     }
 
     private static Element addEmpty(Draft draft, String id) throws Refusal {
@@ -69,15 +80,11 @@ final class GroupType implements ObjectType {
             members.add(member);
         }
         members.forEach(member -> draft.replace(member, List.of()));
-        Optional<Element> clone = draft.parent(group);
         for (Element former : Containers.members(group)) {
             if (!members.contains(former)) {
                 arguments.refuseUnlessForced("The list omits " + former.id() + ", which would leave " + group.id()
                         + " and could run on another node; list all members.");
-                Element released = Containers.withInherited(draft, group, former);
-                draft.append(
-                        "resources",
-                        clone.isPresent() ? Containers.withInherited(draft, clone.get(), released) : released);
+                release(draft, group, former);
             }
         }
         return members.equals(Containers.members(group))
@@ -86,6 +93,48 @@ final class GroupType implements ObjectType {
                                 group.children().stream().filter(child -> !Containers.isMember(child)),
                                 members.stream())
                         .toList());
+    }
+
+    private static void add(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        String id = arguments.next("the group");
+        List<Element> members = new ArrayList<>();
+        do {
+            Element member = draft.resources().resource(arguments.next("a resource"));
+            if (!member.name().equals("primitive")) {
+                throw new UsageError(member.id() + " is a " + member.name() + ", which a group cannot contain");
+            }
+            if (!draft.parent(member).map(Element::id).orElse(id).equals(id)) {
+                Containers.requireTopLevel(draft, member);
+            }
+            draft.replace(member, List.of());
+            members.add(arguments.hasOption("after") ? 0 : members.size(), member);
+        } while (arguments.hasName());
+        for (Element member : members) {
+            insert(draft, id, member, arguments);
+        }
+    }
+
+    private void remove(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        Element group = next(draft, arguments);
+        do {
+            Element member = draft.resources().resource(arguments.next("a member"));
+            if (!group.children().contains(member)) {
+                throw new Refusal(
+                        ExitCode.NO_SUCH_OBJECT, "The group " + group.id() + " has no member '" + member.id() + "'.");
+            }
+            draft.replace(member, List.of());
+            release(draft, group, member);
+        } while (arguments.hasName());
+        if (Containers.members(draft.resources().resource(group.id())).isEmpty()) {
+            throw new UsageError("a group cannot be empty; use systole group delete " + group.id());
+        }
+    }
+
+    private static void release(Draft draft, Element group, Element member) throws Refusal {
+        Element released = Containers.withInherited(draft, group, member);
+        Optional<Element> clone = draft.parent(group);
+        draft.append(
+                "resources", clone.isPresent() ? Containers.withInherited(draft, clone.get(), released) : released);
     }
 
     private void delete(Draft draft, Arguments arguments) throws Refusal, UsageError {
@@ -104,12 +153,12 @@ final class GroupType implements ObjectType {
         }
     }
 
-    /** Adds a new resource to the group of {@code --group}, which is created if necessary. */
-    static void insert(Draft draft, Element primitive, Arguments arguments) throws Refusal, UsageError {
+    /** Adds a resource to the group, which is created if necessary. */
+    static void insert(Draft draft, String id, Element primitive, Arguments arguments) throws Refusal, UsageError {
         if (arguments.hasOption("before") && arguments.hasOption("after")) {
             throw new UsageError("specify either --before or --after");
         }
-        String id = arguments.option("group").orElseThrow();
+
         Optional<Element> existing = draft.resourcesNamed("group").stream()
                 .filter(group -> group.id().equals(id))
                 .findFirst();

@@ -81,7 +81,10 @@ enum NameValueSets {
         Element set = existing.orElseGet(() -> Element.of(
                 elementName,
                 "id",
-                draft.generateId(this == PROPERTIES ? "cib-bootstrap-options" : owner.id() + "-" + elementName)));
+                draft.generateId(
+                        this == PROPERTIES
+                                ? "cib-bootstrap-options"
+                                : owner.id().isEmpty() ? owner.name() + "-options" : owner.id() + "-" + elementName)));
         Element extended = set.and(
                 Element.of("nvpair", "id", draft.generateId(set.id() + "-" + name), "name", name, "value", value));
         return existing.isPresent()

@@ -13,11 +13,7 @@ import org.systole.core.command.words.UsageError;
 /** A kind of configuration object, with the subcommands that change it. */
 public interface ObjectType {
     /** One way to call a subcommand. The usage begins with its name, and lists the options that it accepts. */
-    record Subcommand(String usage, Action action) {
-        public String name() {
-            return usage.split(" ", 2)[0];
-        }
-    }
+    record Subcommand(String usage, String purpose, Action action) {}
 
     /** Consumes the arguments and edits the draft. */
     interface Action {

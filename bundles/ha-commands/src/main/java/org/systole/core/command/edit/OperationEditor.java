@@ -24,7 +24,8 @@ final class OperationEditor {
     private static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
     private static final Set<String> RECOMMENDED =
             Set.of("start", "stop", "monitor", "promote", "demote", "notify", "migrate_to", "migrate_from");
-    private static final List<String> OTHER_ACTIONS = List.of("reload", "reload-agent", "validate-all");
+    private static final List<String> OTHER_ACTIONS =
+            List.of("reload", "reload-agent", "validate-all", "methods", "meta-data", "status");
 
     private final Draft draft;
     private final Element primitive;

@@ -62,8 +62,8 @@ final class PropertyType implements ObjectType {
     @Override
     public List<Subcommand> subcommands() {
         return List.of(
-                new Subcommand("set OPTION=VALUE...", PropertyType::set),
-                new Subcommand("unset OPTION...", this::unset));
+                new Subcommand("set OPTION=VALUE...", "set cluster options", PropertyType::set),
+                new Subcommand("unset OPTION...", "restore their defaults", this::unset));
     }
 
     private static void set(Draft draft, Arguments arguments) throws Refusal, UsageError {

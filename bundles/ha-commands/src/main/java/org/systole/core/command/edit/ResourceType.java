@@ -6,11 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.settings.Scope;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.words.UsageError;
+import org.systole.policy.Action;
 
 /** {@code systole resource} and {@code systole stonith}: resources, or fence devices. */
 record ResourceType(AgentCatalog agents, boolean fenceDevices) implements ObjectType {
@@ -43,14 +45,71 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
         String placement = fenceDevices
                 ? ""
                 : "\n[clone|promotable [OPTION=VALUE...]] [--group GROUP [--before|--after RESOURCE]]";
-        return List.of(
+        List<Subcommand> common = List.of(
                 new Subcommand(
-                        "create NAME AGENT " + CLAUSES + placement + "\n[--disabled] [--no-default-ops]", this::create),
-                new Subcommand("update NAME " + CLAUSES, this::update),
-                new Subcommand("remove-op NAME ACTION [interval=TIME] [role=ROLE]", this::removeOperation),
-                new Subcommand("enable NAME", this::enable),
-                new Subcommand("disable NAME", this::disable),
-                new Subcommand("delete NAME", this::delete));
+                        "create NAME AGENT " + CLAUSES + placement + "\n[--disabled] [--no-default-ops]",
+                        "create one",
+                        this::create),
+                new Subcommand("update NAME " + CLAUSES, "change it; an empty VALUE removes a setting", this::update),
+                new Subcommand(
+                        "remove-op NAME ACTION [interval=TIME] [role=ROLE]",
+                        "remove an operation",
+                        this::removeOperation),
+                new Subcommand("enable NAME...", "let it run", each(this::enable)),
+                new Subcommand("disable NAME...", "stop it", each(this::disable)),
+                new Subcommand("manage NAME...", "let the cluster start and stop it again", each(this::manage)),
+                new Subcommand(
+                        "unmanage NAME...",
+                        "leave it as it is",
+                        each((draft, arguments) ->
+                                draft.update(withMeta(draft, next(draft, arguments), "is-managed", "false")))),
+                new Subcommand(
+                        "meta NAME OPTION=VALUE...",
+                        "change its meta attributes",
+                        (draft, arguments) ->
+                                draft.update(Containers.readOptions(draft, next(draft, arguments), arguments))),
+                new Subcommand("delete NAME", "delete it, with its constraints", this::delete));
+        return Stream.concat(
+                        common.stream(),
+                        fenceDevices
+                                ? FencingLevels.subcommands()
+                                : Stream.of(
+                                        new Subcommand(
+                                                "defaults [OPTION=VALUE...]",
+                                                "show or set the defaults of resources",
+                                                defaults("rsc_defaults", Scope.RESOURCE)),
+                                        new Subcommand(
+                                                "op defaults [OPTION=VALUE...]",
+                                                "show or set the defaults of operations",
+                                                defaults("op_defaults", Scope.OPERATION))))
+                .toList();
+    }
+
+    private static Action each(Action action) {
+        return (draft, arguments) -> {
+            do {
+                action.run(draft, arguments);
+            } while (arguments.hasName());
+        };
+    }
+
+    private static Action defaults(String section, Scope scope) {
+        return (draft, arguments) -> {
+            if (arguments.peek().isEmpty()) {
+                arguments.show(draft.section(section).children());
+            } else {
+                draft.setSection(NameValueSets.META.write(draft, draft.section(section), arguments.settings(scope)));
+            }
+        };
+    }
+
+    private void manage(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        Element resource = next(draft, arguments);
+        boolean inherits = Stream.concat(
+                        draft.resources().need(resource.id()).stream(), Stream.of(draft.section("rsc_defaults")))
+                .anyMatch(other -> !other.equals(resource)
+                        && NameValueSets.META.read(other).containsKey("is-managed"));
+        draft.update(withMeta(draft, resource, "is-managed", inherits ? "true" : ""));
     }
 
     private void create(Draft draft, Arguments arguments) throws Refusal, UsageError {
@@ -95,7 +154,7 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
             if (cloned) {
                 throw new UsageError("a group cannot contain a clone; clone the group with systole clone create");
             }
-            GroupType.insert(draft, primitive, arguments);
+            GroupType.insert(draft, arguments.option("group").orElseThrow(), primitive, arguments);
         } else if (arguments.hasOption("before") || arguments.hasOption("after")) {
             throw new UsageError("--before and --after require --group");
         } else {
@@ -137,7 +196,7 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
     }
 
     private void disable(Draft draft, Arguments arguments) throws Refusal, UsageError {
-        draft.update(withTargetRole(draft, next(draft, arguments), "Stopped"));
+        draft.update(withMeta(draft, next(draft, arguments), "target-role", "Stopped"));
     }
 
     private void enable(Draft draft, Arguments arguments) throws Refusal, UsageError {
@@ -150,20 +209,21 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
                         resource.id() + " is part of " + parent.id() + ", which is disabled; enable that instead.");
             }
         }
-        draft.update(withTargetRole(draft, resource, isDisabled(draft.section("rsc_defaults")) ? "Started" : ""));
+        draft.update(
+                withMeta(draft, resource, "target-role", isDisabled(draft.section("rsc_defaults")) ? "Started" : ""));
     }
 
     private static boolean isDisabled(Element resource) {
         return "stopped".equalsIgnoreCase(NameValueSets.META.read(resource).get("target-role"));
     }
 
-    /** A member's own target role would override that of its parent, so it is removed. */
-    private static Element withTargetRole(Draft draft, Element resource, String role) throws Refusal {
+    /** A member's own value would override that of its parent, so it is removed. */
+    private static Element withMeta(Draft draft, Element resource, String name, String value) throws Refusal {
         List<Element> children = new ArrayList<>();
         for (Element child : resource.children()) {
-            children.add(Containers.isMember(child) ? withTargetRole(draft, child, "") : child);
+            children.add(Containers.isMember(child) ? withMeta(draft, child, name, "") : child);
         }
-        return NameValueSets.META.write(draft, resource.withChildren(children), Map.of("target-role", role));
+        return NameValueSets.META.write(draft, resource.withChildren(children), Map.of(name, value));
     }
 
     /** A group or a clone cannot be empty, so it is deleted with its last member. */

@@ -30,6 +30,15 @@ final class AcknowledgeCommand {
         List<String> operands = session.words().operands();
         StatusModel status = session.snapshot().status();
         if (operands.size() == 1) {
+            session.data(
+                    "acknowledgements",
+                    status.acknowledgements(),
+                    "problem until",
+                    entry -> List.of(
+                            entry.id(),
+                            entry.until().equals(Instant.MAX)
+                                    ? 0
+                                    : entry.until().getEpochSecond()));
             status.acknowledgements()
                     .forEach(entry -> session.println(entry.toString().replace("@", " until ")));
             return ExitCode.OK;
@@ -68,9 +77,6 @@ final class AcknowledgeCommand {
 
     static ExitCode remove(Session session) throws Refusal, UsageError {
         String id = session.words().operand(1, "the problem");
-        if (session.words().operands().size() > 2) {
-            throw new UsageError("specify one problem, as CODE or CODE:SUBJECT");
-        }
         StatusModel status = session.snapshot().status();
         if (status.acknowledgements().stream().noneMatch(entry -> entry.id().equals(id))) {
             throw new Refusal(

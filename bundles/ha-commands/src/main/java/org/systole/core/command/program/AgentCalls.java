@@ -79,7 +79,7 @@ final class AgentCalls {
         }
         String provider = words.value("provider").map(p -> p + ":").orElse("");
         String name = words.need("class") + ":" + provider + words.need("agent");
-        if (session.describe(name).isEmpty()) {
+        if (session.cluster().describe(name).isEmpty()) {
             throw new UsageError(name + " is not a known resource");
         }
         Definition definition = new Definition(name, parameters);
@@ -133,7 +133,7 @@ final class AgentCalls {
             return ExitCode.OK;
         }
         Duration patience = session.patience(limit);
-        LocalAgents.Outcome outcome = session.call(
+        LocalAgents.Outcome outcome = execute(
                 new LocalAgents.Call(operation, resource, with, overrides, level(), patience, words.has("force")));
         String what = "Operation " + task + (shown.isEmpty() ? "" : " for " + shown) + " (" + with.agent() + ") ";
         if (!outcome.remark().isEmpty()) {
@@ -213,5 +213,13 @@ final class AgentCalls {
             pairs.put(word.substring(0, equals), word.substring(equals + 1));
         }
         return pairs;
+    }
+
+    private LocalAgents.Outcome execute(LocalAgents.Call call) {
+        LocalAgents.Outcome outcome = session.cluster().agents().run(call);
+        if (call.changes()) {
+            session.record("agent called: " + outcome.end() + " " + outcome.rc() + " " + outcome.reason());
+        }
+        return outcome;
     }
 }

@@ -114,7 +114,7 @@ final class AgentQueries {
     /** What an agent says of itself, as OCF writes it. */
     static ExitCode metadata(Session session) throws Refusal, UsageError {
         String agent = session.words().need("show-metadata");
-        Optional<String> said = session.describe(agent);
+        Optional<String> said = session.cluster().describe(agent);
         if (said.isEmpty()) {
             TreeSet<String> nodes = offered(session).getOrDefault(agent, new TreeSet<>());
             throw new Refusal(

@@ -7,11 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.systole.cib.Element;
+import org.systole.cib.verify.Finding;
+import org.systole.cib.verify.Secrets;
+import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
+import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.command.yaml.YamlExport;
+import org.systole.core.command.yaml.YamlImport;
 
 /**
  * {@code systole apply -f FILE}: the objects in the file become as they are there, again and again without a further
@@ -38,14 +45,66 @@ final class Apply {
 
     static ExitCode run(Session session) throws Refusal, UsageError {
         String file = session.words().need("file");
-        Element given = configuration(file, session.readXml(file));
+        String source = file.equals("-") ? "standard input" : file;
+        String text = Texts.read(session.terminal(), file);
+        boolean isXml = text.stripLeading().startsWith("<") || file.endsWith(".xml");
         Optional<String> since = session.words().value("since");
         Element base = since.isPresent()
-                ? ConfigurationHistory.configuration(session.versions(), since.get())
+                ? ConfigurationHistory.configuration(session.cluster().versions(), since.get())
                 : session.cib().childOrEmpty("configuration");
+        Element given = isXml ? configuration(file, session.parse(source, text)) : YamlImport.read(source, text, base);
+        refuseDuplicates(given);
         Element wanted = wanted(base, given, session.words().has("prune"));
+        if (!isXml && !wanted.equals(base)) {
+            verify(session, session.cib().replacing(base), session.cib().replacing(wanted));
+        }
         boolean changed = ConfigurationEdit.make(session, base, wanted);
         return changed && session.words().has("exit-code") ? ExitCode.INVALID : ExitCode.OK;
+    }
+
+    /** Otherwise the later of two objects with one name would silently replace the earlier. */
+    private static void refuseDuplicates(Element given) throws Refusal {
+        for (Element section : given.children()) {
+            Set<String> names = new TreeSet<>();
+            for (Element object : section.children()) {
+                String name = object.attribute("uname", object.id());
+                if (!name.isEmpty() && !names.add(name)) {
+                    throw new Refusal(
+                            ExitCode.EXISTS,
+                            object.location() + ": '" + name + "' is defined twice; rename or remove one.");
+                }
+            }
+        }
+    }
+
+    /** A patch no longer knows the lines of the file. */
+    private static void verify(Session session, Element before, Element after) throws Refusal {
+        List<Finding> errors = Verifier.added(Finding.Severity.ERROR, Verifier.verify(after), Verifier.verify(before));
+        if (!errors.isEmpty()) {
+            throw new Refusal(
+                    ExitCode.CONFIGURATION,
+                    errors.stream()
+                            .limit(20)
+                            .map(Finding::toString)
+                            .collect(Collectors.joining("\n  ", "Nothing was changed:\n  ", "")));
+        }
+        if (!session.words().has("force")) {
+            DraftSubmitter.refuseNewDuplicates(before, after);
+        }
+    }
+
+    /** {@code systole config export}. */
+    static ExitCode export(Session session) {
+        Element configuration = session.cibToPlan().childOrEmpty("configuration");
+        if (Secrets.hasStars(Secrets.masked(configuration))
+                && session.terminal().way().matches("socket|file")) {
+            session.warn(
+                    "Warning: '***' stands for a secret that this cluster has stored. For a file that also works elsewhere, use file:/PATH values.");
+        }
+        String yaml = YamlExport.of(configuration);
+        session.print(yaml);
+        session.data("yaml", yaml);
+        return ExitCode.OK;
     }
 
     /** What a configuration becomes when the given one is applied to it. */
@@ -53,6 +112,9 @@ final class Apply {
         Element wanted = base;
         for (Element section : given.children()) {
             Element present = base.childOrEmpty(section.name());
+            if (present.children().equals(section.children())) {
+                continue;
+            }
             Element next = prune ? present.withChildren(section.children()) : new Apply(section).into(present);
             wanted = base.child(section.name()).isPresent() ? wanted.replacing(next) : wanted.and(next);
         }
@@ -89,7 +151,7 @@ final class Apply {
     private Element replaced(Element object) {
         Element wanted = left.remove(object.id());
         if (wanted != null) {
-            return OPTIONS.contains(object.name()) ? merged(object, wanted) : wanted;
+            return OPTIONS.contains(object.name()) && !object.equals(wanted) ? merged(object, wanted) : wanted;
         }
         return inside.contains(object.id()) ? null : object.mapChildren(this::replacedInside);
     }

@@ -12,6 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.change.Increment;
 import org.systole.cib.view.Text;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.ChangeSubmitter;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -54,6 +55,7 @@ final class AttrdUpdater implements Command {
                         Option.value('l', "lifetime", "TIME", "ignored; the lifetime is always reboot"),
                         Option.value('s', "set", "SET", "ignored; there is only one set"),
                         Option.flag('q', "quiet", "ignored; changes print nothing"),
+                        Option.ignored('S', "section", "SECTION"),
                         Common.VERBOSE),
                 List.of("attrd_updater -n pingd -U 100 -d 5", "attrd_updater -n pingd -Q -A"));
     }
@@ -94,8 +96,9 @@ final class AttrdUpdater implements Command {
         Optional<String> before = Optional.ofNullable(of(session, node).get(name));
         Optional<String> asked = words.value("update").or(() -> words.value("update-both"));
         Optional<String> value = words.has("update-delay") ? before : asked.map(v -> Increment.resolve(v, before));
-        session.take(new Verb.TakeAttribute(
-                node, name, value, session.origin(), delay(words), asked.flatMap(Increment::parse)));
+        new ChangeSubmitter(session)
+                .take(new Verb.TakeAttribute(
+                        node, name, value, session.origin(), delay(words), asked.flatMap(Increment::parse)));
     }
 
     private static Optional<Duration> delay(Parsed words) throws UsageError {
@@ -108,7 +111,7 @@ final class AttrdUpdater implements Command {
     }
 
     private static SortedMap<String, String> of(Session session, NodeId node) {
-        return session.attributes().getOrDefault(node, new TreeMap<>());
+        return session.cluster().attributes().getOrDefault(node, new TreeMap<>());
     }
 
     /** As the cluster keeps them: whether an attribute is private is decided when it is new. */
@@ -122,9 +125,9 @@ final class AttrdUpdater implements Command {
                     .toList();
         }
         String name = words.need("name");
-        boolean known = session.attributes().values().stream().anyMatch(all -> all.containsKey(name));
-        boolean hidden =
-                session.attributes().values().stream().anyMatch(all -> all.containsKey(NodeRecord.PRIVATE + name));
+        boolean known = session.cluster().attributes().values().stream().anyMatch(all -> all.containsKey(name));
+        boolean hidden = session.cluster().attributes().values().stream()
+                .anyMatch(all -> all.containsKey(NodeRecord.PRIVATE + name));
         return List.of(hidden || words.has("private") && !known ? NodeRecord.PRIVATE + name : name);
     }
 
@@ -142,8 +145,9 @@ final class AttrdUpdater implements Command {
 
     private static ExitCode query(Session session, NodeId node) throws Refusal, UsageError {
         List<String> lines = new ArrayList<>();
-        List<NodeId> nodes =
-                session.words().has("all") ? List.copyOf(session.attributes().keySet()) : List.of(node);
+        List<NodeId> nodes = session.words().has("all")
+                ? List.copyOf(session.cluster().attributes().keySet())
+                : List.of(node);
         for (NodeId one : nodes) {
             SortedMap<String, String> values = of(session, one);
             for (String name : names(session, one)) {

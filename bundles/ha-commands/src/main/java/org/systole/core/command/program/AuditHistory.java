@@ -16,13 +16,25 @@ final class AuditHistory {
     private AuditHistory() {}
 
     static ExitCode list(Session session) {
-        List<Kept> all = session.trail().all();
+        List<Kept> all = session.cluster().audit().all();
         int first = session.words().has("all") ? 0 : Math.max(0, all.size() - SHOWN);
         Show show =
                 new Show(Set.of(), session.clock().instant(), session.clock().getZone());
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("WHEN", "NODE", "WHO", "WAY", "FROM", "WHAT", "OUTCOME"));
         all.subList(first, all.size()).forEach(kept -> rows.add(row(kept, show)));
+        session.data(
+                "changes",
+                all.subList(first, all.size()),
+                "time node user interface from command outcome",
+                k -> List.of(
+                        k.change().at().getEpochSecond(),
+                        k.node(),
+                        k.change().user(),
+                        k.change().way(),
+                        k.change().from(),
+                        k.change().what(),
+                        k.change().outcome()));
         session.print(Columns.of(rows));
         return ExitCode.OK;
     }

@@ -2,6 +2,7 @@ package org.systole.core.command.program;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
@@ -17,24 +18,12 @@ import org.systole.support.InputLimit;
 
 /** {@code systole batch}: applies the lines of a file, each an {@link ObjectCommand}, as one change. */
 final class BatchCommand {
-    static final String HELP =
-            """
-            Usage:
-              systole batch [--file FILE] [--dry-run] [--safe] [--force] [--reason TEXT]
-
-            Applies all lines of FILE or of standard input as one change, or none of them. Each line is a resource,
-            group, clone, constraint, stonith, alert or property command, quoted as in a shell.
-            """;
-
     private static final int MAX_LINES = 1000;
     private static final Syntax LINE = new Syntax("systole", "", List.of(), ObjectCommand.OPTIONS, List.of());
 
     private BatchCommand() {}
 
     static ExitCode run(Session session) throws Refusal, UsageError {
-        if (session.words().operands().size() > 1) {
-            throw new UsageError("batch reads standard input, or the file that --file names");
-        }
         String file = session.words().value("file").orElse("-");
         List<String> lines = Texts.read(session.terminal(), file, InputLimit.SETTINGS)
                 .lines()
@@ -45,12 +34,19 @@ final class BatchCommand {
                     ExitCode.DATA, "A batch has at most " + MAX_LINES + " lines; split it, or use systole apply.");
         }
         Element before = session.cib();
-        return new DraftSubmitter(session)
-                .submit(before, edit(session, before, file.equals("-") ? "Line " : file + ":", lines));
+        Set<String> forced = new TreeSet<>();
+        Element after = edit(session, before, file.equals("-") ? "Line " : file + ":", lines, forced);
+        return new DraftSubmitter(session).submit(before, after, forced);
     }
 
     /** Returns the CIB after all lines. An error begins with the prefix and the line number. */
     static Element edit(Session session, Element cib, String prefix, List<String> lines) throws Refusal {
+        return edit(session, cib, prefix, lines, new TreeSet<>());
+    }
+
+    /** Adds the resources that a line with {@code --force} deletes to {@code forced}. */
+    private static Element edit(Session session, Element cib, String prefix, List<String> lines, Set<String> forced)
+            throws Refusal {
         Draft draft = new Draft(cib.childOrEmpty("configuration"));
         for (int number = 1; number <= lines.size(); number++) {
             try {
@@ -58,7 +54,13 @@ final class BatchCommand {
                         .dropWhile("systole"::equals)
                         .toList();
                 if (!arguments.isEmpty()) {
-                    new ObjectCommand(session, parse(arguments)).edit(draft, Optional.empty());
+                    Parsed parsed = parse(arguments);
+                    Systole.check(session, parsed);
+                    Element before = cib.replacing(draft.configuration());
+                    new ObjectCommand(session, parsed).edit(draft, Optional.empty());
+                    if (parsed.has("force")) {
+                        forced.addAll(DraftSubmitter.deleted(before, cib.replacing(draft.configuration())));
+                    }
                 }
             } catch (UsageError e) {
                 throw new Refusal(ExitCode.USAGE, prefix + number + ": " + e.getMessage());
@@ -73,7 +75,7 @@ final class BatchCommand {
         if (!ObjectCommand.NAMES.contains(arguments.get(0))) {
             throw new UsageError("a line must begin with one of: " + String.join(", ", ObjectCommand.NAMES));
         }
-        Parsed parsed = LINE.parse(arguments);
+        Parsed parsed = PcsForms.translate(LINE.parse(arguments));
         for (String given : new TreeSet<>(parsed.options().keySet())) {
             if (ObjectCommand.OPTIONS.stream().noneMatch(option -> option.name().equals(given))) {
                 throw new UsageError("--" + given + " applies to the whole batch; move it to the command line");

@@ -20,28 +20,38 @@ final class Chronicle {
     private Chronicle() {}
 
     /** One thing that happened, at a time in seconds since the epoch. */
-    private record Entry(long at, String text) {}
+    private record Entry(long at, String text, String action, String resource, String node, boolean failed) {}
 
     static ExitCode print(Session session) {
         ClusterReport report = session.snapshot().report();
         List<Entry> entries = new ArrayList<>();
         report.nodes().forEach(n -> n.history().forEach(h -> h.operations().stream()
                 .filter(o -> o.failed() || !o.task().equals("monitor"))
-                .forEach(o -> entries.add(new Entry(o.at(), operation(o, h.resource(), n.name()))))));
+                .forEach(o -> entries.add(new Entry(
+                        o.at(), operation(o, h.resource(), n.name()), o.task(), h.resource(), n.name(), o.failed())))));
         report.fencing()
                 .forEach(f -> entries.add(new Entry(
                         f.ended() == 0 ? f.started() : f.ended(),
                         f.how() + " of " + f.target() + " " + f.outcome()
                                 + (f.executor().isEmpty() ? "" : " by " + f.executor())
-                                + (f.reason().isEmpty() ? "" : ": " + f.reason()))));
+                                + (f.reason().isEmpty() ? "" : ": " + f.reason()),
+                        f.how(),
+                        "",
+                        f.target(),
+                        f.outcome().matches("failed|unknown"))));
         Show show =
                 new Show(Set.of(), session.clock().instant(), session.clock().getZone());
         List<Entry> sorted = entries.stream()
                 .sorted(Comparator.comparingLong(Entry::at))
                 .distinct()
                 .toList();
-        sorted.subList(Math.max(0, sorted.size() - SHOWN), sorted.size())
-                .forEach(e -> session.println(show.time(e.at()) + "  " + e.text()));
+        List<Entry> shown = sorted.subList(Math.max(0, sorted.size() - SHOWN), sorted.size());
+        session.data(
+                "events",
+                shown,
+                "time action resource node failed text",
+                e -> List.of(e.at(), e.action(), e.resource(), e.node(), e.failed(), e.text()));
+        shown.forEach(e -> session.println(show.time(e.at()) + "  " + e.text()));
         if (sorted.isEmpty()) {
             session.println("No history has been recorded yet.");
         }

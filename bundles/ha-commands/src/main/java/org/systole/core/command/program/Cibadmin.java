@@ -79,7 +79,7 @@ final class Cibadmin implements Command {
                 Option.flag('B', "bump", "increment the epoch and change nothing else"),
                 Option.flag('u', "upgrade", "upgrade the configuration to the latest schema"),
                 Option.flag('E', "erase", "erase the configuration; requires --force"),
-                Option.flag('a', "empty", "print an empty configuration"),
+                Option.flag('a', "empty", "print an empty configuration").alias("blank"),
                 Option.flag('5', "md5-sum", "print the XML's on-disk digest, as Pacemaker computes it"),
                 Option.flag('6', "md5-sum-versioned", "print the versioned digest that nodes and patches use"),
                 Option.value('o', "scope", "SECTION", "only this section: " + String.join(", ", SCOPES)),
@@ -93,12 +93,16 @@ final class Cibadmin implements Command {
                 Option.flag('f', "force", "proceed even if an agent rejects a value; required by --erase"),
                 Option.value('U', "user", "USER", "with --query: only what the ACLs let this user read"),
                 Option.perhaps('S', "show-access", "FORM", "with --user: show the user's permissions; text or color"),
-                Option.value('N', "node", "NODE", "ignored; all nodes have the same CIB"),
+                Option.value('N', "node", "NODE", "ignored; all nodes have the same CIB")
+                        .alias("host"),
                 Option.flag('l', "local", "ignored; reads are always local"),
                 Option.flag('s', "sync-call", "ignored; changes are always synchronous"),
                 Common.TIMEOUT,
                 Common.REASON,
                 Common.DRY_RUN,
+                Option.ignored('b', "no-bcast", ""),
+                Option.flag('!', "version", "same as -$"),
+                Option.flag('$', "version", "print the version"),
                 Common.VERBOSE);
     }
 

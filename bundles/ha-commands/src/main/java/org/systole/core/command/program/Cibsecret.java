@@ -120,7 +120,7 @@ final class Cibsecret implements Command {
         }
 
         String value() throws Refusal {
-            return session.secret(id(), name).orElseThrow(() -> none("There is no secret"));
+            return session.cluster().secret(id(), name).orElseThrow(() -> none("There is no secret"));
         }
 
         private void keep(Optional<String> value) throws Refusal {

@@ -3,6 +3,7 @@ package org.systole.core.command.program;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
@@ -18,6 +19,10 @@ import org.systole.core.request.NotAllowed;
 
 /** Runs a command line: the first word is the program. Thread-safe. */
 public final class Commands {
+    /** Pacemaker's programs ignore operands, and some agents pass them. */
+    private static final List<String> WITHOUT_OPERANDS =
+            List.of("attrd_updater", "crm_failcount", "crm_master", "crm_mon", "crm_node", "crm_ticket");
+
     private final Map<String, Command> programs = new TreeMap<>();
     private final Session.Surroundings surroundings;
     private final Bugs bugs;
@@ -30,7 +35,24 @@ public final class Commands {
     public Commands(Session.Surroundings surroundings, Bugs bugs) {
         this.surroundings = surroundings;
         this.bugs = bugs;
-        all().forEach(c -> programs.put(c.syntax().program(), c));
+        all().forEach(c -> programs.put(c.name(), c));
+    }
+
+    /** The file that the command line names in place of the cluster. */
+    public static Optional<String> cibFile(List<String> line) {
+        for (Command command : List.of(new CrmMon(), new CrmResource(), new CrmTicket())) {
+            if (command.name().equals(line.get(0))) {
+                try {
+                    return command.syntax()
+                            .withOutput()
+                            .parse(line.subList(1, line.size()))
+                            .value("xml-file");
+                } catch (UsageError e) {
+                    return Optional.empty(); // the command reports it
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Every program there is. */
@@ -112,7 +134,15 @@ public final class Commands {
                 session.answer(program + " " + Product.NAME_AND_VERSION, Product.element());
                 return ExitCode.OK;
             }
-            return command.run(session);
+            if (session.words().has("xml-file")
+                    && syntax.options().contains(Common.XML_FILE)
+                    && !session.terminal().way().equals("file")) {
+                throw new UsageError("--xml-file works only from a shell, as an argument of its own");
+            }
+            if (!session.words().operands().isEmpty() && WITHOUT_OPERANDS.contains(program)) {
+                session.warn("Warning: " + program + " takes only options; the other arguments are ignored.");
+            }
+            return session.words().has("wait") ? new CompletionWait(session).run(command) : command.run(session);
         } catch (UsageError e) {
             session.warn(program + ": " + e.getMessage());
             return ExitCode.USAGE;

@@ -12,5 +12,7 @@ final class Common {
     static final Option QUIET = Option.flag('Q', "quiet", "print values only");
     static final Option FORCE = Option.flag('f', "force", "override safety checks");
 
+    static final Option XML_FILE = Option.value('x', "xml-file", "FILE", "work on this file, as with CIB_file");
+
     private Common() {}
 }

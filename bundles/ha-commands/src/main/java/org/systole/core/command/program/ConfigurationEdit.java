@@ -10,6 +10,7 @@ import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.ChangeSubmitter;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 
@@ -30,6 +31,7 @@ final class ConfigurationEdit {
         Element before = now.replacing(base);
         Element changed = now.replacing(wanted);
         List<String> lines = Alterations.lines(before, changed);
+        session.data("difference", lines);
         if (lines.isEmpty() && base.equals(wanted)) {
             session.println("Nothing to do: the configuration is already up to date.");
             return false;
@@ -42,7 +44,7 @@ final class ConfigurationEdit {
         if (outcome instanceof Outcome.Refused refused) {
             throw new Refusal(
                     ExitCode.of(refused.exitCode()).orElse(ExitCode.ERROR),
-                    refused.sentence() + session.overtaken(refused.exitCode(), request));
+                    refused.sentence() + new ChangeSubmitter(session).overtaken(refused.exitCode(), request));
         }
         List<Outage> outages = outcome instanceof Outcome.Changed made ? Outage.of(session, made.cib()) : List.of();
         if (!outages.isEmpty()) {

@@ -2,9 +2,7 @@ package org.systole.core.command.program;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
@@ -15,50 +13,36 @@ import org.systole.core.command.ConfigurationVersions.Version;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
-import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 
 /** {@code systole config}: the versions the configuration has had, and the way back to one. */
 final class ConfigurationHistory {
     private static final int SHOWN = 60;
 
-    /** One thing to do with them. */
-    private interface Task {
-        ExitCode run(ConfigurationHistory history) throws Refusal, UsageError;
-    }
-
-    private static final Map<String, Task> TASKS = new TreeMap<>(Map.of(
-            "history", ConfigurationHistory::list,
-            "show", ConfigurationHistory::show,
-            "diff", ConfigurationHistory::difference,
-            "rollback", ConfigurationHistory::rollback,
-            "blame", ConfigurationHistory::blame));
-
     private final Session session;
     private final List<Version> versions;
 
-    private ConfigurationHistory(Session session) {
+    ConfigurationHistory(Session session) {
         this.session = session;
-        this.versions = session.versions().all();
+        this.versions = session.cluster().versions().all();
     }
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
-        String word = session.words().operand(1, "the subcommand (" + String.join(", ", TASKS.keySet()) + ")");
-        Task task = TASKS.get(word);
-        if (task == null) {
-            throw new UsageError(
-                    "unknown config subcommand '" + word + "'." + DidYouMean.hint(word, List.copyOf(TASKS.keySet())));
-        }
-        return task.run(new ConfigurationHistory(session));
-    }
-
-    private ExitCode list() {
+    ExitCode list() {
         int first = session.words().has("all") ? 0 : Math.max(0, versions.size() - SHOWN);
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("VERSION", "WHEN", "WHO", "WITH", "WHAT", "WHY"));
+        data(versions.subList(first, versions.size()));
         versions.subList(first, versions.size()).forEach(v -> rows.add(row(v)));
         session.print(Columns.of(rows));
         return ExitCode.OK;
+    }
+
+    private void data(List<Version> shown) {
+        session.data(
+                "versions",
+                shown,
+                "version time user client changes reason",
+                v -> List.of(name(v.version()), v.at(), v.user(), v.client(), v.what(), v.reason()));
     }
 
     private List<String> row(Version v) {
@@ -73,37 +57,40 @@ final class ConfigurationHistory {
         return version.adminEpoch() + "." + version.epoch();
     }
 
-    private ExitCode show() throws Refusal, UsageError {
-        session.print(Xml.print(configuration(2)));
+    ExitCode show() throws Refusal, UsageError {
+        String xml = Xml.print(configuration(2));
+        session.print(xml);
+        session.data("xml", xml);
         return ExitCode.OK;
     }
 
-    private ExitCode difference() throws Refusal, UsageError {
+    ExitCode difference() throws Refusal, UsageError {
         Element before = Element.of("cib").and(configuration(2));
         boolean toNow = session.words().operands().size() < 4;
         Element after = toNow ? session.cib() : Element.of("cib").and(configuration(3));
         List<String> lines = Alterations.lines(before, after);
         lines.forEach(session::println);
+        session.data("difference", lines);
         if (lines.isEmpty()) {
             session.println("There is no difference.");
         }
         return ExitCode.OK;
     }
 
-    private ExitCode rollback() throws Refusal, UsageError {
+    ExitCode rollback() throws Refusal, UsageError {
         ConfigurationEdit.make(session, session.cib().childOrEmpty("configuration"), configuration(2));
         return ExitCode.OK;
     }
 
     /** Who changed an object last, then who did before, newest first. */
-    private ExitCode blame() throws Refusal, UsageError {
+    ExitCode blame() throws Refusal, UsageError {
         String id = session.words().operand(2, "the id of an object");
-        List<List<String>> rows = new ArrayList<>();
+        List<Version> rows = new ArrayList<>();
         for (int i = versions.size() - 1; i >= 0; i--) {
             Version version = versions.get(i);
             boolean named = List.of(version.what().split(", ")).stream().anyMatch(o -> o.endsWith(" " + id));
             if (named) {
-                rows.add(row(version));
+                rows.add(version);
             }
         }
         if (rows.isEmpty()) {
@@ -114,12 +101,13 @@ final class ConfigurationHistory {
                             ? "'" + id + "' was not changed in any version stored on this node."
                             : "There is no object '" + id + "' in the configuration or in this node's history.");
         }
-        session.print(Columns.of(rows));
+        data(rows);
+        session.print(Columns.of(rows.stream().map(this::row).toList()));
         return ExitCode.OK;
     }
 
     private Element configuration(int operand) throws Refusal, UsageError {
-        return configuration(session.versions(), session.words().operand(operand, "the version"));
+        return configuration(session.cluster().versions(), session.words().operand(operand, "the version"));
     }
 
     /**

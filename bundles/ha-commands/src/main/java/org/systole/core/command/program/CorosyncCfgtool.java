@@ -21,17 +21,39 @@ final class CorosyncCfgtool implements Command {
                 "corosync-cfgtool",
                 "shows the state of the cluster's networks (read-only)",
                 List.of("-s"),
-                List.of(Option.flag('s', "status", "show each network as a link")),
+                List.of(
+                        Option.flag('s', "status", "show each network as a link"),
+                        Option.flag('n', "nodes", "show each other node with its links")),
                 List.of("corosync-cfgtool -s"));
     }
 
     @Override
     public ExitCode run(Session session) throws UsageError {
+        if (session.words().has("nodes")) {
+            printNodes(session, session.snapshot(), session.cluster().measures());
+            return ExitCode.OK;
+        }
         if (!session.words().has("status")) {
             throw new UsageError("specify -s; the networks are configured in ha.cf");
         }
-        session.print(links(session.snapshot(), session.measures()));
+        session.print(links(session.snapshot(), session.cluster().measures()));
         return ExitCode.OK;
+    }
+
+    private static void printNodes(Session session, Snapshot snapshot, Measures measures) {
+        session.println(links(snapshot, measures).lines().findFirst().orElseThrow());
+        for (CorosyncNode node : CorosyncNode.all(snapshot)) {
+            if (snapshot.present().contains(node.name()) && !node.name().equals(snapshot.self())) {
+                session.println("nodeid: " + node.id() + " reachable");
+                for (String network : measures.networks()) {
+                    boolean lost = measures.lostNetworks()
+                            .getOrDefault(network, new TreeSet<>())
+                            .contains(node.name());
+                    session.println("   LINK: " + measures.networks().indexOf(network) + " udp (" + network
+                            + ") enabled" + (lost ? "" : " connected"));
+                }
+            }
+        }
     }
 
     static String links(Snapshot snapshot, Measures measures) {

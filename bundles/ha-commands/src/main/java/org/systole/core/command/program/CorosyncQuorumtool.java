@@ -27,6 +27,7 @@ final class CorosyncQuorumtool implements Command {
                 List.of(
                         Option.flag('s', "status", "show the quorum status (default); exit with 2 without quorum"),
                         Option.flag('l', "list", "list only the members"),
+                        Option.ignored('i', "addresses", ""),
                         Option.flag('p', "parsable", "include the column Qdevice")),
                 List.of("corosync-quorumtool -s"));
     }

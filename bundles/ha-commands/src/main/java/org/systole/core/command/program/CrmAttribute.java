@@ -6,7 +6,6 @@ import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
-import org.systole.core.command.session.Pairs;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.DidYouMean;
@@ -59,6 +58,7 @@ final class CrmAttribute implements Command {
                         Option.flag('Q', "quiet", "same as -q (older spelling)"),
                         Option.value(' ', "list-options", "TYPE", "describe the options of a type: cluster"),
                         OptionListing.ALL,
+                        Option.ignored('!', "inhibit-policy-engine", ""),
                         Common.FORCE,
                         Common.LONG_TIMEOUT,
                         Common.REASON,
@@ -80,8 +80,7 @@ final class CrmAttribute implements Command {
             return OptionListing.ofCluster(session);
         }
         PairById pair = new PairById(session, words.value("id").orElse(""));
-        boolean creates = words.has("id") && words.has("update") && words.has("name") && !pair.exists();
-        if (words.has("id") && !creates) {
+        if (words.has("id") && !words.has("name") && !words.has("promotion")) {
             return words.has("update")
                     ? pair.set(words.value("update").orElse(""))
                     : words.has("delete") ? pair.delete() : pair.print();
@@ -101,13 +100,25 @@ final class CrmAttribute implements Command {
         return ofCluster(session, section);
     }
 
+    /** Prints the value of each set that has one. */
+    static ExitCode print(Session session, String scope, PairSelection selection) throws Refusal {
+        for (Element set : selection.matches()) {
+            print(session, scope, selection.name(), set.childOrEmpty("nvpair").attribute("value"));
+        }
+        return selection.matches().isEmpty() ? print(session, scope, selection.name(), Optional.empty()) : ExitCode.OK;
+    }
+
     static ExitCode print(Session session, String scope, String name, Optional<String> value) throws Refusal {
         Parsed words = session.words();
         String found = value.or(() -> words.value("default"))
                 .orElseThrow(
                         () -> new Refusal(ExitCode.NO_SUCH_OBJECT, "There is no '" + name + "' in " + scope + "."));
         session.answer(
-                words.has("quiet") ? found : "scope=" + scope + "  name=" + name + " value=" + found,
+                words.has("quiet")
+                        ? found
+                        : "scope=" + scope + " "
+                                + words.value("id").map(id -> "id=" + id).orElse("") + " name=" + name + " value="
+                                + found,
                 Element.of("attribute", "name", name, "value", found, "scope", scope));
         return ExitCode.OK;
     }
@@ -119,16 +130,18 @@ final class CrmAttribute implements Command {
         boolean options = section.equals("crm_config");
         String set = options ? "cluster_property_set" : "meta_attributes";
         String setId = options ? "cib-bootstrap-options" : section + "-options";
-        Pairs pairs = new Pairs(holder, set, setId).inSet(words.value("set-name"));
+        PairSelection selection = new PairSelection(session, holder, set, setId, name);
         if (words.has("update")) {
-            return new PairUpdate(session, Operation.MODIFY_OR_CREATE, value -> Element.of(section)
-                            .and(pairs.setting(name, value)))
-                    .submit(words.value("update").orElse(""), pairs.value(name));
+            return new PairUpdate(
+                            session,
+                            Operation.MODIFY_OR_CREATE,
+                            selection.setter().andThen(Element.of(section)::and))
+                    .submit(words.value("update").orElse(""), selection.value());
         }
-        Optional<Element> pair = pairs.pair(name);
         if (!words.has("delete")) {
-            return print(session, section, name, pairs.value(name));
+            return print(session, section, selection);
         }
+        Optional<Element> pair = selection.pair();
         if (pair.isEmpty()) {
             session.remark("There is no '" + name + "' in " + section + "; nothing to do.");
             return ExitCode.OK;

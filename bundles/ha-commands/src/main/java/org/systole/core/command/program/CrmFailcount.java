@@ -44,6 +44,8 @@ final class CrmFailcount implements Command {
                         Common.LONG_TIMEOUT,
                         Common.REASON,
                         Common.DRY_RUN,
+                        Option.ignored('i', "attr-id", "ID"),
+                        Option.ignored('l', "lifetime", "TIME"),
                         Common.VERBOSE),
                 List.of("crm_failcount -r server1 -N node2 -G", "crm_failcount -r server1 -N node2 -D"));
     }
@@ -63,7 +65,7 @@ final class CrmFailcount implements Command {
             return session.submit(new Verb.CleanUp(new ResourceId(resource), Optional.of(node), session.origin()));
         }
         String counted = "fail-count-" + resource + FailedOperation.named(words);
-        SortedMap<String, String> attributes = session.attributes().getOrDefault(node, new TreeMap<>());
+        SortedMap<String, String> attributes = session.cluster().attributes().getOrDefault(node, new TreeMap<>());
         int count = attributes.entrySet().stream()
                 .filter(a -> a.getKey().equals(counted) || a.getKey().startsWith(counted + "#"))
                 .map(Map.Entry::getValue)

@@ -33,6 +33,8 @@ final class CrmMaster implements Command {
                         Common.LONG_TIMEOUT,
                         Common.REASON,
                         Common.DRY_RUN,
+                        Option.value('i', "id", "ID", "the XML id of a permanent score")
+                                .alias("attr-id"),
                         Common.VERBOSE),
                 List.of("crm_master -r db -N node1 -G", "crm_master -Q -l reboot -v 100"));
     }

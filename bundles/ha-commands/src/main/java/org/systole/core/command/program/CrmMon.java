@@ -93,6 +93,8 @@ final class CrmMon implements Command {
                         Option.value('i', "interval", "SECONDS", "refresh interval (5)"),
                         Option.flag('X', "as-xml", "same as --output-as=xml"),
                         Option.flag('N', "disable-ncurses", "ignored; ncurses is not used"),
+                        Common.XML_FILE,
+                        Option.ignored('j', "pending", ""),
                         Common.VERBOSE,
                         Common.QUIET),
                 List.of("crm_mon -1", "crm_mon -r -1", "crm_mon --output-as=json | jq .nodes"));

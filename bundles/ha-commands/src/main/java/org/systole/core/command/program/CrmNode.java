@@ -39,6 +39,7 @@ final class CrmNode implements Command {
                         Common.LONG_TIMEOUT,
                         Common.REASON,
                         Common.DRY_RUN,
+                        Option.ignored('C', "corosync", ""),
                         Common.VERBOSE,
                         Common.QUIET),
                 List.of("crm_node -q", "crm_node -l"));

@@ -181,7 +181,7 @@ final class CrmReport implements Command {
                             EnumSet.of(Show.Part.INACTIVE),
                             session.clock().instant(),
                             session.clock().getZone()));
-            List<Made> plans = session.plans().all();
+            List<Made> plans = session.cluster().plans().all();
             for (NodeId node : nodes) {
                 String folder = name + "/" + node + "/";
                 archive.folder(name + "/" + node);
@@ -194,7 +194,8 @@ final class CrmReport implements Command {
                         String.join(" ", nodes.stream().map(NodeId::value).toList()) + "\n");
                 archive.add(
                         folder + "ha-log.txt",
-                        session.plans()
+                        session.cluster()
+                                .plans()
                                 .file(node, PlanRecords.LOG)
                                 .map(text -> new String(text, StandardCharsets.UTF_8))
                                 .orElse(""));
@@ -241,7 +242,7 @@ final class CrmReport implements Command {
         }
 
         private void input(Archive archive, String folder, Made plan) throws Refusal {
-            Optional<byte[]> content = session.plans().file(plan.node(), plan.input());
+            Optional<byte[]> content = session.cluster().plans().file(plan.node(), plan.input());
             if (content.isEmpty()) {
                 return; // it was the oldest, and has made room for another
             }

@@ -47,13 +47,15 @@ final class CrmResource implements Command {
         TASKS.put("set-parameter", ResourceParameters::set);
         TASKS.put("get-parameter", ResourceParameters::get);
         TASKS.put("delete-parameter", ResourceParameters::delete);
+        TASKS.put("get-property", ResourceProperties::get);
+        TASKS.put("set-property", ResourceProperties::set);
         TASKS.put("move", ResourceMoves::move);
         TASKS.put("ban", ResourceMoves::ban);
         TASKS.put("clear", ResourceMoves::clear);
         TASKS.put("cleanup", ResourceRepair::cleanUp);
         TASKS.put("refresh", ResourceRepair::refresh);
         TASKS.put("restart", ResourceRestart::restart);
-        TASKS.put("wait", ResourceRepair::settle);
+
         TASKS.put("stack", ConstraintStack::print);
         TASKS.put("digests", ParameterDigests::print);
         TASKS.put("delete", ResourceRemoval::delete);
@@ -124,12 +126,15 @@ final class CrmResource implements Command {
                 Option.value(' ', "list-options", "TYPE", "describe the options of a type: primitive or fencing"),
                 OptionListing.ALL,
                 Option.value(' ', "show-metadata", "AGENT", "print the metadata of class:provider:type"),
+                Option.value('G', "get-property", "NAME", "print an XML attribute, such as type"),
+                Common.XML_FILE,
                 Option.value('g', "get-parameter", "NAME", "print a parameter"));
     }
 
     private static List<Option> changes() {
         return List.of(
                 Option.value('p', "set-parameter", "NAME", "set a parameter to the value of -v"),
+                Option.value('S', "set-property", "NAME", "set an XML attribute to the value of -v"),
                 Option.value('v', "parameter-value", "VALUE", "the value"),
                 Option.value('d', "delete-parameter", "NAME", "remove a parameter"),
                 Option.flag('m', "meta", "the parameter is a meta attribute, such as target-role"),
@@ -147,7 +152,7 @@ final class CrmResource implements Command {
                 Option.flag('R', "refresh", "clear its recorded state, so that it is probed again"),
                 Option.flag('e', "expired", "with --clear: only expired constraints; -r is optional"),
                 Option.flag(' ', "restart", "stop it, start it again, and wait for both"),
-                Option.flag(' ', "wait", "wait until no actions are pending"),
+                Option.perhaps(' ', "wait", "SECONDS", "wait until no actions are pending; also after a change"),
                 Option.value('n', "operation", "OPERATION", "with --cleanup: only if this operation failed"),
                 Option.value('I', "interval", "TIME", "the interval of that operation"),
                 Option.flag('F', "fail", "mark it as failed on -N, so that the cluster recovers it"),
@@ -172,10 +177,13 @@ final class CrmResource implements Command {
             throw new UsageError("unexpected argument '"
                     + session.words().operands().get(0) + "'; specify the resource with -r and the node with -N");
         }
-        if (asked.size() != 1) {
+        if (asked.isEmpty() && session.words().has("wait")) {
+            return ExitCode.OK;
+        }
+        if (asked.size() > 1 || (asked.isEmpty() && session.words().has("resource"))) {
             throw new UsageError("specify exactly one command: --" + String.join(", --", TASKS.keySet()));
         }
-        return TASKS.get(asked.get(0)).run(session);
+        return TASKS.get(asked.isEmpty() ? "list" : asked.get(0)).run(session);
     }
 
     /** The node named, or empty. */

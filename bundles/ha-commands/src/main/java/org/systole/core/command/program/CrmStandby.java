@@ -34,7 +34,7 @@ final class CrmStandby implements Command {
                         Option.flag('D', "delete", "delete the setting, so that the node runs resources")
                                 .alias("delete-attr"),
                         Option.value('l', "lifetime", "TIME", "forever (default) or reboot"),
-                        Option.value('i', "id", "ID", "ignored; a node has only one standby setting")
+                        Option.value('i', "id", "ID", "the XML id of the setting")
                                 .alias("attr-id"),
                         Option.flag('q', "quiet", "with --query: print the value only"),
                         Option.flag('Q', "quiet", "same as -q (older spelling)"),
@@ -55,21 +55,20 @@ final class CrmStandby implements Command {
                 .or(() -> words.value("uname"))
                 .orElse(session.snapshot().self().value());
         if (words.has("update")) {
-            return NodeAttribute.standby(session, name, on(words.need("update")), reboot(words));
+            return new NodeAttribute(session, name, "standby").set(checked(words.need("update")), reboot(words));
         }
         if (words.has("delete")) {
-            return new NodeAttribute(session, name, "standby").forget(reboot(words));
+            return words.has("lifetime")
+                    ? new NodeAttribute(session, name, "standby").forget(reboot(words))
+                    : NodeAttribute.online(session, name);
         }
-        return query(session, name, words.has("quiet"));
+        return query(session, name);
     }
 
-    private static boolean on(String value) throws UsageError {
+    private static String checked(String value) throws UsageError {
         String lower = value.toLowerCase(Locale.ROOT);
-        if (ON.contains(lower)) {
-            return true;
-        }
-        if (OFF.contains(lower)) {
-            return false;
+        if (ON.contains(lower) || OFF.contains(lower)) {
+            return value;
         }
         throw new UsageError("'" + value + "' is neither on (true) nor off (false)");
     }
@@ -83,12 +82,15 @@ final class CrmStandby implements Command {
         return lifetime.equals("reboot");
     }
 
-    private static ExitCode query(Session session, String name, boolean quiet) throws Refusal {
+    private static ExitCode query(Session session, String name) throws Refusal, UsageError {
         NodeAttribute standby = new NodeAttribute(session, name, "standby");
-        Optional<String> permanent = standby.permanent();
-        String scope = permanent.isPresent() ? "nodes" : "status";
-        String value = permanent.or(standby::transientValue).orElse("off");
-        session.println(quiet ? value : "scope=" + scope + "  name=standby value=" + value);
-        return ExitCode.OK;
+        boolean reboot = reboot(session.words());
+        if (!reboot && !standby.selection().matches().isEmpty()) {
+            return CrmAttribute.print(session, "nodes", standby.selection());
+        }
+        return !reboot && session.words().has("lifetime")
+                ? CrmAttribute.print(session, "nodes", "standby", Optional.of("off"))
+                : CrmAttribute.print(
+                        session, "status", "standby", standby.transientValue().or(() -> Optional.of("off")));
     }
 }

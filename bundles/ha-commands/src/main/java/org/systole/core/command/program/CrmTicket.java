@@ -52,6 +52,7 @@ final class CrmTicket implements Command {
                         Common.LONG_TIMEOUT,
                         Common.DRY_RUN,
                         Common.QUIET,
+                        Common.XML_FILE,
                         Common.VERBOSE),
                 List.of("crm_ticket -l", "crm_ticket -t siteA -g -f", "crm_ticket -t siteA --standby"));
     }

@@ -94,7 +94,7 @@ final class CrmVerify implements Command {
         }
         List<Finding> all = new ArrayList<>(loaded.findings());
         all.addAll(RetryBudget.findings(loaded.cib(), session.terminal()));
-        all.addAll(FencingParameterRule.findings(loaded.cib(), session.fencing()::metadata));
+        all.addAll(FencingParameterRule.findings(loaded.cib(), session.cluster().fencing()::metadata));
         return new Loading.Loaded(loaded.cib(), loaded.notes(), all);
     }
 

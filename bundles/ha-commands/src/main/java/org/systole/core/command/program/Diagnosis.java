@@ -39,6 +39,8 @@ final class Diagnosis {
                 .filter(f -> f.severity() != Finding.Severity.INFO)
                 .map(Finding::toString)
                 .forEach(found::add);
+        Status.problems(session, snapshot.status().healthWithForecasts());
+        session.data("findings", found.stream().distinct().toList());
         found.stream().distinct().forEach(f -> session.println("* " + f));
         if (found.isEmpty()) {
             session.println("No problems found from node " + snapshot.self() + ".");

@@ -14,13 +14,24 @@ import org.systole.core.command.session.Session;
 
 /** Submits an edited configuration as one patch, after the checks that {@code --force} skips. */
 record DraftSubmitter(Session session) {
+    static Set<String> deleted(Element before, Element after) {
+        Set<String> deleted = new TreeSet<>(new ResourceTree(before).primitives());
+        new ResourceTree(after).primitives().forEach(deleted::remove);
+        return deleted;
+    }
+
     ExitCode submit(Element before, Element after) throws Refusal {
+        return submit(before, after, Set.of());
+    }
+
+    /** The forced resources may be deleted while they are active. */
+    ExitCode submit(Element before, Element after, Set<String> forced) throws Refusal {
         if (before.equals(after)) {
             session.println("Nothing to do: the configuration is already up to date.");
             return ExitCode.OK;
         }
-        Set<String> deleted = new TreeSet<>(new ResourceTree(before).primitives());
-        new ResourceTree(after).primitives().forEach(deleted::remove);
+        Set<String> deleted = deleted(before, after);
+        deleted.removeAll(forced);
         if (!deleted.isEmpty() && !session.words().has("force")) {
             requireStopped(deleted);
         }
@@ -31,7 +42,7 @@ record DraftSubmitter(Session session) {
     }
 
     /** The verifier only warns of these, but by then the second resource is starting. */
-    private static void refuseNewDuplicates(Element before, Element after) throws Refusal {
+    static void refuseNewDuplicates(Element before, Element after) throws Refusal {
         for (Finding finding :
                 Verifier.added(Finding.Severity.WARNING, Verifier.verify(after), Verifier.verify(before))) {
             if (finding.code().equals("duplicate-device") || finding.code().equals("duplicate-address")) {

@@ -30,7 +30,7 @@ final class FailedOperation {
         return operation.isEmpty()
                 ? resources
                 : resources.stream()
-                        .filter(r -> session.attributes().entrySet().stream()
+                        .filter(r -> session.cluster().attributes().entrySet().stream()
                                 .filter(n -> node.isEmpty() || n.getKey().equals(node.get()))
                                 .anyMatch(n -> n.getValue().containsKey("fail-count-" + r + operation)))
                         .toList();

@@ -21,7 +21,7 @@ final class FailoverFindings {
     static List<Finding> ofCluster(Session session, List<Finding> others) {
         FailoverReadiness readiness = session.snapshot().status().readiness();
         List<Finding> findings = findings(readiness, others);
-        if (!session.fencing().reports().all().isEmpty()) {
+        if (!session.cluster().fencing().reports().all().isEmpty()) {
             FencingReport report = readiness.fencingReport();
             report.nodes().stream()
                     .filter(target -> report.enabled()

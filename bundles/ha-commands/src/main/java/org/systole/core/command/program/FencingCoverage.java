@@ -31,17 +31,8 @@ final class FencingCoverage {
         return session.snapshot().status().readiness().fencingReport();
     }
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
-        String verb = session.words().operand(1, "the subcommand (check or drill)");
-        return switch (verb) {
-            case "check" -> print(session);
-            case "drill" -> drill(session);
-            default -> throw new UsageError("unknown subcommand 'systole fencing " + verb + "'; use check or drill");
-        };
-    }
-
     /** Has every node look now, and waits for what they find. */
-    private static ExitCode drill(Session session) throws Refusal, UsageError {
+    static ExitCode drill(Session session) throws Refusal, UsageError {
         Duration patience = session.patience(PATIENCE);
         session.submit(new Verb.ProveDevices(session.origin()));
         if (session.words().has("dry-run")) {
@@ -65,7 +56,7 @@ final class FencingCoverage {
 
     /** Whether a present node has not looked at a device it can drive since that was asked for. */
     private static boolean isOutstanding(Session session) {
-        long asked = session.fencing().reports().asked();
+        long asked = session.cluster().fencing().reports().asked();
         Set<NodeId> present = session.snapshot().present();
         return report(session).nodes().stream()
                 .flatMap(target -> target.devices().stream())
@@ -76,8 +67,28 @@ final class FencingCoverage {
                                 .noneMatch(check -> check.node().equals(node) && check.at() >= asked)));
     }
 
-    private static ExitCode print(Session session) {
+    static ExitCode print(Session session) {
         FencingReport report = report(session);
+        session.data("enabled", report.enabled());
+        session.data("findings", report.problems());
+        session.data("nodes", report.nodes(), "name verified", target -> List.of(target.node(), target.verified()));
+        session.data(
+                "devices",
+                report.nodes().stream()
+                        .flatMap(target -> target.devices().stream()
+                                .map(use -> List.of(
+                                        target.node(),
+                                        use.level(),
+                                        use.device(),
+                                        use.type(),
+                                        use.outlets(),
+                                        use.executors(),
+                                        use.passed().stream()
+                                                .map(DeviceReport::node)
+                                                .toList())))
+                        .toList(),
+                "target level id type outlets executors verified_by",
+                row -> row);
         if (!report.enabled()) {
             session.warn(
                     "fencing is disabled (stonith-enabled=false): no node is fenced, even if devices are configured");

@@ -58,8 +58,9 @@ final class FencingQueries {
 
     /** The devices that can fence a node, level by level. */
     ExitCode fencing(NodeId node) {
-        FencingTopology.Levels levels =
-                FencingTopology.of(devices(), session.fencing().reports()).of(node);
+        FencingTopology.Levels levels = FencingTopology.of(
+                        devices(), session.cluster().fencing().reports())
+                .of(node);
         SortedSet<String> found = new TreeSet<>();
         for (FencingTopology.Level level : levels.levels()) {
             level.devices().stream().map(Device::id).filter(found::add).forEach(session::println);
@@ -104,7 +105,8 @@ final class FencingQueries {
     }
 
     private Outcome.Confirmed look(Device device, Kind kind) throws Refusal, UsageError {
-        Outcome outcome = session.fencing()
+        Outcome outcome = session.cluster()
+                .fencing()
                 .look(device.id(), kind, session.patience(PATIENCE))
                 .orElseThrow(() -> new Refusal(
                         ExitCode.UNAVAILABLE,
@@ -133,7 +135,7 @@ final class FencingQueries {
     }
 
     private Metadata said(String type) throws Refusal {
-        FencingTools tools = session.fencing();
+        FencingTools tools = session.cluster().fencing();
         return tools.metadata(type)
                 .orElseThrow(() -> new Refusal(
                         ExitCode.NO_SUCH_OBJECT,

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.LostMajority;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -31,11 +32,20 @@ final class GivingUp {
                             + " until their disks are wiped: " + names(lost)
                             + ". A resource that is still running on one of them would run twice and destroy its data.");
         }
+        LostMajority majority = session.cluster().lostMajority();
         if (session.words().has("dry-run")) {
+            session.data("changed", true);
             session.println(names(session.snapshot().present()) + " would continue without " + names(lost) + ".");
             return ExitCode.OK;
         }
-        session.giveUp(lost);
+        try {
+            majority.giveUp(lost, session.origin());
+        } catch (LostMajority.Refused e) {
+            session.record("refused: " + e.getMessage());
+            throw new Refusal(ExitCode.UNSAFE, e.getMessage());
+        }
+        session.record("done: gave up " + lost);
+        session.data("changed", true);
         session.println("The cluster continues without " + names(lost) + "; its nodes are "
                 + names(session.snapshot().present())
                 + ". Before you start one of the lost nodes again, delete its data (rm -r /var/lib/systole), then join"

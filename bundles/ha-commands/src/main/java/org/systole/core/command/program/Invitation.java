@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.systole.cib.change.NodesChange.Replace;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.Invitations;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 
@@ -20,11 +21,23 @@ final class Invitation {
     /** @param who the machine that is meant, if it is a certain one, with a comma behind */
     static ExitCode to(Session session, Optional<Replace> place, String who) throws Refusal {
         if (session.words().has("dry-run")) {
-            session.users(); // like an invitation, this is only for administrators
+            session.cluster().users(); // like an invitation, this is only for administrators
+            session.data("token", "");
+            session.data("changed", true);
             session.println("Dry run, nothing was changed. A token for one machine would be issued.");
             return ExitCode.OK;
         }
-        String token = session.invite(VALID, place);
+        String token;
+        try {
+            token = session.cluster().invitations().invite(VALID, place);
+        } catch (Invitations.Refused e) {
+            session.record("refused: " + e.getMessage());
+            throw new Refusal(ExitCode.ERROR, e.getMessage());
+        }
+        session.record("done: one machine may join"
+                + place.map(p -> " as " + p.next() + " in place of " + p.old()).orElse(""));
+        session.data("token", token);
+        session.data("changed", true);
         if (session.words().has("quiet")) {
             session.println(token);
             return ExitCode.OK;

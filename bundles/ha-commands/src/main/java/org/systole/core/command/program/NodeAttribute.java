@@ -9,6 +9,7 @@ import org.systole.cib.Element;
 import org.systole.cib.change.Increment;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.CallerEnvironment;
+import org.systole.core.command.session.ChangeSubmitter;
 import org.systole.core.command.session.Pairs;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -49,7 +50,7 @@ final class NodeAttribute {
     static ExitCode online(Session session, String node) throws Refusal {
         NodeAttribute standby = new NodeAttribute(session, node, "standby");
         boolean untilReboot = standby.transientValue().isPresent();
-        if (!untilReboot && standby.permanent().isEmpty()) {
+        if (standby.permanent().isEmpty() && !untilReboot) {
             session.remark("Node " + standby.uname() + " is not in standby; nothing to do.");
             return ExitCode.OK;
         }
@@ -61,14 +62,13 @@ final class NodeAttribute {
         return node.attribute("uname", node.id());
     }
 
-    private Pairs pairs() {
+    PairSelection selection() {
         String id = "nodes-" + Pairs.xmlId(node.id());
-        return new Pairs(node, set, set.equals("utilization") ? id + "-utilization" : id)
-                .inSet(session.words().value("set-name"));
+        return new PairSelection(session, node, set, set.equals("utilization") ? id + "-utilization" : id, name);
     }
 
-    Optional<String> permanent() {
-        return pairs().value(name);
+    Optional<String> permanent() throws Refusal {
+        return selection().value();
     }
 
     Optional<String> transientValue() {
@@ -81,12 +81,16 @@ final class NodeAttribute {
         if (untilReboot) {
             return transientValues();
         }
-        pairs().all().forEach(p -> all.putIfAbsent(p.attribute("name", ""), p.attribute("value", "")));
+        node.children(set)
+                .filter(one ->
+                        session.words().value("set-name").orElse(one.id()).equals(one.id()))
+                .flatMap(one -> one.children("nvpair"))
+                .forEach(p -> all.putIfAbsent(p.attribute("name", ""), p.attribute("value", "")));
         return all;
     }
 
     private SortedMap<String, String> transientValues() {
-        return session.attributes().getOrDefault(new NodeId(uname()), new TreeMap<>());
+        return session.cluster().attributes().getOrDefault(new NodeId(uname()), new TreeMap<>());
     }
 
     /** Sets the attribute to a value, or applies an {@link Increment} to it. */
@@ -94,8 +98,10 @@ final class NodeAttribute {
         if (untilReboot) {
             return change(Optional.of(Increment.resolve(asked, transientValue())), Increment.parse(asked));
         }
-        return new PairUpdate(session, Operation.MODIFY_OR_CREATE, value -> Element.of("node", "id", node.id())
-                        .and(pairs().setting(name, value)))
+        return new PairUpdate(
+                        session,
+                        Operation.MODIFY_OR_CREATE,
+                        selection().setter().andThen(Element.of("node", "id", node.id())::and))
                 .submit(asked, permanent());
     }
 
@@ -103,7 +109,7 @@ final class NodeAttribute {
         if (untilReboot) {
             return change(Optional.empty(), Optional.empty());
         }
-        Optional<Element> pair = pairs().pair(name);
+        Optional<Element> pair = selection().pair();
         if (pair.isEmpty()) {
             session.remark("Node " + uname() + " has no permanent attribute '" + name + "'; nothing to do.");
             return ExitCode.OK;
@@ -120,7 +126,8 @@ final class NodeAttribute {
         boolean agent = !session.words().has("dry-run")
                 && CallerEnvironment.resource(session.terminal()).isPresent();
         return agent
-                ? session.take(new Verb.TakeAttribute(of, name, value, session.origin(), Optional.empty(), increment))
+                ? new ChangeSubmitter(session)
+                        .take(new Verb.TakeAttribute(of, name, value, session.origin(), Optional.empty(), increment))
                 : session.submit(new Verb.SetTransientAttribute(of, name, value, session.origin(), 0, increment));
     }
 }

@@ -70,8 +70,9 @@ final class NodeAttributes {
         if (words.has("delete")) {
             return attribute.forget(untilReboot);
         }
-        Optional<String> value = untilReboot ? attribute.transientValue() : attribute.permanent();
-        return CrmAttribute.print(session, scope, name, value);
+        return untilReboot
+                ? CrmAttribute.print(session, scope, name, attribute.transientValue())
+                : CrmAttribute.print(session, scope, attribute.selection());
     }
 
     private ExitCode alike(boolean changes) throws Refusal, UsageError {

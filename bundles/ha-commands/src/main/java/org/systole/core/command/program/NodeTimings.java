@@ -25,6 +25,14 @@ final class NodeTimings {
         session.snapshot().agents().forEach((node, said) -> NodeRecord.pace(said)
                 .ifPresent(p -> used.put(node, p)));
         if (given.isEmpty()) {
+            session.data(
+                    "nodes",
+                    used.entrySet(),
+                    "name keepalive_ms deadtime_ms",
+                    n -> List.of(
+                            n.getKey(),
+                            n.getValue().keepaliveMillis(),
+                            n.getValue().deadtimeMillis()));
             used.forEach((node, pace) -> session.println(node + ": " + words(pace)));
             return ExitCode.OK;
         }

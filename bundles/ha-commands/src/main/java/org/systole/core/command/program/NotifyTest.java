@@ -12,13 +12,18 @@ final class NotifyTest {
     private NotifyTest() {}
 
     static ExitCode run(Session session) throws Refusal, UsageError {
-        String verb = session.words().operand(1, "the subcommand (test)");
-        if (!verb.equals("test")) {
-            throw new UsageError("unknown subcommand 'systole notify " + verb + "'; use test");
-        }
         String recipient =
                 session.words().operands().stream().skip(2).findFirst().orElse("");
-        List<Told> told = session.testMessages(recipient);
+        boolean sends = !session.words().has("dry-run");
+        List<Told> told = session.cluster().testMessages().send(recipient, sends);
+        if (sends && !told.isEmpty()) {
+            session.record("test messages: " + told.size());
+        }
+        session.data(
+                "messages",
+                told,
+                "alert recipient delivered outcome",
+                t -> List.of(t.alert(), t.recipient(), t.delivered(), t.outcome()));
         if (told.isEmpty()) {
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,

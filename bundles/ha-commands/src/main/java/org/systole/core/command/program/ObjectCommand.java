@@ -3,7 +3,6 @@ package org.systole.core.command.program;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
@@ -20,9 +19,9 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
-import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;
 
 /** {@code systole resource}, {@code systole constraint} and the like. Each run submits at most one patch. */
@@ -30,16 +29,15 @@ final class ObjectCommand {
     static final List<String> NAMES =
             List.of("resource", "group", "clone", "constraint", "stonith", "alert", "property");
 
+    static final Option FORCE = Option.flag(' ', "force", "skip the name, parameter and safety checks");
+    static final Option FULL = Option.ignored(' ', "full", "");
     static final List<Option> OPTIONS = List.of(
-            Option.value(' ', "group", "GROUP", "resource create: add it to this group, which may be new"),
-            Option.value(' ', "before", "RESOURCE", "resource create: place it before this member of the group"),
-            Option.value(' ', "after", "RESOURCE", "resource create: place it after this member of the group"),
-            Option.flag(' ', "disabled", "resource create: do not start it"),
-            Option.flag(' ', "no-default-ops", "resource create: omit the agent's recommended operations"),
-            Option.flag(' ', "force", "resource, group, ...: skip the name, parameter and safety checks"));
-
-    private static final Set<String> COMMON_OPTIONS =
-            Set.of("dry-run", "safe", "force", "reason", "timeout", "quiet", "verbose", "output-as", "output-to");
+            Option.value(' ', "group", "GROUP", "add it to this group, which may be new"),
+            Option.value(' ', "before", "RESOURCE", "place it before this member of the group"),
+            Option.value(' ', "after", "RESOURCE", "place it after this member of the group"),
+            Option.flag(' ', "disabled", "do not start it"),
+            Option.flag(' ', "no-default-ops", "omit the agent's recommended operations"),
+            FORCE);
 
     private final Session session;
     private final Parsed parsed;
@@ -57,23 +55,41 @@ final class ObjectCommand {
         this.type = ObjectType.all(new AgentCatalog(session)).get(name);
     }
 
-    private List<ObjectType.Subcommand> queries() {
-        return List.of(
-                new ObjectType.Subcommand("show [NAME]", this::show), new ObjectType.Subcommand("list", this::list));
+    static Stream<Subcommand> declarations() {
+        var types = ObjectType.all(null); // only the actions use the agents
+        return NAMES.stream().flatMap(name -> subcommands(types.get(name)).map(form -> declaration(name, form)));
     }
 
-    private List<ObjectType.Subcommand> subcommands() {
-        return Stream.concat(type.subcommands().stream(), queries().stream()).toList();
+    private static Stream<ObjectType.Subcommand> subcommands(ObjectType type) {
+        return Stream.concat(
+                type.subcommands().stream(),
+                Stream.of(
+                        new ObjectType.Subcommand(
+                                "show [NAME]",
+                                "show the details of one, or of all",
+                                (draft, arguments) -> arguments.show(
+                                        arguments.peek().isPresent()
+                                                ? List.of(type.next(draft, arguments))
+                                                : type.objects(draft))),
+                        new ObjectType.Subcommand(
+                                "list",
+                                "show each " + type.noun() + " on one line",
+                                (draft, arguments) -> arguments.show(type.objects(draft)))));
     }
 
-    private String usage(ObjectType.Subcommand subcommand) {
-        return "systole " + name + " " + subcommand.usage().replace("\n", "\n      ");
-    }
-
-    String help() {
-        return subcommands().stream().map(this::usage).collect(Collectors.joining("\n  ", "Usage:\n  ", "\n\n"))
-                + "An empty VALUE removes a setting. Changes accept --dry-run, --safe, --force and --reason TEXT.\n"
-                + "systole --help describes the options, and docs/configuring.md has examples.\n";
+    private static Subcommand declaration(String name, ObjectType.Subcommand form) {
+        String usage = name + " " + form.usage();
+        if (form.usage().matches("show .*|list|level")) {
+            return Subcommand.query(usage, form.purpose(), Subcommand.Access.VIEWER, FULL);
+        }
+        boolean forOperators = form.usage().matches("(enable|disable|manage|unmanage) .*");
+        return Subcommand.change(
+                        usage,
+                        form.purpose(),
+                        forOperators ? Subcommand.Access.OPERATOR : Subcommand.Access.ADMINISTRATOR)
+                .withOptions(OPTIONS.stream()
+                        .filter(option -> option.equals(FORCE) || usage.contains("--" + option.name()))
+                        .toList());
     }
 
     ExitCode run() throws Refusal, UsageError {
@@ -86,43 +102,36 @@ final class ObjectCommand {
 
     /** Applies the subcommand to the draft. Returns false if it is a query. */
     boolean edit(Draft draft, Optional<Terminal> terminal) throws Refusal, UsageError {
-        List<String> names =
-                subcommands().stream().map(ObjectType.Subcommand::name).toList();
-        String given = parsed.operand(1, "the subcommand (" + String.join(", ", names) + ")");
-        if (!names.contains(given)) {
-            throw new UsageError("unknown " + name + " subcommand '" + given + "'." + DidYouMean.hint(given, names));
-        }
-        ObjectType.Subcommand subcommand = subcommands().get(names.indexOf(given));
-
+        Subcommand declaration = Subcommands.ALL.require(parsed.operands()).declaration();
+        ObjectType.Subcommand form = subcommands(type)
+                .filter(candidate -> declaration.usage().equals(name + " " + candidate.usage()))
+                .findFirst()
+                .orElseThrow(() -> new UsageError(declaration.name() + " cannot be part of a batch"));
+        Arguments arguments = new Arguments(parsed, declaration.path().size(), terminal);
         try {
-            for (String option : new TreeSet<>(parsed.options().keySet())) {
-                if (!COMMON_OPTIONS.contains(option) && !subcommand.usage().contains("--" + option)) {
-                    throw new UsageError("--" + option + " does not apply here");
-                }
-            }
-            Arguments arguments = new Arguments(parsed, terminal);
-            subcommand.action().run(draft, arguments);
+            form.action().run(draft, arguments);
             arguments.end();
         } catch (UsageError e) {
-            throw new UsageError(e.getMessage() + "\nUsage: " + usage(subcommand));
+            throw new UsageError(e.getMessage() + "\nUsage: " + declaration.synopsis());
         }
-        if (given.equals("enable") || given.equals("disable")) {
-            warnIfUnmanaged(new ResourceTree(Element.of("cib").and(draft.configuration()))
-                    .resource(parsed.operands().get(2)));
+        if (parsed.operands().get(1).matches("enable|disable")) {
+            for (String id : parsed.operands().subList(2, parsed.operands().size())) {
+                warnIfUnmanaged(new ResourceTree(Element.of("cib").and(draft.configuration())).resource(id));
+            }
         }
-        return queries().stream().noneMatch(query -> query.name().equals(given));
+        arguments
+                .shown()
+                .ifPresent(objects ->
+                        session.data("ids", objects.stream().map(Element::id).toList()));
+        arguments.shown().ifPresent(form.usage().equals("list") ? this::list : this::show);
+        return arguments.shown().isEmpty();
     }
 
-    private void list(Draft draft, Arguments arguments) throws UsageError {
-        arguments.end();
-        type.objects(draft)
-                .forEach(object -> session.answer(ObjectListing.summary(object), ObjectListing.structured(object)));
+    private void list(List<Element> objects) {
+        objects.forEach(object -> session.answer(ObjectListing.summary(object), ObjectListing.structured(object)));
     }
 
-    private void show(Draft draft, Arguments arguments) throws Refusal, UsageError {
-        List<Element> objects =
-                parsed.operands().size() > 2 ? List.of(type.next(draft, arguments)) : type.objects(draft);
-        arguments.end();
+    private void show(List<Element> objects) {
         Set<String> nested = objects.stream()
                 .flatMap(object -> object.children().stream())
                 .map(Element::id)
@@ -152,6 +161,9 @@ final class ObjectCommand {
 
     /** {@code systole complete -- ARGUMENT...}, which the shell completion calls. */
     static ExitCode complete(Session session) throws Refusal {
+        Subcommands.ALL
+                .next(session.words().operands().stream().skip(1).toList())
+                .forEach(session::println);
         new Completion(new AgentCatalog(session), new Draft(session.cib().childOrEmpty("configuration")))
                 .candidates(session.words().operands().stream().skip(1).toList())
                 .forEach(session::println);

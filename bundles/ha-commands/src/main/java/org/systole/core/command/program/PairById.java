@@ -25,10 +25,6 @@ final class PairById {
                 .findFirst();
     }
 
-    boolean exists() {
-        return found().isPresent();
-    }
-
     private Element pair() throws Refusal {
         return found().orElseThrow(() ->
                 new Refusal(ExitCode.NO_SUCH_OBJECT, "The configuration has no nvpair with the id '" + id + "'."));

@@ -76,7 +76,7 @@ public final class PlanForecast implements Session.Forecast {
         if (caused.isEmpty()) {
             out.append("No resource would be affected.\n");
         } else {
-            out.append("The cluster would then:\n");
+            out.append(STEPS + "\n");
             caused.forEach(w -> out.append("  ").append(w).append('\n'));
         }
         after.steps().stream()

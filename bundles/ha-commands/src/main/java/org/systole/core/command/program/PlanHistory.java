@@ -22,19 +22,8 @@ final class PlanHistory {
 
     private PlanHistory() {}
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
-        String word = session.words().operand(1, "the subcommand (plans, plan or audit)");
-        return switch (word) {
-            case "plans" -> list(session);
-            case "plan" -> show(session, session.words().operand(2, "the plan name (see systole history plans)"));
-            case "audit" -> AuditHistory.list(session);
-            default -> throw new UsageError("unknown history subcommand '" + word + "'."
-                    + DidYouMean.hint(word, List.of("plans", "plan", "audit")));
-        };
-    }
-
-    private static ExitCode list(Session session) {
-        List<Made> all = session.plans().all();
+    static ExitCode list(Session session) {
+        List<Made> all = session.cluster().plans().all();
         int first = session.words().has("all") ? 0 : Math.max(0, all.size() - SHOWN);
         Show show =
                 new Show(Set.of(), session.clock().instant(), session.clock().getZone());
@@ -47,6 +36,11 @@ final class PlanHistory {
                         p.ended() == 0 ? "-" : p.ended() - p.at() + "s",
                         p.cause(),
                         actions(p.actions()))));
+        session.data(
+                "plans",
+                all.subList(first, all.size()),
+                "name time ended cause steps",
+                p -> List.of(name(p), p.at(), p.ended(), p.cause(), p.actions()));
         session.print(Columns.of(rows));
         return ExitCode.OK;
     }
@@ -62,8 +56,9 @@ final class PlanHistory {
     }
 
     /** The document that {@code crm_simulate -x} makes the same plan of. */
-    private static ExitCode show(Session session, String asked) throws Refusal {
-        List<Made> all = session.plans().all();
+    static ExitCode show(Session session) throws Refusal, UsageError {
+        String asked = session.words().operand(2, "the plan name (see systole history plans)");
+        List<Made> all = session.cluster().plans().all();
         Made plan = all.stream()
                 .filter(p -> name(p).equals(asked.replaceFirst("\\.bz2$", "")))
                 .findFirst()
@@ -73,12 +68,15 @@ final class PlanHistory {
                                 + DidYouMean.hint(
                                         asked,
                                         all.stream().map(PlanHistory::name).toList())));
-        session.print(text(session, plan.node(), plan.input()));
+        String xml = text(session, plan.node(), plan.input());
+        session.print(xml);
+        session.data("xml", xml);
         return ExitCode.OK;
     }
 
     private static String text(Session session, NodeId node, String file) throws Refusal {
-        byte[] content = session.plans()
+        byte[] content = session.cluster()
+                .plans()
                 .file(node, file)
                 .orElseThrow(() -> new Refusal(
                         ExitCode.NO_SUCH_OBJECT, node + " no longer has " + file + ", or does not respond."));

@@ -136,7 +136,8 @@ final class PluginChanges {
     }
 
     private PluginJars jars() throws Refusal {
-        return session.pluginJars()
+        return session.cluster()
+                .pluginJars()
                 .orElseThrow(() -> new Refusal(ExitCode.NOT_CONNECTED, "This requires a running node."));
     }
 

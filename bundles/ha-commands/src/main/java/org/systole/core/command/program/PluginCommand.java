@@ -10,21 +10,11 @@ import org.systole.core.console.PluginView;
 
 /** {@code systole plugin}: checks the arguments and selects the subcommand. */
 final class PluginCommand {
-    private static final List<String> SUBCOMMANDS = List.of("list", "show", "install", "remove", "rollback");
-
     private PluginCommand() {}
 
     static ExitCode run(Session session) throws Refusal, UsageError {
-        String subcommand = session.words().operand(1, "the subcommand (" + String.join(", ", SUBCOMMANDS) + ")");
-        if (!SUBCOMMANDS.contains(subcommand)) {
-            throw new UsageError(
-                    "unknown plugin subcommand '" + subcommand + "'." + DidYouMean.hint(subcommand, SUBCOMMANDS));
-        }
-        boolean lists = subcommand.equals("list");
-        if (session.words().operands().size() > (lists ? 2 : 3)) {
-            throw new UsageError("systole plugin " + subcommand + " takes " + (lists ? "no argument" : "one argument"));
-        }
-        if (lists) {
+        String subcommand = session.words().operands().get(1);
+        if (subcommand.equals("list")) {
             return PluginListing.list(session, view(session));
         }
         String argument =

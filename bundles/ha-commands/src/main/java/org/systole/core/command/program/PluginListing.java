@@ -21,6 +21,7 @@ final class PluginListing {
     /** Nodes with the same file in the same state share a row. */
     static ExitCode list(Session session, PluginView view) {
         List<List<String>> rows = new ArrayList<>();
+        session.data("ids", view.plugins().stream().map(PluginView.Plugin::name).toList());
         rows.add(List.of("NAME", "VERSION", "SHA-256", "ORIGIN", "STATE", "NODES", "SERVICES", "USED BY"));
         for (PluginView.Plugin plugin : view.plugins()) {
             session.answer(element(plugin));
@@ -64,6 +65,7 @@ final class PluginListing {
                 List.of("Services:", dash(String.join(", ", services(plugin.copies())))),
                 List.of("Used by:", dash(String.join(", ", plugin.dependents().all()))))));
         List<List<String>> rows = new ArrayList<>();
+        session.data("ids", List.of(plugin.name()));
         rows.add(List.of("NODE", "VERSION", "SHA-256", "ORIGIN", "STATE", "FILE"));
         for (String node : view.nodes()) {
             List<List<String>> own = plugin.copies().stream()

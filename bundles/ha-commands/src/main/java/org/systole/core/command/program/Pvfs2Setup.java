@@ -28,25 +28,12 @@ import org.systole.support.InputLimit;
 
 /** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
 record Pvfs2Setup(Session session) {
-    static final String HELP =
-            """
-            Usage:
-              systole pvfs2 setup FS_CONF ALIAS=DEVICE[,MOUNT-POINT]... [--create-storage] [--force] [--dry-run]
-
-            Creates a group of an address, a disk and a server for each alias of FS_CONF that has none yet, and shows the plan.
-            FS_CONF is the file's absolute path on all nodes. --create-storage lets the servers initialize empty disks.
-            --force accepts settings that are unsafe for failover.
-            """;
-
     private static final int MAX_SERVERS = 200;
 
     ExitCode run() throws Refusal, UsageError {
         List<String> operands = session.words().operands();
-        if (operands.size() < 3
-                || !operands.get(1).equals("setup")
-                || !operands.get(2).startsWith("/")) {
-            throw new UsageError(
-                    "specify 'setup' and the absolute path of the file system's configuration\n" + HELP.strip());
+        if (operands.size() < 3 || !operands.get(2).startsWith("/")) {
+            throw new UsageError("specify the absolute path of the file system's configuration");
         }
         String file = operands.get(2);
         Element before = session.cib();

@@ -25,13 +25,10 @@ final class Replacement {
         }
         NodeId next = new NodeId(name);
         tell(session, old, next);
+        session.data("token", "");
         if (!next.equals(old) && isNode(session.cib(), next)) {
             return session.submit(new Verb.ChangeNodes(
                     new Replace(old, next, List.of(), false), session.terminal().user(), session.program()));
-        }
-        if (session.words().has("dry-run")) {
-            session.println("Dry run, nothing was changed.");
-            return ExitCode.OK;
         }
         return Invitation.to(session, Optional.of(new Replace(old, next, List.of(), false)), next + ", ");
     }

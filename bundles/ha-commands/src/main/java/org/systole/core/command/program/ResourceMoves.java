@@ -38,7 +38,7 @@ final class ResourceMoves {
             return ban(session);
         }
         String node = tree.node(to.get()).attribute("uname", to.get());
-        List<String> now = runningOn(session, id);
+        List<String> now = nodesInRole(session, id);
         if (now.equals(List.of(node)) && !words.has("force")) {
             throw new Refusal(ExitCode.EXISTS, "'" + id + "' is already on " + node + "; use --force to pin it there.");
         }
@@ -46,6 +46,9 @@ final class ResourceMoves {
         Element constraint = location(PREFER + id, id, node, "INFINITY", session);
         ExitCode code = put(session, constraint);
         notice(session, "It prefers " + node + " with score INFINITY" + until(words, id));
+        if (session.program().equals("crm_resource") && words.has("force") && now.size() == 1 && !now.contains(node)) {
+            return ban(session, id, now.get(0));
+        }
         return code;
     }
 
@@ -68,18 +71,22 @@ final class ResourceMoves {
         if (given.isPresent()) {
             node = tree.node(given.get()).attribute("uname", given.get());
         } else {
-            List<String> now = runningOn(session, id);
+            List<String> now = nodesInRole(session, id);
             if (now.size() != 1) {
                 throw new Refusal(
-                        now.isEmpty() ? ExitCode.NO_SUCH_OBJECT : ExitCode.MULTIPLE,
+                        ExitCode.USAGE,
                         "'" + id + "' runs on " + (now.isEmpty() ? "no node" : String.join(" and ", now))
                                 + "; specify the node to leave with -N.");
             }
             node = now.get(0);
         }
+        return ban(session, id, node);
+    }
+
+    private static ExitCode ban(Session session, String id, String node) throws Refusal, UsageError {
         Element constraint = location(BAN + id + "-on-" + node, id, node, "-INFINITY", session);
         ExitCode code = put(session, constraint);
-        notice(session, "It cannot run on " + node + ", even if that is the last node," + until(words, id));
+        notice(session, "It cannot run on " + node + ", even if that is the last node," + until(session.words(), id));
         return code;
     }
 
@@ -105,6 +112,18 @@ final class ResourceMoves {
         if (!session.words().has("dry-run") && !session.words().has("quiet")) {
             session.remark(text);
         }
+    }
+
+    /** With {@code --promoted}, only the nodes of the promoted instances. */
+    private static List<String> nodesInRole(Session session, String id) throws Refusal {
+        return session.words().has("promoted") || session.words().has("master")
+                ? ResourceQueries.instances(session, id).stream()
+                        .flatMap(i -> i.places().stream())
+                        .filter(p -> p.role().equals("Promoted"))
+                        .map(p -> p.node())
+                        .distinct()
+                        .toList()
+                : runningOn(session, id);
     }
 
     /** The nodes the resource is active on. */
@@ -170,6 +189,9 @@ final class ResourceMoves {
                 .map(Element::id)
                 .toList();
         if (ids.isEmpty()) {
+            if (node.isPresent()) {
+                new ResourceTree(session.cib()).node(node.get());
+            }
             session.remark("No " + (expired ? "expired " : "") + "constraint from --move or --ban refers to "
                     + id.orElse("a resource") + node.map(n -> " and " + n).orElse("") + "; nothing to do.");
             return ExitCode.OK;

@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
+import org.systole.cib.view.AttributeLookup;
 import org.systole.cib.view.Colocation;
 import org.systole.cib.view.Configuration;
 import org.systole.core.command.ExitCode;
@@ -81,29 +83,52 @@ final class ResourceParameters {
         return ResourceTree.last(path);
     }
 
-    private Pairs pairs() {
-        return new Pairs(resource(), set, resource().id() + "-" + set)
-                .inSet(session.words().value("set-name"));
+    private PairSelection in(Element owner) {
+        return new PairSelection(session, owner, set, owner.id() + "-" + set, name);
+    }
+
+    private boolean reachesRelatives() {
+        return set.equals("meta_attributes") && !session.words().has("force");
+    }
+
+    /** A clone and its only member are one service, so the attribute is changed where it is, or else on the clone. */
+    private Element owner() {
+        Element own = resource();
+        if (!reachesRelatives()) {
+            return own;
+        }
+        if (path.size() == 2 && path.get(0).name().matches("clone|master")) {
+            return in(own).matches().isEmpty() ? path.get(0) : own;
+        }
+        return members(own)
+                .filter(member -> own.name().matches("clone|master")
+                        && member.name().equals("primitive")
+                        && !in(member).matches().isEmpty())
+                .findFirst()
+                .orElse(own);
+    }
+
+    private static Stream<Element> members(Element parent) {
+        return parent.children().stream().filter(child -> child.name().matches("primitive|group"));
     }
 
     /** A member's own value would override that of its group or clone, so it is changed too. */
-    private List<Element> memberChanges(Element parent, String value) {
+    private List<Element> memberChanges(Element parent, String value) throws Refusal {
         List<Element> changes = new ArrayList<>();
-        for (Element member : parent.children()) {
-            if (member.name().matches("primitive|group")) {
-                Pairs own = new Pairs(member, set, "");
-                List<Element> parts = memberChanges(member, value);
-                own.pair(name).ifPresent(pair -> parts.add(own.setting(name, value)));
-                if (!parts.isEmpty()) {
-                    changes.add(Element.of(member.name(), "id", member.id()).withChildren(parts));
-                }
+        for (Element member : members(parent).toList()) {
+            List<Element> parts = memberChanges(member, value);
+            if (in(member).pair().isPresent()) {
+                parts.add(in(member).setter().apply(value));
+            }
+            if (!parts.isEmpty()) {
+                changes.add(Element.of(member.name(), "id", member.id()).withChildren(parts));
             }
         }
         return changes;
     }
 
     static ExitCode set(Session session) throws Refusal, UsageError {
-        if (session.words().has("nvpair")) {
+        if (session.words().has("nvpair") && !session.words().has("resource")) {
             return new PairById(session, session.words().need("nvpair"))
                     .set(session.words().need("parameter-value"));
         }
@@ -135,12 +160,10 @@ final class ResourceParameters {
         String value = parameter.checked(session.words()
                 .value("parameter-value")
                 .orElseThrow(() -> new UsageError("--set-parameter needs a value: add -v VALUE")));
-        Element resource = parameter.resource();
+        Element resource = parameter.owner();
         Element payload = Element.of(resource.name(), "id", resource.id())
-                .and(parameter.pairs().setting(parameter.name, value));
-        if (parameter.set.equals("meta_attributes")
-                && !session.words().has("force")
-                && !session.words().has("set-name")) {
+                .and(parameter.in(resource).setter().apply(value));
+        if (parameter.reachesRelatives()) {
             payload = parameter.memberChanges(resource, value).stream().reduce(payload, Element::and);
         }
         ExitCode code = session.change(Operation.MODIFY_OR_CREATE, payload);
@@ -183,17 +206,15 @@ final class ResourceParameters {
 
     /** The value in effect: an option may come from the group or clone around, or from the defaults. */
     private String effective() throws Refusal {
-        boolean inherits = set.equals("meta_attributes");
-        for (int i = path.size() - 1; i >= (inherits ? 0 : path.size() - 1); i--) {
-            Optional<String> value = new Pairs(path.get(i), set, "").value(name);
-            if (value.isPresent()) {
-                return value.get();
-            }
-        }
-        Element defaults = session.cib().childOrEmpty("configuration").childOrEmpty("rsc_defaults");
-        return Optional.of(new Pairs(defaults, "meta_attributes", ""))
-                .filter(d -> inherits)
-                .flatMap(d -> d.value(name))
+        AttributeLookup lookup = new AttributeLookup(
+                session.cib().childOrEmpty("configuration"), session.snapshot().evaluationTime());
+        return Optional.ofNullable(
+                        (set.equals("meta_attributes") ? lookup.meta(path) : lookup.inherited(path, set)).get(name))
+                .or(() -> in(resource()).matches().stream()
+                        .filter(match ->
+                                match.descendants().anyMatch(part -> part.name().equals("expression")))
+                        .findFirst()
+                        .flatMap(match -> match.childOrEmpty("nvpair").attribute("value")))
                 .orElseThrow(() -> new Refusal(
                         ExitCode.NO_SUCH_OBJECT,
                         "'" + resource().id() + "' has no "
@@ -201,27 +222,42 @@ final class ResourceParameters {
     }
 
     private String there() {
-        List<String> names =
-                pairs().all().stream().map(p -> p.attribute("name", "")).toList();
+        List<String> names = new Pairs(resource(), set, "")
+                .all().stream().map(p -> p.attribute("name", "")).toList();
         return names.isEmpty() ? "" : " Available: " + String.join(", ", names) + ".";
     }
 
     static ExitCode delete(Session session) throws Refusal, UsageError {
-        if (session.words().has("nvpair")) {
+        if (session.words().has("nvpair") && !session.words().has("resource")) {
             return new PairById(session, session.words().need("nvpair")).delete();
         }
         ResourceParameters parameter = new ResourceParameters(
                 session, session.words().need("resource"), session.words().need("delete-parameter"));
-        Optional<Element> pair = parameter.pairs().pair(parameter.name);
-        if (pair.isEmpty()) {
+        Element owner = parameter.owner();
+        List<Element> pairs = new ArrayList<>();
+        boolean withMembers =
+                parameter.reachesRelatives() && parameter.path.get(0).name().equals("group");
+        for (Element resource :
+                withMembers ? Stream.concat(Stream.of(owner), members(owner)).toList() : List.of(owner)) {
+            parameter.in(resource).pair().ifPresent(pairs::add);
+        }
+        if (pairs.isEmpty()) {
             session.remark("'" + parameter.resource().id() + "' has no '" + parameter.name + "'; nothing to do."
                     + parameter.there());
             return ExitCode.OK;
         }
-        ExitCode code = session.change(
-                Operation.DELETE, Element.of("nvpair", "id", pair.get().id()));
-        session.done("Deleted '" + parameter.resource().id() + "' option: id="
-                + pair.get().id() + " name=" + parameter.name);
+        Element before = session.cib();
+        ExitCode code = pairs.size() == 1
+                ? session.change(
+                        Operation.DELETE,
+                        Element.of("nvpair", "id", pairs.get(0).id()))
+                : session.change(Operation.PATCH, ConfigurationEdit.patch(before, without(before, pairs)));
+        pairs.forEach(pair ->
+                session.done("Deleted '" + owner.id() + "' option: id=" + pair.id() + " name=" + parameter.name));
         return code;
+    }
+
+    private static Element without(Element parent, List<Element> pairs) {
+        return parent.mapChildren(child -> pairs.contains(child) ? null : without(child, pairs));
     }
 }

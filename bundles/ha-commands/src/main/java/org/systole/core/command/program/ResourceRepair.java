@@ -1,6 +1,5 @@
 package org.systole.core.command.program;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,8 +23,6 @@ import org.systole.policy.Plan;
 /** Forgetting failures, and waiting until the cluster has nothing left to do. */
 final class ResourceRepair {
     private static final long LOOK_EVERY_MILLIS = 100;
-    private static final int LOOKS_ELSEWHERE = 4;
-    private static final Duration PATIENCE = Duration.ofSeconds(100);
 
     private ResourceRepair() {}
 
@@ -95,39 +92,6 @@ final class ResourceRepair {
                 .filter(h -> !h.failCount().isEmpty())
                 .forEach(h -> failed.add(h.resource())));
         return failed;
-    }
-
-    /**
-     * Waits until nothing is left to do, or the patience ends. The coordinator knows first; another node learns of a
-     * change a moment later, and therefore has to find it so several times.
-     */
-    static ExitCode settle(Session session) throws Refusal, UsageError {
-        Duration patience = session.patience(PATIENCE);
-        long end = System.nanoTime() + patience.toNanos();
-        Snapshot seen = session.snapshot();
-        boolean settled = settled(session.planned(seen));
-        int looks = 1;
-        while (!settled || looks < (seen.leadership().self() ? 1 : LOOKS_ELSEWHERE)) {
-            if (System.nanoTime() - end >= 0) {
-                throw new Refusal(
-                        ExitCode.TIMEOUT,
-                        "Timed out after " + patience.toSeconds()
-                                + "s with actions still pending; see systole status.");
-            }
-            pause();
-            Snapshot now = session.snapshot();
-            if (now != seen) { // else nothing has changed, and a plan costs more than a look
-                seen = now;
-                settled = settled(session.planned(now));
-            }
-            looks = settled ? looks + 1 : 0;
-        }
-        return ExitCode.OK;
-    }
-
-    /** Whether there is a plan and nothing in it that could still be done, but for histories that nodes forget. */
-    private static boolean settled(Snapshot snapshot) {
-        return settled(snapshot, Set.of());
     }
 
     /** @param leftOut resources whose steps do not count */

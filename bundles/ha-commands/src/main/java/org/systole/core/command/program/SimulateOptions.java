@@ -47,6 +47,7 @@ final class SimulateOptions {
             Option.value(' ', "output-to", "FILE", "write the output to a file"),
             Option.flag(
                     ' ', "batch", "a simulation for each line NAME<TAB>FILE<TAB>OPTIONS of LIST, see docs/commands.md"),
+            Option.ignored('j', "pending", ""),
             Common.VERBOSE,
             Common.QUIET);
 

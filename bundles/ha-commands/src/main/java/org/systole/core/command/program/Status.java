@@ -52,6 +52,7 @@ final class Status {
     static ExitCode print(Session session) {
         Status status = new Status(session);
         session.print(status.text());
+        status.data();
         return status.health.problems().isEmpty() ? ExitCode.OK : ExitCode.ERROR;
     }
 
@@ -62,6 +63,53 @@ final class Status {
 
     static String line(Problem problem) {
         return problem.cause() + " [" + problem.code().severity() + " " + problem.id() + "]";
+    }
+
+    static void problems(Session session, ClusterHealth health) {
+        session.data(
+                "problems",
+                health.details(),
+                "code severity subject cause remedy acknowledged",
+                p -> List.of(p.code(), p.severity(), p.subject(), p.cause(), p.remedy(), p.acknowledged()));
+    }
+
+    private void data() {
+        session.data("health", health.verdict().replaceFirst(" \\(.*", ""));
+        session.data("quorate", snapshot.quorate());
+        session.data("coordinator", snapshot.coordinator().map(NodeId::value).orElse(""));
+        session.data("version", CibVersion.of(snapshot.cib()));
+        problems(session, health);
+        session.data("nodes", report.nodes(), "name state online", n -> List.of(n.name(), n.state(), n.online()));
+        session.data(
+                "resources",
+                report.resources(),
+                "id state nodes promoted managed disabled",
+                r -> List.of(
+                        r.id(),
+                        row(r).get(1).replaceFirst(" \\(.*", "").toLowerCase(Locale.ROOT),
+                        r.nodes(),
+                        primaries(r),
+                        r.managed(),
+                        r.disabled()));
+        session.data(
+                "failover",
+                forecasts.entrySet(),
+                "node survived summary destinations",
+                f -> List.of(
+                        f.getKey(),
+                        f.getValue().survived(),
+                        f.getValue().summary(),
+                        f.getValue().destinations()));
+        session.data("plan", doing());
+    }
+
+    private static List<String> primaries(Item item) {
+        return item.instances().stream()
+                .flatMap(i -> i.places().stream())
+                .filter(p -> p.role().equals("Promoted"))
+                .map(ClusterReport.Place::node)
+                .distinct()
+                .toList();
     }
 
     private String text() {
@@ -135,12 +183,7 @@ final class Status {
     private List<String> row(Item item) {
         List<Instance> instances = item.instances();
         List<String> on = item.nodes();
-        List<String> primaries = instances.stream()
-                .flatMap(i -> i.places().stream())
-                .filter(p -> p.role().equals("Promoted"))
-                .map(ClusterReport.Place::node)
-                .distinct()
-                .toList();
+        List<String> primaries = primaries(item);
         boolean single = on.size() == 1 && !report.isUnknown(instances) && !(item instanceof ClusterReport.Clone);
         return List.of(
                 item.id(),

@@ -1,29 +1,29 @@
 package org.systole.core.command.program;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.systole.cib.Element;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.command.session.Pairs;
 
-/** What the status section would look like after something; for forecasts only, the real one belongs to the cluster. */
-final class StatusEdits {
+/** What the status section would look like after something; for forecasts and files. */
+public final class StatusEdits {
     private StatusEdits() {}
 
     /** With a transient attribute of a node set or removed. */
-    static Element attribute(Element cib, String node, String name, Optional<String> value) {
+    public static Element attribute(Element cib, String node, String name, Optional<String> value) {
         return state(cib, node, state -> {
-            Element old = state.childOrEmpty("transient_attributes").childOrEmpty("instance_attributes");
-            List<Element> pairs = new ArrayList<>(old.children("nvpair")
-                    .filter(p -> !p.attribute("name", "").equals(name))
-                    .toList());
-            value.ifPresent(v -> pairs.add(
-                    Element.of("nvpair", "id", "status-" + node + "-" + Pairs.xmlId(name), "name", name, "value", v)));
-            return state.replacing(Element.of("transient_attributes", "id", state.id())
-                    .and(Element.of("instance_attributes", "id", "status-" + node)
-                            .withChildren(pairs)));
+            Element all = state.childOrEmpty("transient_attributes").with("id", state.id());
+            Element set = all.child("instance_attributes")
+                    .orElse(Element.of("instance_attributes", "id", "status-" + state.id()));
+            if (set.children().stream()
+                    .noneMatch(pair -> pair.attribute("name", "").equals(name))) {
+                set = set.and(Element.of("nvpair", "id", set.id() + "-" + Pairs.xmlId(name), "name", name));
+            }
+            return state.replacing(all.replacing(
+                    set.mapChildren(pair -> pair.attribute("name", "").equals(name)
+                            ? value.map(text -> pair.with("value", text)).orElse(null)
+                            : pair)));
         });
     }
 

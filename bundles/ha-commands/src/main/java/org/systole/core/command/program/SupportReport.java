@@ -59,13 +59,10 @@ final class SupportReport {
         this.wanted = wanted;
         this.name = name;
         this.archive = archive;
-        this.plans = session.plans().all();
+        this.plans = session.cluster().plans().all();
     }
 
     static ExitCode run(Session session) throws Refusal, UsageError {
-        if (session.words().operands().size() > 1) {
-            throw new UsageError("unexpected argument '" + session.words().operand(1, "") + "'; see systole --help");
-        }
         Instant now = session.clock().instant();
         TreeSet<NodeId> nodes = nodes(session);
         Wanted wanted = wanted(session, now, nodes.size());
@@ -75,7 +72,8 @@ final class SupportReport {
                         + DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss")
                                 .format(now.atZone(session.clock().getZone()))
                         + ".tar.gz");
-        NodeReports reports = session.reports();
+        NodeReports reports = session.cluster().reports();
+        session.data("file", session.terminal().place(file));
         if (session.words().has("dry-run")) {
             session.println("Dry run, nothing was changed. The report would be written to " + file + ".");
             return ExitCode.OK;
@@ -183,7 +181,7 @@ final class SupportReport {
     }
 
     private void text(String path, String text) {
-        archive.add(name + "/" + path, session.reports().masked(text));
+        archive.add(name + "/" + path, session.cluster().reports().masked(text));
     }
 
     private void cluster() {
@@ -211,7 +209,7 @@ final class SupportReport {
 
     /** The versions of the configuration that were in force in that time, the newest of too many. */
     private void versions(Show show) {
-        List<Version> all = session.versions().all();
+        List<Version> all = session.cluster().versions().all();
         StringBuilder list = new StringBuilder();
         all.forEach(v -> list.append("%s  %s  %s with %s  %s  %s%n"
                 .formatted(show.time(v.at()), v.version(), v.user(), v.client(), v.reason(), v.what())));
@@ -228,7 +226,8 @@ final class SupportReport {
         }
         archive.folder(name + "/cluster/versions");
         for (Version version : all.subList(first, last)) {
-            session.versions()
+            session.cluster()
+                    .versions()
                     .configuration(version.version())
                     .map(Secrets::masked)
                     .map(configuration -> Element.of("cib").and(configuration))

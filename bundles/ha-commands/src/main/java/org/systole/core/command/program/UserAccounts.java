@@ -3,10 +3,8 @@ package org.systole.core.command.program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.core.command.ExitCode;
@@ -23,27 +21,19 @@ import org.systole.support.InputLimit;
 
 /** {@code systole user}: who comes in by a password, and what for. */
 final class UserAccounts {
-    /** How many words each needs behind it. */
-    private static final Map<String, Integer> TASKS =
-            new TreeMap<>(Map.of("list", 0, "add", 2, "role", 2, "password", 1, "remove", 1));
-
     /** Names of those who need no account, or would be taken for somebody else in the records. */
     private static final Set<String> TAKEN = Set.of("admin", "local", "root", "hacluster");
 
     private UserAccounts() {}
 
     static ExitCode run(Session session) throws Refusal, UsageError {
-        String task = session.words().operand(1, "the subcommand (" + String.join(", ", TASKS.keySet()) + ")");
-        if (!TASKS.containsKey(task)) {
-            throw new UsageError(
-                    "unknown user subcommand '" + task + "'." + DidYouMean.hint(task, List.copyOf(TASKS.keySet())));
+        String task = session.words().operands().get(1);
+        List<String> words = session.words().operands().stream().skip(2).toList();
+        if (!task.equals("list")) {
+            session.words().operand(2, "the user's name");
         }
-        List<String> words =
-                session.words().operands().subList(2, session.words().operands().size());
-        if (words.size() != TASKS.get(task)) {
-            // What is too much may be a password, so it is not said again.
-            throw new UsageError("systole user " + task + " takes " + TASKS.get(task) + " argument(s), not "
-                    + words.size() + "; passwords are prompted for, or read from standard input");
+        if (task.matches("add|role")) {
+            session.words().operand(3, "the role");
         }
         return switch (task) {
             case "list" -> list(session);
@@ -60,9 +50,11 @@ final class UserAccounts {
     private static ExitCode list(Session session) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("USER", "ROLE"));
-        session.users()
+        session.cluster()
+                .users()
                 .all()
                 .forEach((name, user) -> rows.add(List.of(name, user.role().word())));
+        session.data("users", rows.subList(1, rows.size()), "name role", row -> row);
         session.print(Columns.of(rows));
         return ExitCode.OK;
     }

@@ -21,6 +21,7 @@ import org.systole.core.command.Steps;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
+import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Problem;
 import org.systole.policy.Plan;
 
@@ -55,6 +56,26 @@ final class Why {
         for (String id : unhappy) {
             session.print(why.text(id, node));
         }
+        return ExitCode.OK;
+    }
+
+    /** {@code systole why RESOURCE [NODE]}. */
+    static ExitCode run(Session session) throws Refusal, UsageError {
+        String id = session.words().operand(1, "the resource");
+        Optional<String> node = session.words().operands().stream().skip(2).findFirst();
+        Why why = new Why(session.planned(), session.forecast());
+        session.print(why.text(id, node));
+        why.snapshot.failedFirstProbes().forEach(problem -> session.println("Note: " + problem.cause()));
+        session.data("summary", why.verdict(id));
+        session.data(
+                "reasons",
+                new Insights(why.snapshot, session.forecast())
+                        .story(id).causes().stream()
+                                .filter(c -> c.node().isEmpty()
+                                        || node.orElse(c.node()).equals(c.node()))
+                                .toList(),
+                "resource node rule object score text",
+                c -> List.of(c.resource(), c.node(), c.rule(), c.object(), c.score(), c.sentence()));
         return ExitCode.OK;
     }
 

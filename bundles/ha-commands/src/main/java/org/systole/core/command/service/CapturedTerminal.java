@@ -84,7 +84,8 @@ final class CapturedTerminal implements Terminal {
         if ((path.equals("-") || path.equals(PASSWORD)) && !input.isEmpty()) {
             return input.getBytes(StandardCharsets.UTF_8);
         }
-        throw new IOException("Files cannot be read over " + way + "; pass the XML with --xml-text.");
+        throw new IOException("Files cannot be read over " + way
+                + "; pass the XML with --xml-text, or read - and use the operation execute.");
     }
 
     @Override

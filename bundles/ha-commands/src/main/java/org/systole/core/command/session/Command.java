@@ -9,6 +9,10 @@ import org.systole.core.command.words.UsageError;
 public interface Command {
     Syntax syntax();
 
+    default String name() {
+        return syntax().program();
+    }
+
     /**
      * Does it.
      *
@@ -18,7 +22,7 @@ public interface Command {
     ExitCode run(Session session) throws Refusal, UsageError;
 
     /** The help of the subcommand that the arguments name, if it has its own. */
-    default Optional<String> subcommandHelp(Session session) {
+    default Optional<String> subcommandHelp(Session session) throws UsageError {
         return Optional.empty();
     }
 }

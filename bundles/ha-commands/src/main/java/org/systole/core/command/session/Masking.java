@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.systole.cib.verify.Secrets;
 
 /** Hides secrets in command lines before they are kept. */
-final class Masking {
+public final class Masking {
     private static final String QUOTED = "\"[^\"]*+\"|'[^']*+'";
     private static final Pattern TAG = Pattern.compile("<(?:[^<>\"']++|" + QUOTED + ")*+>");
     private static final Pattern ATTRIBUTE = Pattern.compile("(?<=\\s)([\\w:-]++)(\\s*+=\\s*+)(" + QUOTED + ")");
@@ -23,7 +23,7 @@ final class Masking {
     private Masking() {}
 
     /** The words as one line; the value set for a secret parameter and secrets within XML are replaced. */
-    static String line(List<String> words) {
+    public static String line(List<String> words) {
         if (words.get(0).equals("cibsecret") && words.contains("set")) {
             return "cibsecret set "
                     + String.join(

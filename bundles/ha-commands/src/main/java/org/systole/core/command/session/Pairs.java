@@ -21,17 +21,6 @@ public final class Pairs {
         this.newSetId = newSetId;
     }
 
-    /** With an id, only the pairs of that set, which is created if it does not exist. */
-    public Pairs inSet(Optional<String> id) {
-        return id.map(named -> new Pairs(
-                        owner.withChildren(owner.children(set)
-                                .filter(s -> s.id().equals(named))
-                                .toList()),
-                        set,
-                        named))
-                .orElse(this);
-    }
-
     /** The first pair of that name in a set without a rule, else in any. */
     public Optional<Element> pair(String name) {
         return sets().stream()

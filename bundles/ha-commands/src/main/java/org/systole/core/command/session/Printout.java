@@ -2,7 +2,9 @@ package org.systole.core.command.session;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.words.Parsed;
@@ -22,6 +24,8 @@ public final class Printout implements Terminal {
     private final StringBuilder text = new StringBuilder();
     private final StringBuilder errors = new StringBuilder();
     private final List<Element> elements = new ArrayList<>();
+
+    private final Map<String, Object> data = new LinkedHashMap<>();
 
     private Printout(Terminal terminal, String format, String file) {
         this.terminal = terminal;
@@ -49,6 +53,15 @@ public final class Printout implements Terminal {
         return !format.equals("text");
     }
 
+    /** Sets a member of {@code data} in the JSON output. */
+    public void data(String name, Object value) {
+        data.put(name, value);
+    }
+
+    public List<String> lines() {
+        return text.toString().lines().toList();
+    }
+
     void add(Element element) {
         elements.add(element);
     }
@@ -60,7 +73,7 @@ public final class Printout implements Terminal {
         String content =
                 switch (format) {
                     case "xml" -> document.xml();
-                    case "json" -> document.json();
+                    case "json" -> document.json(data);
                     default -> text.toString();
                 };
         if (file.equals("-")) {

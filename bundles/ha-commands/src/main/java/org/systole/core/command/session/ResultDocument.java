@@ -63,12 +63,16 @@ record ResultDocument(String request, List<Element> elements, String text, ExitC
         return content.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 
-    String json() {
+    String json(Map<String, Object> data) {
         Map<String, Object> document = Json.object("api-version", VERSION, "request", request);
         if (!elements.isEmpty()) {
             document.put("results", elements.stream().map(JsonText::named).toList());
         } else if (!text.isEmpty()) {
             document.put("output", text);
+        }
+        if (!data.isEmpty()) {
+            document.put("data", data);
+            document.put("warnings", failed() ? List.of() : errors.lines().toList());
         }
         Map<String, Object> status = Json.object("code", code.number(), "message", meaning());
         if (failed()) {

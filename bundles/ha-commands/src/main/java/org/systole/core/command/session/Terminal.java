@@ -14,6 +14,9 @@ public interface Terminal {
      */
     String PASSWORD = "-/password";
 
+    /** The name for which {@link #read} returns something only if the standard error is a terminal. */
+    String SCREEN = "-/terminal";
+
     /** Who calls, as the way in has made sure of it. */
     Caller caller();
 

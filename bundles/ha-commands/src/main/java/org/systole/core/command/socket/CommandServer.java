@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
 import org.systole.api.process.CommandRunner;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.program.Commands;
+import org.systole.core.command.session.CallerEnvironment;
+import org.systole.core.command.session.Masking;
 import org.systole.core.request.Caller;
 import org.systole.support.DaemonThreads;
 
@@ -37,6 +39,14 @@ import org.systole.support.DaemonThreads;
  */
 public final class CommandServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(CommandServer.class);
+    private static final List<ExitCode> REFUSALS = List.of(
+            ExitCode.USAGE,
+            ExitCode.UNIMPLEMENTED,
+            ExitCode.NOT_ALLOWED,
+            ExitCode.DATA,
+            ExitCode.CONFIGURATION,
+            ExitCode.UNSAFE,
+            ExitCode.MULTIPLE);
 
     /** The longest path of a unix socket on Linux, in bytes, without the closing zero. */
     private static final int LONGEST_PATH = 107;
@@ -228,7 +238,22 @@ public final class CommandServer implements AutoCloseable {
             conversation.send(Frame.of(Frame.Kind.ERR, "Nothing was done: " + e.getMessage() + ".\n"));
             return ExitCode.NOT_ALLOWED;
         }
-        return commands.run(words, new RemoteTerminal(conversation, caller));
+        RemoteTerminal terminal = new RemoteTerminal(conversation, caller);
+        ExitCode code = commands.run(words, terminal);
+        if (REFUSALS.contains(code) && !words.isEmpty()) {
+            // Agents usually discard the standard error.
+            CallerEnvironment.resource(terminal)
+                    .ifPresent(resource -> log.warn(
+                            "SY-2045 A call by the agent of {} was refused with exit code {}: {}",
+                            printable(resource),
+                            code.number(),
+                            printable(Masking.line(words))));
+        }
+        return code;
+    }
+
+    private static String printable(String text) {
+        return text.substring(0, Math.min(text.length(), 500)).replaceAll("\\p{Cntrl}", " ");
     }
 
     private ScheduledFuture<?> closeAfter(SocketChannel client, Duration limit) {

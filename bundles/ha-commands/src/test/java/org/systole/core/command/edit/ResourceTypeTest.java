@@ -48,7 +48,7 @@ class ResourceTypeTest {
                 "update a op moniter | Did you mean 'monitor'?",
                 "update a op monitor timeout=soon | soon",
                 "update a --group g | --group does not apply",
-                "delete a b | 'b' is unexpected",
+                "delete a b | unexpected argument 'b'",
                 "delete absent | no resource 'absent'"
             })
     void badInputChangesNothing(String line, String message) {

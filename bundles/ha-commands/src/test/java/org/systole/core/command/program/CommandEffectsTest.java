@@ -46,7 +46,7 @@ class CommandEffectsTest {
 
         run(command + " -s night -v 2");
 
-        assertThat(run(command + " -G")).isEqualTo("1");
+        assertThat(run(command + " -G")).isEqualTo("1\n2");
         assertThat(run(command + " -s night -G")).isEqualTo("2");
     }
 

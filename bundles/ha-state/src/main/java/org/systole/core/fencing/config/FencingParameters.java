@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.fencing.FencingDriver.Metadata;
-import org.systole.cib.Nearest;
+import org.systole.support.Nearest;
 
 /**
  * The parameters of a device held against what its driver says that it knows. One that nobody reads may be the very one

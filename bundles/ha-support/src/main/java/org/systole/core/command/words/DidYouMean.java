@@ -1,7 +1,7 @@
 package org.systole.core.command.words;
 
 import java.util.Collection;
-import org.systole.cib.Nearest;
+import org.systole.support.Nearest;
 
 /** What was probably meant, as commands say it. */
 public final class DidYouMean {

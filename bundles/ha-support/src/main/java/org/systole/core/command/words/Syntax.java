@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.systole.cib.Nearest;
+import org.systole.support.Nearest;
 
 /**
  * What a command understands. Words are read as GNU programs do: {@code -1r}, {@code -N node1}, {@code -Nnode1},
@@ -27,12 +27,14 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
     private static final Option SHORT_HELP = Option.flag('h', HELP.name(), HELP.help());
 
     /** Understood by every command that can change something, and so has {@code --dry-run}. */
-    private static final Option SAFE =
+    public static final Option SAFE =
             Option.flag(' ', "safe", "refuse if a resource that the command does not name would stop");
+
+    public static final Option WAIT = Option.perhaps(' ', "wait", "SECONDS", "then wait until no actions are pending");
 
     private static final Option HELP_ALL = Option.flag('?', "help-all", "same as --help");
     private static final Option VERSION = Option.flag('$', "version", "print the version");
-    private static final List<Option> OUTPUT = List.of(
+    public static final List<Option> OUTPUT = List.of(
             Option.value(' ', "output-as", "FORMAT", "text (default), xml or json"),
             Option.value(' ', "output-to", "FILE", "write the output to a file"),
             Option.flag(' ', "text-fancy", "ignored (for compatibility)"));
@@ -46,6 +48,9 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
         int change = all.stream().map(Option::name).toList().indexOf("dry-run");
         if (change >= 0 && !all.contains(SAFE)) {
             all.add(change + 1, SAFE);
+        }
+        if (change >= 0 && all.stream().noneMatch(o -> o.name().equals(WAIT.name()))) {
+            all.add(change + 2, WAIT);
         }
         boolean free = all.stream().noneMatch(o -> o.letter() == 'h');
         for (Option option : List.of(free ? SHORT_HELP : HELP, HELP_ALL, VERSION)) {
@@ -85,13 +90,18 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
                 rest.clear();
             } else if (word.startsWith("--")) {
                 longOption(word.substring(2), rest, found);
-            } else if (word.startsWith("-") && word.length() > 1) {
+            } else if (word.startsWith("-") && word.length() > 1 && !isOperand(word)) {
                 letters(word.substring(1), rest, found);
             } else {
                 operands.add(word);
             }
         }
         return new Parsed(found, operands);
+    }
+
+    /** A negative score, or a cluster key that begins with a dash. */
+    private boolean isOperand(String word) {
+        return program.equals("systole") ? word.matches("-(INFINITY|\\d+)") : program.equals("systole configure");
     }
 
     private void longOption(String word, Deque<String> rest, Map<String, List<String>> found) throws UsageError {
@@ -178,7 +188,7 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
         return out.toString();
     }
 
-    private static void describe(Option option, StringBuilder out) {
+    static void describe(Option option, StringBuilder out) {
         String shape = option.shape();
         out.append("  ").append(shape);
         out.append(shape.length() < 28 ? " ".repeat(28 - shape.length()) : "\n" + " ".repeat(30));

@@ -1,4 +1,4 @@
-package org.systole.cib;
+package org.systole.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -33,6 +33,11 @@ public record Option(char letter, String name, String argument, String help, Lis
         return new Option(letter, name, "", help);
     }
 
+    /** One of Pacemaker's options that has nothing to act on here. */
+    public static Option ignored(char letter, String name, String argument) {
+        return new Option(letter, name, argument, "ignored (for compatibility)");
+    }
+
     /** An option with an argument. */
     public static Option value(char letter, String name, String argument, String help) {
         return new Option(letter, name, argument, help);

@@ -1,4 +1,4 @@
-package org.systole.cib;
+package org.systole.support;
 
 import java.util.Collection;
 import java.util.Optional;

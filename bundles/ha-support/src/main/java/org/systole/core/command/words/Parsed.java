@@ -1,5 +1,6 @@
 package org.systole.core.command.words;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,5 +50,21 @@ public record Parsed(Map<String, List<String>> options, List<String> operands) {
     /** Which of these options was given last. */
     public Optional<String> lastOf(List<String> names) {
         return options.keySet().stream().filter(names::contains).reduce((earlier, later) -> later);
+    }
+
+    /** The same with one more option. */
+    public Parsed with(String name, String value) {
+        Map<String, List<String>> all = new LinkedHashMap<>(options);
+        all.put(name, List.of(value));
+        return new Parsed(all, operands);
+    }
+
+    /** The argument of an option as a time. */
+    public Duration seconds(String name, Duration otherwise) throws UsageError {
+        String given = value(name).orElse(otherwise.toSeconds() + "s");
+        if (!given.matches("[1-9][0-9]{0,4}s?")) {
+            throw new UsageError("--" + name + " " + given + " is not a number of seconds from 1 to 99999");
+        }
+        return Duration.ofSeconds(Long.parseLong(given.replace("s", "")));
     }
 }

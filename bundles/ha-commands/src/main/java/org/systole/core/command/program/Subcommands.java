@@ -1,0 +1,335 @@
+package org.systole.core.command.program;
+
+import static org.systole.core.command.words.Subcommand.Access.ADMINISTRATOR;
+import static org.systole.core.command.words.Subcommand.Access.OPERATOR;
+import static org.systole.core.command.words.Subcommand.Access.VIEWER;
+import static org.systole.core.command.words.Subcommand.change;
+import static org.systole.core.command.words.Subcommand.query;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.LocalSubcommands;
+import org.systole.core.command.words.Option;
+import org.systole.core.command.words.Subcommand;
+import org.systole.core.command.words.Syntax;
+import org.systole.core.command.words.UsageError;
+
+/** Every subcommand of {@code systole}, with what runs it. Read-only once it is constructed. */
+final class Subcommands {
+    private static final Option EVERYTHING = Option.flag('a', "all", "all entries, not only the last 60");
+    private static final Option YES = Option.flag('y', "yes", "proceed even if resources stop");
+    private static final Option FILE = Option.value('f', "file", "FILE", "the input; - for standard input");
+    private static final Option PROMOTED =
+            Option.flag(' ', "promoted", "only the promoted role").alias("master");
+    private static final List<Option> FOR_CHANGES =
+            List.of(Common.DRY_RUN, Syntax.SAFE, Syntax.WAIT, Common.TIMEOUT, Common.REASON, Common.QUIET);
+
+    static final Subcommands ALL = new Subcommands();
+
+    private final Map<String, Entry> byName = new LinkedHashMap<>();
+    private String topic;
+
+    interface Action {
+        ExitCode run(Session session) throws Refusal, UsageError;
+    }
+
+    /** The topic is a heading of the help. Without one, the subcommand is only for Systole's own scripts. */
+    record Entry(Subcommand declaration, String topic, Action action) {}
+
+    private Subcommands() {
+        topic = "Set up";
+        local(
+                LocalSubcommands.CONFIGURE,
+                LocalSubcommands.NODE,
+                LocalSubcommands.JOIN,
+                LocalSubcommands.MIGRATE,
+                LocalSubcommands.CLIENTS,
+                LocalSubcommands.ARCHIVE);
+        topic = "Monitor";
+        monitoring();
+        topic = "Configure";
+        ObjectCommand.declarations().forEach(declaration -> add(declaration, s -> new ObjectCommand(s).run()));
+        resources();
+        topic = "Automate";
+        configuration();
+        topic = "Maintain";
+        maintenance();
+        topic = "Nodes";
+        nodes();
+        topic = "Test";
+        add(query("fencing check", "show which devices can fence each node", VIEWER), FencingCoverage::print);
+        add(
+                query(
+                        "fencing drill",
+                        "check the fence devices now; nothing is switched",
+                        OPERATOR,
+                        Common.DRY_RUN,
+                        Common.TIMEOUT),
+                FencingCoverage::drill);
+        add(query("notify test [RECIPIENT]", "send a test alert", ADMINISTRATOR, Common.DRY_RUN), NotifyTest::run);
+        local(LocalSubcommands.AGENT, LocalSubcommands.FENCE_DEVICE);
+        topic = "Administer";
+        administration();
+        topic = "";
+        add(
+                query("complete ARGUMENT...", "list what can follow, for the shell's completion", VIEWER),
+                ObjectCommand::complete);
+        add(query("backup-state", "the node's part of a backup", ADMINISTRATOR), NodeSubcommands::backupState);
+    }
+
+    private void monitoring() {
+        add(query("status", "show cluster health and pending actions", VIEWER, ObjectCommand.FULL), Status::print);
+        add(query("why RESOURCE [NODE]", "explain where a resource runs, or why it is stopped", VIEWER), Why::run);
+        add(query("diagnose", "list problems and how to fix them", VIEWER), Diagnosis::print);
+        add(query("history", "show recent operations and fencing", VIEWER), Chronicle::print);
+        add(query("history plans", "list the scheduler's plans", VIEWER, EVERYTHING), PlanHistory::list);
+        add(
+                query("history plan PLAN", "print the input of a plan, for crm_simulate", ADMINISTRATOR),
+                PlanHistory::show);
+        add(query("history audit", "show who requested which change", VIEWER, EVERYTHING), AuditHistory::list);
+        add(
+                query(
+                        "report",
+                        "create a support archive with data from all nodes",
+                        ADMINISTRATOR,
+                        Option.value(
+                                ' ', "from", "TIME", "12:00 or \"2030-1-31 12:00\"; default: 3 hours before the end"),
+                        Option.value(' ', "to", "TIME", "the end; default: now"),
+                        Option.value(' ', "nodes", "NODES", "only these nodes, separated by spaces"),
+                        Option.value(' ', "output", "FILE", "the archive; - for standard output"),
+                        Common.DRY_RUN),
+                SupportReport::run);
+        add(query("version", "show the node's version", VIEWER), NodeSubcommands::version);
+    }
+
+    private void resources() {
+        add(
+                change(
+                        "resource move RESOURCE [NODE] [lifetime=TIME]",
+                        "move it to a node, or away",
+                        OPERATOR,
+                        PROMOTED),
+                ResourceVerbs::move);
+        add(
+                change("resource ban RESOURCE [NODE] [lifetime=TIME]", "keep it off a node", OPERATOR, PROMOTED),
+                ResourceVerbs.of(ResourceMoves::ban));
+        add(
+                change(
+                        "resource clear RESOURCE [NODE]",
+                        "remove the constraints of move and ban",
+                        OPERATOR,
+                        Option.flag(' ', "expired", "only those that have expired")),
+                ResourceVerbs.of(ResourceMoves::clear));
+        add(
+                change(
+                        "resource cleanup [RESOURCE] [node=NODE] [operation=ACTION] [interval=TIME]",
+                        "clear failures",
+                        OPERATOR),
+                ResourceVerbs.of(ResourceRepair::cleanUp));
+        add(
+                change("resource refresh [RESOURCE] [node=NODE]", "probe again", OPERATOR),
+                ResourceVerbs.of(ResourceRepair::refresh));
+        add(
+                change("resource restart RESOURCE", "stop it, start it, and wait for both", OPERATOR),
+                ResourceVerbs.of(ResourceRestart::restart));
+    }
+
+    private void configuration() {
+        add(query("config export", "print the configuration as YAML", VIEWER), Apply::export);
+        add(
+                query("config history", "list the versions of the configuration", VIEWER, EVERYTHING),
+                s -> new ConfigurationHistory(s).list());
+        add(query("config show VERSION", "print a version as XML", VIEWER), s -> new ConfigurationHistory(s).show());
+        add(
+                query("config diff VERSION [VERSION]", "compare two versions, or one with the current one", VIEWER),
+                s -> new ConfigurationHistory(s).difference());
+        add(query("config blame ID", "show who changed an object", VIEWER), s -> new ConfigurationHistory(s).blame());
+        add(
+                change("config rollback VERSION", "return to a version", ADMINISTRATOR, YES),
+                s -> new ConfigurationHistory(s).rollback());
+        add(
+                change(
+                        "apply",
+                        "create or update the objects of a YAML or XML file",
+                        ADMINISTRATOR,
+                        FILE,
+                        YES,
+                        ObjectCommand.FORCE,
+                        Option.flag(' ', "prune", "remove objects that are missing from the file's sections"),
+                        Option.value(
+                                ' ', "since", "VERSION", "the file is an edited VERSION; keep later changes of others"),
+                        Option.flag(' ', "exit-code", "exit with 2 if anything differed")),
+                Apply::run);
+        add(
+                change(
+                                "batch",
+                                "apply several commands as one change, or none of them",
+                                ADMINISTRATOR,
+                                FILE,
+                                ObjectCommand.FORCE)
+                        .withDetails(
+                                """
+    Each line is a resource, group, clone, constraint, stonith, alert or property command, quoted as in a shell.
+    """),
+                BatchCommand::run);
+        add(
+                change(
+                                "pvfs2 setup FS_CONF ALIAS=DEVICE[,MOUNT-POINT]...",
+                                "create the groups of a PVFS2 file system",
+                                ADMINISTRATOR,
+                                ObjectCommand.FORCE,
+                                Option.flag(' ', "create-storage", "let the servers initialize empty disks"))
+                        .withDetails(
+                                """
+    Creates a group of an address, a disk and a server for each alias of FS_CONF that has none yet, and shows
+    the plan. FS_CONF is the file's absolute path on all nodes.
+    """),
+                s -> new Pvfs2Setup(s).run());
+    }
+
+    private void maintenance() {
+        add(
+                change("move RESOURCE NODE", "move a resource; keeps a constraint only if one is needed", OPERATOR),
+                PlannedMove::run);
+        add(change("standby NODE", "move all resources off a node", OPERATOR), s -> NodeSubcommands.standby(s, true));
+        add(change("online NODE", "end the standby of a node", OPERATOR), s -> NodeSubcommands.standby(s, false));
+        add(
+                change(
+                        "drain [NODE]",
+                        "stop the resources of a node, and let it leave the cluster",
+                        OPERATOR,
+                        Option.flag('a', "all", "all nodes: shut down the cluster")),
+                NodeSubcommands::drain);
+        add(
+                change(
+                        "acknowledge [PROBLEM [for=TIME]]",
+                        "accept an intended problem, or list the accepted ones",
+                        OPERATOR),
+                AcknowledgeCommand::add);
+        add(change("unacknowledge PROBLEM", "count a problem again", OPERATOR), AcknowledgeCommand::remove);
+    }
+
+    private void nodes() {
+        add(change("invite", "print a token with which a new machine can join", ADMINISTRATOR), Invitation::run);
+        add(
+                change(
+                        "remove NODE",
+                        "remove a node that is down",
+                        ADMINISTRATOR,
+                        Option.flag(' ', "clean", "also remove its constraints and fencing levels"),
+                        Option.flag(' ', "keep", "keep its constraints and fencing levels")),
+                NodeRemoval::run);
+        add(
+                change("replace NODE [NEW]", "replace a node that is down; prints a join token", ADMINISTRATOR),
+                Replacement::run);
+        add(
+                change("witness NODE [off]", "make a node that is down a witness, or a regular node", ADMINISTRATOR),
+                NodeRole::run);
+        add(
+                change("timings [keepalive=TIME] [deadtime=TIME]", "show or set the heartbeat timings", ADMINISTRATOR),
+                NodeTimings::run);
+        add(
+                change(
+                        "give-up NODE...",
+                        "recover quorum after a majority is permanently lost",
+                        ADMINISTRATOR,
+                        Option.flag(' ', "confirm", "confirm that these nodes are off and will stay off")),
+                GivingUp::run);
+    }
+
+    private void administration() {
+        add(query("plugin list", "list the plug-ins of all nodes", VIEWER), PluginCommand::run);
+        add(query("plugin show NAME", "show a plug-in on each node", VIEWER), PluginCommand::run);
+        add(
+                change(
+                        "plugin install FILE",
+                        "install a jar or a .cfg file on all nodes",
+                        ADMINISTRATOR,
+                        Option.flag(' ', "base64", "the file is Base64 text")),
+                PluginCommand::run);
+        add(change("plugin remove NAME", "remove a plug-in from all nodes", ADMINISTRATOR, YES), PluginCommand::run);
+        add(change("plugin rollback NAME", "return to its previous version", ADMINISTRATOR), PluginCommand::run);
+        add(query("user list", "list the user accounts", ADMINISTRATOR), UserAccounts::run);
+        add(change("user add NAME ROLE", "add a user; prompts for the password", ADMINISTRATOR), UserAccounts::run);
+        add(change("user role NAME ROLE", "change a user's role", ADMINISTRATOR), UserAccounts::run);
+        add(change("user password NAME", "prompt for a user's new password", ADMINISTRATOR), UserAccounts::run);
+        add(change("user remove NAME", "remove a user", ADMINISTRATOR), UserAccounts::run);
+        local(LocalSubcommands.BACKUP, LocalSubcommands.RESTORE);
+    }
+
+    private void add(Subcommand declaration, Action action) {
+        Subcommand complete = declaration
+                .withOptions(declaration.changes() ? FOR_CHANGES : List.of())
+                .withOptions(Syntax.OUTPUT.subList(0, 2));
+        byName.put(declaration.name(), new Entry(complete, topic, action));
+    }
+
+    private void local(Subcommand... declarations) {
+        for (Subcommand declaration : declarations) {
+            byName.put(declaration.name(), new Entry(declaration, topic, session -> {
+                throw new UsageError(declaration.name() + " works only from a shell, as the first argument of systole");
+            }));
+        }
+    }
+
+    /** The public subcommands whose names begin with these keywords. */
+    List<Entry> below(List<String> keywords) {
+        return byName.values().stream()
+                .filter(entry -> !entry.topic().isEmpty()
+                        && Collections.indexOfSubList(entry.declaration().path(), keywords) == 0)
+                .toList();
+    }
+
+    /** The keywords that can follow these. */
+    List<String> next(List<String> keywords) {
+        return below(keywords).stream()
+                .flatMap(entry -> entry.declaration().path().stream()
+                        .skip(keywords.size())
+                        .limit(1))
+                .distinct()
+                .toList();
+    }
+
+    /** The subcommand with the longest name that the operands begin with. */
+    Optional<Entry> find(List<String> operands) {
+        List<String> keywords = operands.stream()
+                .limit(3)
+                .takeWhile(operand -> !operand.contains(" "))
+                .toList();
+        return IntStream.iterate(keywords.size(), length -> length > 0, length -> length - 1)
+                .mapToObj(length -> byName.get(String.join(" ", keywords.subList(0, length))))
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    Entry require(List<String> operands) throws UsageError {
+        Optional<Entry> found = find(operands);
+        boolean hasStrayKeyword = found.map(Entry::declaration)
+                .filter(d -> d.usage().equals(d.name())
+                        && operands.size() > d.path().size()
+                        && !next(d.path()).isEmpty())
+                .isPresent();
+        if (found.isPresent() && !hasStrayKeyword) {
+            return found.get();
+        }
+        int known = 0;
+        while (known < operands.size() && !below(operands.subList(0, known + 1)).isEmpty()) {
+            known++;
+        }
+        List<String> choices = next(operands.subList(0, known));
+        throw new UsageError(
+                known == operands.size()
+                        ? "the subcommand (" + String.join(", ", choices) + ") is missing"
+                        : "unknown " + (String.join(" ", operands.subList(0, known)) + " subcommand '").stripLeading()
+                                + operands.get(known) + "'." + DidYouMean.hint(operands.get(known), choices));
+    }
+}

@@ -1,0 +1,147 @@
+package org.systole.core.command.session;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.cib.CibRequest;
+import org.systole.cib.change.CibChanges;
+import org.systole.cib.change.Outcome;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Answer;
+import org.systole.core.request.NotAllowed;
+import org.systole.core.request.Verb;
+
+/** Submits the changes of a command: checks {@code --safe}, makes the dry run, and writes the audit record. */
+public record ChangeSubmitter(Session session) {
+    ExitCode submit(Verb verb) throws Refusal {
+        boolean changes = changesSomething(verb);
+        ExitCode code = execute(verb);
+        if (changes) {
+            session.data("changed", true);
+        }
+        return code;
+    }
+
+    private ExitCode execute(Verb verb) throws Refusal {
+        if (session.words().has("safe")) {
+            refuseIfOthersStop(verb);
+        }
+        if (session.words().has("dry-run")) {
+            String forecast = session.forecast().of(session.snapshot(), verb);
+            Answer verdict = session.cluster().dryRun(verb).join();
+            if (!(verdict instanceof Answer.Done accepted)) {
+                throw refusal(verdict);
+            }
+            accepted.warnings().forEach(warning -> session.warn("Warning: " + warning));
+            session.record("dry run");
+            session.print(forecast);
+            session.data(
+                    "plan",
+                    forecast.lines()
+                            .dropWhile(line -> !line.equals(Session.Forecast.STEPS))
+                            .skip(1)
+                            .takeWhile(line -> line.startsWith(" "))
+                            .map(String::strip)
+                            .toList());
+            return ExitCode.OK;
+        }
+
+        Answer answer = ask(verb);
+        if (answer instanceof Answer.Done done) {
+            session.record("done: " + done.sentence());
+            done.warnings().forEach(warning -> session.warn("Warning: " + warning));
+            if (!session.words().has("quiet")) {
+                session.remark(done.sentence());
+            }
+            return ExitCode.OK;
+        }
+        if (answer instanceof Answer.Refused refused && verb instanceof Verb.ChangeConfiguration change) {
+            String who = overtaken(refused.code(), change.request());
+            throw refusal(new Answer.Refused(refused.code(), refused.sentence() + who));
+        }
+        throw refusal(answer);
+    }
+
+    /** Who has changed the same meanwhile, in a sentence with a blank before it; empty if that is not the matter. */
+    public String overtaken(int code, CibRequest request) {
+        if (code != ExitCode.OLD.number()) {
+            return "";
+        }
+        try {
+            return Overtaken.by(
+                    session.cluster().versions().all(), request, session.clock().getZone());
+        } catch (NotAllowed e) {
+            return ""; // who else changes the configuration is not for everybody
+        }
+    }
+
+    private void refuseIfOthersStop(Verb verb) throws Refusal {
+        Set<String> named = Stream.concat(
+                        session.words().operands().stream(),
+                        session.words().options().values().stream().flatMap(List::stream))
+                .flatMap(word -> Stream.of(word.split("[^\\p{L}\\p{N}_.:-]+")))
+                .collect(Collectors.toSet());
+        List<String> others = session.forecast().stopped(session.snapshot(), verb, named);
+        if (!others.isEmpty()) {
+            session.record("refused: --safe, and services would stop");
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed: --safe is set, and this would also stop resources that the command does not"
+                            + " name:\n  "
+                            + String.join("\n  ", others));
+        }
+    }
+
+    private Refusal refusal(Answer answer) {
+        if (answer instanceof Answer.Refused refused) {
+            session.record("refused: " + refused.sentence());
+            return new Refusal(ExitCode.of(refused.code()).orElse(ExitCode.ERROR), refused.sentence());
+        }
+        String sentence = ((Answer.Unknown) answer).sentence();
+        session.record("unknown: " + sentence);
+        return new Refusal(session.snapshot().quorate() ? ExitCode.TIMEOUT : ExitCode.NO_QUORUM, sentence);
+    }
+
+    /** Has the node take in what an agent sets: silently, and recorded only if it changes anything. */
+    public ExitCode take(Verb.TakeAttribute verb) throws Refusal {
+        boolean changes = !Optional.ofNullable(session.cluster()
+                        .attributes()
+                        .getOrDefault(verb.node(), new TreeMap<>())
+                        .get(verb.name()))
+                .equals(verb.value());
+        Answer answer = ask(verb);
+        if (answer instanceof Answer.Done done) {
+            if (changes) {
+                session.record("done: " + done.sentence());
+            }
+            done.warnings().forEach(warning -> session.warn("Warning: " + warning));
+            return ExitCode.OK;
+        }
+        throw refusal(answer);
+    }
+
+    private Answer ask(Verb verb) throws Refusal {
+        return ClusterCall.await(session.cluster(), verb, patienceForChanges());
+    }
+
+    private Duration patienceForChanges() throws Refusal {
+        try {
+            return session.patience(Session.PATIENCE);
+        } catch (UsageError e) {
+            throw new Refusal(ExitCode.USAGE, e.getMessage());
+        }
+    }
+
+    /** Only the JSON output needs this, so nothing else pays for it. */
+    private boolean changesSomething(Verb verb) {
+        return session.wantsData()
+                && !(verb instanceof Verb.ProveDevices)
+                && !(verb instanceof Verb.ChangeConfiguration change
+                        && CibChanges.apply(session.cib(), change.request()) instanceof Outcome.Unchanged);
+    }
+}

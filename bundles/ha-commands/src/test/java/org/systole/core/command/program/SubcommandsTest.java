@@ -1,0 +1,367 @@
+package org.systole.core.command.program;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.systole.api.model.NodeId;
+import org.systole.cib.change.NodesChange;
+import org.systole.core.command.AuditTrail;
+import org.systole.core.command.AuditTrail.Change;
+import org.systole.core.command.AuditTrail.Kept;
+import org.systole.core.command.ClusterAccess;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.ConfigurationVersions;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.Invitations;
+import org.systole.core.command.LostMajority;
+import org.systole.core.command.PlanRecords;
+import org.systole.core.command.PlanRecords.Made;
+import org.systole.core.command.TestMessages;
+import org.systole.core.command.session.FakeCluster;
+import org.systole.core.command.session.FakePluginCluster;
+import org.systole.core.command.session.FakeTerminal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.session.Terminal;
+import org.systole.core.command.words.Subcommand;
+import org.systole.core.command.words.UsageError;
+import org.systole.core.model.Role;
+import org.systole.core.request.Answer;
+import org.systole.core.request.Caller;
+import org.systole.core.request.Verb;
+import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.status.PlacementForecast;
+import org.yaml.snakeyaml.Yaml;
+
+/** What holds for every declared subcommand. Each has a sample call, on a cluster whose node5 is down. */
+class SubcommandsTest {
+    private static final String SETUP =
+            """
+    resource create one lsb:one --force
+    resource create two lsb:two clone --force
+    resource create three lsb:three --group team --force
+    stonith create second apc pcmk_host_list=node1 --force
+    stonith level add 1 node1 strip
+    alert create mail email recipient a@example.org
+    property set batch-limit=3 acknowledged-problems=clock
+    """;
+
+    /** A pattern of names, and their operands. The first line that matches counts. */
+    private static final String SAMPLES =
+            """
+    resource create = new lsb:new --force
+    stonith create = new apc --force
+    resource remove-op = one monitor
+    stonith remove-op = second monitor
+    resource update = one meta priority=1
+    stonith update = second meta priority=1
+    resource meta = one priority=1
+    stonith meta = second priority=1
+    resource defaults = priority=1
+    resource op defaults = timeout=9s
+    resource restart = server0
+    resource delete|clone create = one
+    (resource )?move|resource (ban|clear|cleanup|refresh) = server0 node2
+    why = server0
+    stonith level add = 2 node1 second
+    stonith level delete = 1 node1
+    .* list|stonith level|status|diagnose|version|history( plans| audit)?|report|config (export|history)|invite|fencing .* =
+    resource .*|config blame|group (show|delete) = team
+    stonith .* = second
+    group (create|add) = new one
+    group update = team three one
+    group remove = server0 server0_fs
+    clone update = two-clone clone-max=2
+    clone .* = two-clone
+    constraint location = one prefers node1
+    constraint colocation = one with team
+    constraint order = one then team
+    constraint create = order one then team
+    constraint update = home0 score=7
+    constraint .* = home0
+    alert create = new email recipient a@example.org
+    alert update = mail from=b@example.org
+    alert remove-recipient = mail a@example.org
+    alert .*|notify test = mail
+    property set = batch-limit=4
+    property .* = batch-limit
+    history plan = node1/pe-input-1
+    config (show|diff) = 0.12
+    config rollback = 0.12 --yes
+    apply = -f cluster.yaml
+    batch = -f lines
+    pvfs2 setup = /fs.conf virtual9=/dev/sdz,/srv --force
+    standby|online|drain = node2
+    (un)?acknowledge = clock
+    remove|replace|witness = node5
+    give-up = node5 --confirm
+    timings = deadtime=9s
+    plugin install = demo.jar
+    plugin .* = demo
+    user (add|role) = vera viewer
+    user .* = vera
+    """;
+
+    private final FakeCluster cluster =
+            FakeCluster.of(PlacementForecast.withNodeDown(FakeCluster.document("/commands/healthy.xml"), "node5"));
+    private final FakePluginCluster plugins = new FakePluginCluster();
+    private final List<Object> effects = new ArrayList<>();
+    private FakeTerminal terminal;
+
+    private final class RecordingCluster implements ClusterAccess {
+        @Override
+        public Snapshot snapshot() {
+            Snapshot now = cluster.snapshot();
+            return new Snapshot(
+                    now.self(),
+                    now.cib(),
+                    now.leadership(),
+                    true,
+                    now.present().headSet(new NodeId("node5")),
+                    now.plan(),
+                    new TreeMap<>(Map.of(
+                            now.self(),
+                            new TreeSet<>(List.of(
+                                    NodeRecord.pace(new NodesChange.Pace(500, 3000)),
+                                    "ocf:heartbeat:IPaddr2",
+                                    "ocf:heartbeat:Filesystem",
+                                    "ocf:external:PVFS2")))),
+                    List.of(),
+                    List.of());
+        }
+
+        @Override
+        public CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
+            effects.add(verb);
+            return cluster.submit(verb, timeout);
+        }
+
+        @Override
+        public ConfigurationVersions versions() {
+            return cluster.versions();
+        }
+
+        @Override
+        public Optional<String> describe(String agent) {
+            return Optional.of(Stream.of(
+                            "ip cidr_netmask nic device directory fstype fsconfig alias storage_mount create_storage"
+                                    .split(" "))
+                    .map(name -> "<parameter name='" + name + "'/>")
+                    .collect(Collectors.joining("", "<resource-agent><parameters>", "</parameters></resource-agent>")));
+        }
+
+        @Override
+        public ClusterUsers users() {
+            return cluster.users();
+        }
+
+        @Override
+        public Invitations invitations() {
+            return (valid, place) -> String.valueOf(effects.add("invitation"));
+        }
+
+        @Override
+        public LostMajority lostMajority() {
+            return (lost, origin) -> effects.add(lost);
+        }
+
+        @Override
+        public TestMessages testMessages() {
+            return (recipient, sends) ->
+                    List.of(new TestMessages.Told("mail", recipient, !sends || effects.add("mail"), "sent"));
+        }
+
+        @Override
+        public PlanRecords plans() {
+            return new PlanRecords() {
+                @Override
+                public List<Made> all() {
+                    return List.of(new Made(new NodeId("node1"), "pe-input-1", 1, 2, "test", List.of()));
+                }
+
+                @Override
+                public Optional<byte[]> file(NodeId node, String name) {
+                    return Optional.of("<cib/>".getBytes(UTF_8));
+                }
+            };
+        }
+
+        @Override
+        public AuditTrail audit() {
+            return new AuditTrail() {
+                @Override
+                public void keep(Change change) {
+                    effects.add(change);
+                }
+
+                @Override
+                public List<Kept> all() {
+                    return List.of(
+                            new Kept(new NodeId("node1"), new Change(Instant.EPOCH, "ana", "socket", "", "x", "done")));
+                }
+            };
+        }
+    }
+
+    static Stream<String> names() {
+        return declarations()
+                .filter(declaration -> declaration.access() != Subcommand.Access.LOCAL)
+                .map(Subcommand::name);
+    }
+
+    private static Stream<Subcommand> declarations() {
+        return Subcommands.ALL.below(List.of()).stream().map(Subcommands.Entry::declaration);
+    }
+
+    private ExitCode run(String line, Role role) {
+        terminal = new FakeTerminal()
+                .by(Caller.of("ana", role))
+                .file("setup", SETUP)
+                .file("lines", "resource delete server0 --force")
+                .file("cluster.yaml", "properties: {batch-limit: 5}")
+                .file("demo.jar", "PK")
+                .file(Terminal.PASSWORD, "correct horse")
+                .file(
+                        "/fs.conf",
+                        "<Defaults>\nDataStorageSpace /srv/d\nMetadataStorageSpace /srv/m\n</Defaults>\n<Aliases>\nAlias virtual9 tcp://192.0.2.9:3334\n</Aliases>\n");
+        Commands commands = line.startsWith("plugin")
+                ? plugins.commands()
+                : new Commands(
+                        new Session.Surroundings(
+                                new RecordingCluster(),
+                                entry -> {},
+                                PlanForecast.withScheduler(FakeCluster.CLOCK),
+                                FakeCluster.CLOCK),
+                        (program, bug) -> {
+                            throw bug;
+                        });
+        return commands.run(List.of(("systole " + line).split(" ")), terminal);
+    }
+
+    @ParameterizedTest
+    @MethodSource("names")
+    void keepsToItsDeclaration(String name) throws Exception {
+        Subcommand declaration =
+                Subcommands.ALL.require(List.of(name.split(" "))).declaration();
+        String line = name
+                + SAMPLES.lines()
+                        .map(sample -> sample.split(" =", 2))
+                        .filter(sample -> name.matches(sample[0]))
+                        .findFirst()
+                        .orElseThrow()[1];
+        assertThat(run(name.equals("user list") ? "user add vera viewer" : "batch -f setup", Role.ADMINISTRATOR))
+                .as(terminal.err())
+                .isEqualTo(ExitCode.OK);
+        effects.clear();
+        Role role = Role.valueOf(declaration.access().name());
+
+        ExitCode code = run(line + " --dry-run --output-as=json", role);
+        assertThat(code)
+                .as(terminal.err())
+                .isEqualTo(name.matches("status|diagnose|fencing check") ? ExitCode.ERROR : ExitCode.OK);
+        Map<?, ?> data = data();
+        assertThat(terminal.written(String.valueOf(data.get("file")))).isNull();
+        assertThat(run(line + " stray stray --dry-run", role))
+                .as("extra operands")
+                .isNotIn(ExitCode.OK, ExitCode.ERROR);
+        if (role != Role.VIEWER && !Boolean.FALSE.equals(data.get("changed"))) {
+            assertThat(run(line, role == Role.OPERATOR ? Role.VIEWER : Role.OPERATOR))
+                    .as("with a lower role")
+                    .isEqualTo(ExitCode.NOT_ALLOWED);
+        }
+        assertThat(effects).isEmpty();
+        assertThat(plugins.requests).isEmpty();
+        assertThat(plugins.stored).isEmpty();
+
+        if (name.equals("fencing drill")) {
+            run(line + " --timeout=1 --output-as=json", role);
+            data = data();
+        }
+        assertThat(fields(data)).isNotEmpty().containsExactlyInAnyOrderElementsOf(documented(declaration));
+    }
+
+    /** JSON is YAML. */
+    private Map<?, ?> data() {
+        return new Yaml().<Map<String, Map<?, ?>>>load(terminal.out()).getOrDefault("data", Map.of());
+    }
+
+    private static List<String> fields(Map<?, ?> data) {
+        return data.entrySet().stream()
+                .map(field -> field.getKey()
+                        + (field.getValue() instanceof List<?> list
+                                        && !list.isEmpty()
+                                        && list.get(0) instanceof Map<?, ?> item
+                                ? item.keySet().stream()
+                                        .map(Object::toString)
+                                        .collect(Collectors.joining(" ", "(", ")"))
+                                : ""))
+                .toList();
+    }
+
+    private static List<String> documented(Subcommand declaration) throws IOException {
+        List<String[]> rows = Files.readString(Path.of("../../docs/automation.md"))
+                .split("Further fields of", 2)[1]
+                .lines()
+                .filter(row -> row.startsWith("| "))
+                .map(row -> row.split(" \\| ", 2))
+                .toList();
+        String fields = Stream.of(declaration.name(), declaration.name().replaceFirst(".* (show|list|level)$", "$1"))
+                .flatMap(name -> rows.stream().filter(row -> row[0].contains("`" + name + "`")))
+                .map(row -> row[1])
+                .findFirst()
+                .orElse("");
+        return Pattern.compile("`(.+?)`")
+                .matcher(fields + (declaration.changes() ? "`changed` `dry_run` `plan`" : ""))
+                .results()
+                .map(field -> field.group(1))
+                .toList();
+    }
+
+    @Test
+    void theClientScriptRunsExactlyTheLocalOnesItself() throws IOException {
+        String script = Files.readString(Path.of("../../distribution/src/bin/systole"));
+
+        assertThat(script.replaceFirst("(?s).*first =~ /\\\\A\\(\\?:(.*?)\\).*", "$1")
+                        .split("\\|"))
+                .containsExactlyInAnyOrderElementsOf(declarations()
+                        .filter(declaration -> declaration.access() == Subcommand.Access.LOCAL)
+                        .map(Subcommand::name)
+                        .toList());
+    }
+
+    @Test
+    void aLocalOneRefusesADryRunThatItCannotMake() {
+        declarations()
+                .filter(declaration -> declaration.access() == Subcommand.Access.LOCAL)
+                .forEach(declaration -> assertThatThrownBy(() -> declaration.parse(List.of("--dry-run")))
+                        .isInstanceOf(UsageError.class));
+    }
+
+    @Test
+    void theHelpFitsOneScreenAndAnIrrelevantOptionDrawsAWarning() {
+        run("--help", Role.VIEWER);
+        assertThat(terminal.out().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+
+        assertThat(run("version --prune", Role.VIEWER)).isEqualTo(ExitCode.OK);
+        assertThat(terminal.err()).contains("--prune has no effect");
+    }
+}
