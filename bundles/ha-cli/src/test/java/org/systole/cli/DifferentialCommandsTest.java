@@ -126,12 +126,6 @@ class DifferentialCommandsTest {
                 .collect(Collectors.groupingBy(DeliberateDifferences::cause, TreeMap::new, Collectors.toList()));
         System.out.println("seed " + seed + ": " + (count - different.size()) + " of " + count + " commands agree");
         byCause.forEach((cause, cases) -> System.out.println(cases.size() + " " + cause));
-        Files.writeString(
-                Path.of("/tmp/diffs"),
-                byCause.getOrDefault("", List.of()).stream()
-                        .map(Object::toString)
-                        .sorted()
-                        .collect(Collectors.joining())); // DEBUG
         assertThat(byCause.getOrDefault("", List.of()))
                 .as("seed %d", seed)
                 .hasSizeLessThanOrEqualTo(count / 100)

@@ -89,6 +89,10 @@ class ProblemCodesIT {
                 "systole resource create slow ocf:heartbeat:Delay startdelay=15 stopdelay=0 mondelay=0",
                 "resource-changing");
         repair("systole resource delete slow --force");
+        provoke(
+                "systole resource create slow ocf:pacemaker:Dummy state=/run/slow op monitor interval=1s OCF_CHECK_LEVEL=40 --disabled; systole constraint location slow prefers node1; systole resource enable slow --wait; echo 190 > /run/slow",
+                "resource-degraded");
+        repair("systole resource delete slow --force");
         repair("systole resource create flag ocf:pacemaker:Dummy state=/run/flag; crm_resource --wait");
         run("systole resource update flag meta is-managed=false");
         cluster.bed().nodes().forEach(node -> cluster.require(node, "touch /run/flag"));

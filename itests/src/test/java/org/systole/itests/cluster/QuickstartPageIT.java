@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,32 @@ class QuickstartPageIT {
         }
     }
 
+    private static void warnsOfLmdbUntilItIsAccepted(QuickstartCluster cluster) {
+        cluster.run("node1", "install -D /dev/null /san/0/meta/keyval.db/data.mdb");
+        await().atMost(QuickstartCluster.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(cluster.run("node1", "systole status --output-as json || true"))
+                        .contains("resource-degraded", "pvfs2-accept-lmdb=true")
+                        .doesNotContain("resource-failed"));
+        cluster.run("node1", "systole resource meta pvfs2-virtual1-server pvfs2-accept-lmdb=true");
+        cluster.awaitHealthy();
+    }
+
+    private static void rebalancesAfterAStandby(QuickstartCluster cluster) {
+        assertThat(cluster.run("node1", "systole standby node2 --wait; systole rebalance"))
+                .contains("cannot run there now", "Nothing to move");
+        assertThat(cluster.run("node1", "systole online node2 --wait; systole rebalance --dry-run"))
+                .contains("pvfs2-virtual4 would move to node2");
+        assertThat(cluster.story.served().values()).containsOnly("node1");
+
+        cluster.run("node1", "systole rebalance");
+
+        await().atMost(QuickstartCluster.LIMIT)
+                .untilAsserted(() -> assertThat(cluster.story.served().values())
+                        .containsExactly("node1", "node2", "node1", "node2"));
+        assertThat(cluster.run("node1", "systole constraint list")).doesNotContain("cli-prefer");
+    }
+
     @Test
     void oneCommandSetsUpFourPvfs2Servers() throws IOException, InterruptedException {
         try (QuickstartCluster cluster = new QuickstartCluster("pvfs2-setup")) {
@@ -79,18 +106,27 @@ class QuickstartPageIT {
 
             assertThat(cluster.run("node1", setup))
                     .contains("start pvfs2-virtual4-server on node2")
-                    .doesNotContain("nothing was changed");
+                    .doesNotContain("nothing was changed", "probe", "Warning");
 
             assertThat(cluster.story.awaitAllServed(QuickstartCluster.LIMIT))
                     .as(cluster.story.status("node1"))
                     .isTrue();
             assertThat(cluster.story.served().values()).containsExactly("node1", "node2", "node1", "node2");
             assertThat(cluster.run("node1", setup)).contains("Nothing to do");
-            cluster.bed.powerCut("node2");
+            assertThat(cluster.run("node1", "systole config export"))
+                    .contains("no-quorum-policy: freeze")
+                    .doesNotContain("initialize");
+            rebalancesAfterAStandby(cluster);
+            warnsOfLmdbUntilItIsAccepted(cluster);
+            cluster.run("node2", "cd /san/1; echo flushed > a; sync a .; echo cached > b");
+            cluster.bed.powerCutDiscardingCache("node2");
             await().atMost(QuickstartCluster.LIMIT)
                     .untilAsserted(() -> assertThat(cluster.story.served().values())
                             .hasSize(4)
                             .containsOnly("node1"));
+            assertThat(cluster.run("node1", "cat /san/1/[ab]"))
+                    .contains("flushed")
+                    .doesNotContain("cached");
             assertThat(cluster.story.doublings()).isEmpty();
         }
     }

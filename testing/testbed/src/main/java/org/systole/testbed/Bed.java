@@ -198,6 +198,15 @@ public final class Bed implements AutoCloseable {
         machine(node).cut();
     }
 
+    /** A power cut that also loses what the node has written to the shared disks but not flushed. */
+    public void powerCutDiscardingCache(String node) {
+        Programs.Ended result = exec(node, disks.discardCacheCommand().toArray(String[]::new));
+        if (result.exit() != 0) {
+            throw new BedException("cannot discard the cache of " + node + ": " + result.text());
+        }
+        powerCut(node);
+    }
+
     /** Every process of the node is killed, and its kernel still closes their connections; nothing of it is left. */
     public void killAll(String node) {
         machine(node).kill();

@@ -60,6 +60,24 @@ final class Disks implements AutoCloseable {
         return minors;
     }
 
+    /** Shuts down the mounted file systems of these disks, and of no other: EXT4_IOC_SHUTDOWN with NOLOGFLUSH. */
+    List<String> discardCacheCommand() {
+        List<String> command = new ArrayList<>(
+                List.of(
+                        "perl",
+                        "-e",
+                        """
+        for my $minor (@ARGV) {
+            my ($point) = `cat /proc/self/mountinfo` =~ /^\\d+ \\d+ 7:$minor \\S+ (\\S+)/m or next;
+            open(my $root, '<', $point) or die "$point: $!";
+            (stat $root)[0] == (7 << 8 | $minor & 255 | $minor >> 8 << 20) or die "$point is another disk";
+            ioctl($root, 0x8004587d, my $flags = pack('L', 2)) or die "$point: $!";
+        }
+        """));
+        minors.values().forEach(minor -> command.add(minor.toString()));
+        return command;
+    }
+
     long holderPid() {
         return holder.pid();
     }

@@ -1,13 +1,10 @@
 package org.systole.agent.pvfs2;
 
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.process.Bounded;
-import org.systole.support.InputLimit;
 
 /** Reads the configuration files a resource names, and holds them against its parameters. */
 final class ConfigReader {
@@ -23,15 +20,15 @@ final class ConfigReader {
 
     /** What the files say, whether or not another parameter disagrees: enough to find and to ask what runs. */
     static Checked<ServerConfig> find(Settings settings) throws InterruptedException {
-        Checked<String> text = text("fsconfig", settings.fsconfig());
-        if (text.isRefused()) {
-            return text.asRefusal();
+        Checked<FsConfig> file = load("fsconfig", settings.fsconfig());
+        if (file.isRefused()) {
+            return file.asRefusal();
         }
-        FsConfig config = FsConfig.parse(text.value());
+        FsConfig config = file.value();
         if (!settings.alias().isEmpty()) {
             return byAlias(settings, config);
         }
-        Checked<String> own = text("serverconfig", settings.serverconfig());
+        Checked<FsConfig> own = load("serverconfig", settings.serverconfig());
         if (own.isRefused()) {
             return own.asRefusal();
         }
@@ -46,6 +43,11 @@ final class ConfigReader {
     }
 
     private static Checked<ServerConfig> byAlias(Settings settings, FsConfig config) {
+        if (config.server(settings.alias()).isEmpty()
+                && !config.configuration().errors().isEmpty()) {
+            return Checked.refused(
+                    Status.NOT_INSTALLED, config.configuration().errors().get(0));
+        }
         if (!config.aliases().containsKey(settings.alias())) {
             return Checked.refused(
                     Status.NOT_CONFIGURED,
@@ -82,7 +84,7 @@ final class ConfigReader {
         return Checked.of(server);
     }
 
-    private static Checked<String> text(String parameter, String path) throws InterruptedException {
+    private static Checked<FsConfig> load(String parameter, String path) throws InterruptedException {
         return Bounded.run(READ_LIMIT, () -> content(parameter, path))
                 .orElseGet(() -> Checked.refused(
                         Status.GENERIC_ERROR,
@@ -90,9 +92,9 @@ final class ConfigReader {
                                 + " ms; is it on a file system that does not respond?"));
     }
 
-    private static Checked<String> content(String parameter, String path) {
-        try (FileInputStream stream = new FileInputStream(path)) {
-            return Checked.of(new String(InputLimit.SETTINGS.read(path, stream), StandardCharsets.UTF_8));
+    private static Checked<FsConfig> content(String parameter, String path) {
+        try {
+            return Checked.of(FsConfig.parse(path, FsConfig.read(path)));
         } catch (IOException e) {
             return Checked.refused(
                     Status.NOT_INSTALLED,

@@ -63,7 +63,8 @@ final class Ground {
             return Optional.of(look.refusal().reason());
         }
         Storage storage = look.value();
-        Optional<String> mount = storage.wrongMount(machine.mounts().get(), settings.storageMount());
+        Optional<String> mount =
+                storage.wrongMount(machine.mounts().get(), settings.storageMount(), settings.metadataMount());
         if (mount.isPresent() || storage.isWhole()) {
             return mount;
         }
@@ -90,7 +91,11 @@ final class Ground {
                 steps.take("create the storage space", () -> machine.commands().run(create, deadline.left()));
         Checked<Storage> after = look(deadline);
         if (completed.ok() && !after.isRefused() && after.value().isWhole()) {
-            return Optional.empty();
+            Command.Completed flush =
+                    machine.commands().run(Command.of("sync", "-f", server.data(), server.metadata()), deadline.left());
+            return flush.ok()
+                    ? Optional.empty()
+                    : Optional.of("the new storage space could not be flushed to the disk: " + flush.summary());
         }
         return Optional.of("the storage space could not be created: " + completed.summary());
     }

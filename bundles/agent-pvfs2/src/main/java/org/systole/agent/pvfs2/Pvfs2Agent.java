@@ -193,12 +193,15 @@ public final class Pvfs2Agent implements ResourceAgent {
         if (answer.status() != Status.OK) {
             return answer;
         }
-        return SpaceLeft.warning(
-                        config.value(),
-                        settings.freePercentage(),
-                        call.deadline().left().dividedBy(2))
-                .map(warning -> call.steps().end(Status.DEGRADED, warning))
-                .orElse(answer);
+        Optional<String> warning = SpaceLeft.warning(
+                config.value(),
+                settings.freePercentage(),
+                call.deadline().left().dividedBy(2));
+        if (warning.isEmpty()) {
+            warning = LmdbCheck.warning(
+                    config.value(), call.request(), call.deadline().left().dividedBy(2));
+        }
+        return warning.map(text -> call.steps().end(Status.DEGRADED, text)).orElse(answer);
     }
 
     /** One refusal is not believed: connecting is tried for half a second only, which one lost packet can spoil. */

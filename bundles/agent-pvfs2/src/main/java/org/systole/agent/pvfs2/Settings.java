@@ -25,6 +25,7 @@ record Settings(
         String checkPath,
         String createStorage,
         String storageMount,
+        String metadataMount,
         String storageFree) {
 
     static final List<Parameter> PARAMETERS = List.of(
@@ -65,6 +66,10 @@ record Settings(
                     "mount point of the file system that must contain the storage space; by default any except"
                             + " system file systems such as / or /var"),
             Parameter.optional(
+                    "metadata_mount",
+                    "",
+                    "mount point of a separate file system for the metadata; by default storage_mount"),
+            Parameter.optional(
                     "storage_free",
                     "5",
                     "the monitor warns when less than this percentage of the storage's file system is free; 0"
@@ -83,8 +88,11 @@ record Settings(
                 request.parameter("fsname"),
                 request.parameter("server_path"),
                 request.parameter("check_path"),
-                request.parameter("create_storage"),
+                isYes(request.meta().getOrDefault("pvfs2_initialize", ""))
+                        ? "yes"
+                        : request.parameter("create_storage"),
                 normal(request.parameter("storage_mount")),
+                normal(request.parameter("metadata_mount")),
                 request.parameter("storage_free"));
     }
 
@@ -142,12 +150,20 @@ record Settings(
 
     private Optional<Wrong> relativePath() {
         Map<String, String> paths = new TreeMap<>(Map.of(
-                "fsconfig", fsconfig,
-                "serverconfig", serverconfig,
-                "pidfile", pidfile,
-                "server_path", serverPath,
-                "check_path", checkPath,
-                "storage_mount", storageMount));
+                "fsconfig",
+                fsconfig,
+                "serverconfig",
+                serverconfig,
+                "pidfile",
+                pidfile,
+                "server_path",
+                serverPath,
+                "check_path",
+                checkPath,
+                "metadata_mount",
+                metadataMount,
+                "storage_mount",
+                storageMount));
         return paths.entrySet().stream()
                 .filter(path -> !path.getValue().isEmpty() && !path.getValue().startsWith("/"))
                 .findFirst()
@@ -194,7 +210,11 @@ record Settings(
     }
 
     boolean mayCreateStorage() {
-        return List.of("yes", "true", "on", "1").contains(createStorage.toLowerCase(Locale.ROOT));
+        return isYes(createStorage);
+    }
+
+    static boolean isYes(String value) {
+        return List.of("yes", "y", "true", "on", "1").contains(value.toLowerCase(Locale.ROOT));
     }
 
     private static boolean isNo(String value) {

@@ -45,6 +45,9 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
     /** What a freshly made file system may hold without being used. */
     private static final String LOST_AND_FOUND = "lost+found";
 
+    /** The Filesystem agent writes such a file at check level 20. */
+    private static final String MONITOR_FILE = ".systole-probe-";
+
     /** Looks; refused with the reason when the disk does not answer in time, or answers with an error. */
     static Checked<Storage> look(ServerConfig server, Duration limit) throws InterruptedException {
         return Bounded.run(limit, () -> look(server))
@@ -76,7 +79,8 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
     private static boolean isFilled(Path directory) throws IOException {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
             for (Path entry : entries) {
-                if (!entry.getFileName().toString().equals(LOST_AND_FOUND)) {
+                String name = entry.getFileName().toString();
+                if (!name.equals(LOST_AND_FOUND) && !name.startsWith(MONITOR_FILE)) {
                     return true;
                 }
             }
@@ -102,21 +106,24 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
     }
 
     /** Why the storage space does not lie, or would not lie, on a file system meant for it; empty when it does. */
-    Optional<String> wrongMount(MountTable table, String wantedPoint) {
-        return places.stream()
-                .flatMap(place -> wrongMount(place.toString(), table, wantedPoint).stream())
-                .findFirst();
+    Optional<String> wrongMount(MountTable table, String storageMount, String metadataMount) {
+        String metadataPlace = places.get(places.size() - 1).toString();
+        return wrongMount(places.get(0).toString(), table, "storage_mount", storageMount)
+                .or(() -> metadataMount.isEmpty()
+                        ? wrongMount(metadataPlace, table, "storage_mount", storageMount)
+                        : wrongMount(metadataPlace, table, "metadata_mount", metadataMount));
     }
 
-    private static Optional<String> wrongMount(String place, MountTable table, String wantedPoint) {
+    private static Optional<String> wrongMount(String place, MountTable table, String parameter, String wantedPoint) {
         Mount holding = table.holding(place).orElse(null);
         if (holding == null) {
             return Optional.of("storage space " + place + " is not on a mounted file system");
         }
         String on = "storage space " + place + " is on " + holding.point() + " (" + holding.source() + ")";
         if (!wantedPoint.isEmpty() && !holding.point().equals(wantedPoint)) {
-            return Optional.of(on + ", not on storage_mount=" + wantedPoint + ": that is not mounted, or something else"
-                    + " is mounted below it; mount the storage there first");
+            return Optional.of(
+                    on + ", not on " + parameter + "=" + wantedPoint + ": that is not mounted, or something else"
+                            + " is mounted below it; mount the storage there first");
         }
         if (wantedPoint.isEmpty() && SYSTEM.contains(holding.point())) {
             return Optional.of(

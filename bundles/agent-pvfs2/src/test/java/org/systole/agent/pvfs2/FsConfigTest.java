@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class FsConfigTest {
     private final FsConfig config = FsConfig.parse(
+            "fs.conf",
             """
             # written by pvfs2-genconfig
             <Defaults>
@@ -58,10 +59,11 @@ class FsConfigTest {
 
     @Test
     void findsTheServerOfAFileOfItsOwnByItsHostId() {
-        assertThat(config.serverOf("StorageSpace /san/x\nHostID \"tcp://virtual1:3334\"\nLogFile /var/log/x"))
+        assertThat(config.serverOf(FsConfig.parse(
+                        "own.conf", "StorageSpace /san/x\nHostID \"tcp://virtual1:3334\"\nLogFile /var/log/x")))
                 .hasValue(new ServerConfig(
                         "virtual1_tcp3334", "virtual1", 3334, "/san/x", "/san/x", "/var/log/x", "pvfs2-ha"));
-        assertThat(config.serverOf("StorageSpace /san/x\nHostID \"tcp://elsewhere:3334\""))
+        assertThat(config.serverOf(FsConfig.parse("own.conf", "StorageSpace /san/x\nHostID \"tcp://elsewhere:3334\"")))
                 .isEmpty();
     }
 }

@@ -25,23 +25,27 @@ class StorageTest {
 
     @Test
     void belongsOnAFileSystemOfItsOwn() {
-        assertThat(at("/san/1/meta").wrongMount(table, "")).isEmpty();
-        assertThat(at("/san/1/meta").wrongMount(table, "/san/1")).isEmpty();
-        assertThat(at("/san/3/meta").wrongMount(table, "").orElseThrow()).contains("/dev/sda1", "not mounted");
-        assertThat(at("/var/pvfs2").wrongMount(table, "").orElseThrow()).contains("/var", "storage_mount=/var");
-        assertThat(at("/var/pvfs2").wrongMount(table, "/var")).isEmpty();
+        assertThat(at("/san/1/meta").wrongMount(table, "", "")).isEmpty();
+        assertThat(at("/san/1/meta").wrongMount(table, "/san/1", "")).isEmpty();
+        Storage twoDisks = new Storage(true, true, List.of(Path.of("/var/data"), Path.of("/san/1/meta")));
+        assertThat(twoDisks.wrongMount(table, "/var", "/san/1")).isEmpty();
+        assertThat(twoDisks.wrongMount(table, "/var", "/san/3").orElseThrow()).contains("metadata_mount=/san/3");
+        assertThat(at("/san/3/meta").wrongMount(table, "", "").orElseThrow()).contains("/dev/sda1", "not mounted");
+        assertThat(at("/var/pvfs2").wrongMount(table, "", "").orElseThrow()).contains("/var", "storage_mount=/var");
+        assertThat(at("/var/pvfs2").wrongMount(table, "/var", "")).isEmpty();
     }
 
     @Test
     void belongsWhereTheParameterSays() {
-        assertThat(at("/san/1/data").wrongMount(table, "/san/1").orElseThrow()).contains("below it");
-        assertThat(at("/san/3/data").wrongMount(table, "/san/3").orElseThrow())
+        assertThat(at("/san/1/data").wrongMount(table, "/san/1", "").orElseThrow())
+                .contains("below it");
+        assertThat(at("/san/3/data").wrongMount(table, "/san/3", "").orElseThrow())
                 .contains("mount the storage there first");
     }
 
     @Test
     void needsToBeWritable() {
-        assertThat(at("/san/2/data").wrongMount(table, "").orElseThrow()).contains("read-only");
+        assertThat(at("/san/2/data").wrongMount(table, "", "").orElseThrow()).contains("read-only");
     }
 
     @Test

@@ -66,7 +66,7 @@ record Activity(String role, boolean failed, boolean stopFailed, String task, St
     }
 
     private Activity found(OperationLine line) {
-        return switch (line.rc()) {
+        return switch (line.effectiveCode()) {
             case 7 -> NONE;
             case 8 -> as("Promoted");
             default -> as(role.equals("Stopped") ? "Started" : role);

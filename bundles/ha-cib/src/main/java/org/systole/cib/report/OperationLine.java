@@ -104,7 +104,18 @@ public record OperationLine(
         if (status != 0) {
             return true;
         }
-        return rc != expected && !(probe() && (rc == 0 || rc == 7 || rc == 8));
+        int code = effectiveCode();
+        return rc != expected && code != expected && !(probe() && (code == 0 || code == 7 || code == 8));
+    }
+
+    /** Whether a monitor found the resource running, but with a warning. */
+    public boolean degraded() {
+        return task.equals("monitor") && status == 0 && (rc == 190 || rc == 191);
+    }
+
+    /** The exit code, with a degraded resource counted as running or promoted. */
+    int effectiveCode() {
+        return !degraded() ? rc : rc == 190 ? 0 : 8;
     }
 
     /** The exit code in words. */

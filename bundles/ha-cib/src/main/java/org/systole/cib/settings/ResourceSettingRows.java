@@ -17,6 +17,8 @@ final class ResourceSettingRows {
             multiple-active | {stop_start stop_only stop_unexpected block} | stop_start | scenarios/multiple-active-stop-only.txt | What the cluster does when the resource is found active on several nodes.
             allow-migrate | boolean | false | LiveOperationsIT#aServiceThatMigratesIsNotStoppedBeforeItHasArrived | Whether the resource moves by live migration.
             allow-unhealthy-nodes | boolean | false | scenarios/node-health-red.txt | Whether the resource may run on a node that is banned by its health score.
+            pvfs2-initialize | boolean | false | QuickstartPageIT#oneCommandSetsUpFourPvfs2Servers | Whether a PVFS2 server may create its storage on an empty disk.
+            pvfs2-accept-lmdb | boolean | false | QuickstartPageIT#oneCommandSetsUpFourPvfs2Servers | Whether a PVFS2 server may use LMDB without a warning.
             ordered | boolean |  | scenarios/clone-ordered-gap.txt | Whether the members of a group (by default) or the instances of a clone (not by default) start one after the other.
             collocated | boolean | true | scenarios/group-not-collocated.txt | Whether the members of a group run on one node.
             clone-max | count |  | scenarios/promotable-scores.txt | The number of instances; by default the number of nodes.

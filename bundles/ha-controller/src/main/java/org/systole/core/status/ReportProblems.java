@@ -3,12 +3,16 @@ package org.systole.core.status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Clone;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.NodeLine;
+import org.systole.cib.report.OperationLine;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -21,11 +25,18 @@ final class ReportProblems {
 
     private final ClusterReport report;
     private final Votes votes;
+    private final Map<String, List<ClusterReport.ResourceHistory>> degradations = new TreeMap<>();
     private final List<Problem> found = new ArrayList<>();
 
     private ReportProblems(ClusterReport report, Votes votes) {
         this.report = report;
         this.votes = votes;
+        report.nodes()
+                .forEach(node -> degradations.put(
+                        node.name(),
+                        node.history().stream()
+                                .filter(history -> degradedMonitor(history).isPresent())
+                                .toList()));
     }
 
     static List<Problem> of(ClusterReport report, Votes votes, Element configuration) {
@@ -112,12 +123,36 @@ final class ReportProblems {
             found.add(ProblemCode.RESOURCE_CHANGING.of(
                     primitive, id + " is " + instance.role().toLowerCase(Locale.ROOT)));
         }
+        instance.places().stream()
+                .filter(place -> !place.failed() && !place.unclean())
+                .forEach(place -> degraded(instance, place.node()));
         if (instance.places().size() > 1) {
             boolean migrates =
                     instance.places().stream().anyMatch(place -> place.role().equals("Migrating"));
             found.add((migrates ? ProblemCode.RESOURCE_CHANGING : ProblemCode.RESOURCE_MULTIPLE_ACTIVE)
                     .of(primitive, id + " is active on " + instance.places().size() + " nodes"));
         }
+    }
+
+    private void degraded(Instance instance, String node) {
+        degradations.getOrDefault(node, List.of()).stream()
+                .filter(history -> history.resource().equals(instance.id()))
+                .flatMap(history -> degradedMonitor(history).stream())
+                .forEach(monitor -> found.add(ProblemCode.RESOURCE_DEGRADED.of(
+                        instance.primitive(),
+                        instance.id() + " is degraded on " + node
+                                + (monitor.reason().isEmpty() ? "" : ": " + monitor.reason()))));
+    }
+
+    /** A recurring monitor that has reported a degraded resource since the last change of role. */
+    private static Optional<OperationLine> degradedMonitor(ClusterReport.ResourceHistory history) {
+        return history.operations().stream()
+                .filter(line -> line.interval() > 0 && line.degraded())
+                .filter(monitor -> history.operations().stream()
+                        .noneMatch(later -> later.call() > monitor.call()
+                                && (later.interval() == monitor.interval()
+                                        || later.task().matches("start|stop|promote|demote"))))
+                .findFirst();
     }
 
     /** A clone may have more instances than nodes that may run it. Only a failure makes a stopped one a problem. */

@@ -152,10 +152,10 @@ final class Assignments {
                 .reduce(0, Score::add);
     }
 
-    /** Whether no other service will be on the node by what is known so far: assigned to it, or there and undecided. */
-    boolean spare(NodeStatus node, Instance instance) {
+    /** How many other services will be on the node so far: assigned to it, or there and undecided. */
+    int otherServices(NodeStatus node, Instance instance) {
         Map<ResourceId, Integer> services = load.get(node.index());
-        return services.isEmpty() || services.size() == 1 && services.containsKey(instance.top());
+        return services.size() - (services.containsKey(instance.top()) ? 1 : 0);
     }
 
     /** Takes note that nothing may be placed near the instance, because it failed and may not be touched. */

@@ -138,8 +138,8 @@ final class BestNode {
      * Sorts equal nodes: where the score is above 0 the node the instance runs on, then the node with the fewest
      * instances assigned so far, then where it runs, then the first.
      *
-     * <p>While a node is out of service, what runs on no node that can run it goes to a spare node before it burdens
-     * one with a second service, whatever was assigned so far, and what is alone on its node stays there: so it does
+     * <p>While a node is out of service, what runs on no node that can run it goes to the node with the fewest
+     * other services, whatever was assigned so far, and what is alone on its node stays there: so it does
      * not leave the spare again. Once the lost node is fenced nothing says what ran there, so all that runs nowhere
      * counts as having lost its node.
      */
@@ -156,10 +156,13 @@ final class BestNode {
         boolean service =
                 !instance.primitive().cloned() && !instance.primitive().fencing();
         if (outOfService && homes.isEmpty() && service) {
-            Comparator<NodeStatus> burdened = Comparator.comparing(n -> !table.spare(n, instance));
+            // The minimal strategy still fills the first node once the spares are used.
+            int cap = capacity.strategy() == Capacity.Strategy.MINIMAL ? 1 : Integer.MAX_VALUE;
+            Comparator<NodeStatus> burdened =
+                    Comparator.comparingInt(n -> Math.min(cap, table.otherServices(n, instance)));
             order = burdened.thenComparing(order);
         }
-        boolean stays = outOfService && homes.stream().anyMatch(n -> table.spare(n, instance));
+        boolean stays = outOfService && homes.stream().anyMatch(n -> table.otherServices(n, instance) == 0);
         return score > 0 || stays || instance.primitive().connection() && homes.size() > 1
                 ? away.thenComparing(order)
                 : order;

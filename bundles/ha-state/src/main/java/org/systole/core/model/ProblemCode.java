@@ -23,6 +23,7 @@ public enum ProblemCode {
     NODE_STANDBY(false, "To end it: systole online NODE"),
     MAINTENANCE(false, "To end it: crm_attribute -n maintenance-mode -v false"),
     RESOURCE_CHANGING(false, "It serves clients when the operation completes."),
+    RESOURCE_DEGRADED(false, "It still runs. Fix the cause that its agent reports."),
     INSTANCE_FAILED(false, "Fix the cause, and run: crm_resource --cleanup --resource RESOURCE"),
     FAILOVER_NO_QUORUM(false, "Start the nodes that are down, or add a witness."),
     FAILOVER_NO_FENCING(false, "To check the devices: systole fencing drill"),

@@ -59,7 +59,7 @@ record CompletionWait(Session session) {
                 : Stream.empty();
     }
 
-    private void await(Duration timeout) throws Refusal {
+    void await(Duration timeout) throws Refusal {
         long end = System.nanoTime() + timeout.toNanos();
         boolean showsProgress = !session.words().has("quiet") && isOnScreen();
         List<String> shown = List.of();

@@ -29,7 +29,7 @@ final class PlannedMove {
     private final String node;
     private final String constraint;
 
-    private PlannedMove(Session session, String id, String node) {
+    PlannedMove(Session session, String id, String node) {
         this.session = session;
         this.id = id;
         this.node = node;
@@ -44,15 +44,19 @@ final class PlannedMove {
         return new PlannedMove(session, id, tree.node(name).attribute("uname", name)).run();
     }
 
-    private ExitCode run() throws Refusal, UsageError {
+    static Element preference(String id, String node) {
+        return Element.of(
+                "rsc_location", "id", ResourceMoves.PREFER + id, "rsc", id, "node", node, "score", "INFINITY");
+    }
+
+    ExitCode run() throws Refusal, UsageError {
         if (ResourceMoves.runningOn(session, id).equals(List.of(node))) {
             session.println(id + " is already on " + node + "; nothing to do.");
             return ExitCode.OK;
         }
-        Element wish = Element.of("rsc_location", "id", constraint, "rsc", id, "node", node, "score", "INFINITY");
         warnOfMissingAgents();
         ResourceMoves.allow(session, id, node);
-        ResourceMoves.put(session, wish);
+        ResourceMoves.put(session, preference(id, node));
         if (session.words().has("dry-run")) {
             return ExitCode.OK;
         }

@@ -2,6 +2,7 @@ package org.systole.core.command.program;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +26,12 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
 import org.systole.support.InputLimit;
+import org.systole.support.Pvfs2Parser;
 
 /** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
 record Pvfs2Setup(Session session) {
     private static final int MAX_SERVERS = 200;
+    private static final String METADATA = ":metadata";
 
     ExitCode run() throws Refusal, UsageError {
         List<String> operands = session.words().operands();
@@ -39,9 +42,13 @@ record Pvfs2Setup(Session session) {
         Element before = session.cib();
         Pvfs2Layout layout = new Pvfs2Layout(
                 file,
-                Texts.read(session.terminal(), file, InputLimit.SETTINGS)
-                        .lines()
-                        .toList(),
+                Pvfs2Parser.parse(
+                        file,
+                        Texts.read(session.terminal(), file, InputLimit.SETTINGS),
+                        path -> new String(
+                                InputLimit.SETTINGS.check(
+                                        path, session.terminal().read(path)),
+                                StandardCharsets.UTF_8)),
                 nodes(before),
                 Pvfs2Setup::resolve);
         if (layout.aliases().isEmpty() || layout.aliases().size() > MAX_SERVERS) {
@@ -73,10 +80,14 @@ record Pvfs2Setup(Session session) {
             session.forecast()
                     .of(session.snapshot(), new Verb.ChangeConfiguration(request, session.origin()))
                     .lines()
-                    .filter(line -> !line.startsWith("Dry run"))
+                    .filter(line -> !line.startsWith("Dry run") && !line.matches("[\\s\\d.]*(probe|monitor) .*"))
                     .forEach(session::println);
         }
-        return new DraftSubmitter(session).submit(before, after);
+        ExitCode code = new DraftSubmitter(session).submit(before, after);
+        if (!session.words().has("dry-run")) {
+            new StorageInitialization(session, file).finish();
+        }
+        return code;
     }
 
     private List<String> commands(Pvfs2Layout layout, Map<String, String> disks, String file)
@@ -92,12 +103,23 @@ record Pvfs2Setup(Session session) {
             if (configured.contains(alias)) {
                 session.println("The server " + alias + " is already configured, and is left unchanged.");
             } else if (disks.containsKey(alias)) {
-                commands.addAll(
-                        layout.commands(alias, disks.get(alias), session.words().has("create-storage")));
+                commands.addAll(layout.commands(
+                        alias,
+                        disks.get(alias),
+                        Optional.ofNullable(disks.get(alias + METADATA)),
+                        session.words().has("create-storage")));
             } else {
                 throw new UsageError("the server " + alias + " has no disk; add ALIAS=DEVICE for each of: "
                         + String.join(" ", layout.aliases()));
             }
+        }
+        boolean hasPolicy = session.cib()
+                .childOrEmpty("configuration")
+                .childOrEmpty("crm_config")
+                .descendants()
+                .anyMatch(pair -> pair.attribute("name", "").equals("no-quorum-policy"));
+        if (!commands.isEmpty() && !hasPolicy) {
+            commands.add("property set no-quorum-policy=freeze");
         }
         return commands;
     }
@@ -106,7 +128,7 @@ record Pvfs2Setup(Session session) {
         Map<String, String> disks = new TreeMap<>();
         for (String assignment : assignments) {
             String[] parts = assignment.split("=", 2);
-            if (!layout.aliases().contains(parts[0])) {
+            if (!layout.aliases().contains(parts[0].replaceFirst(METADATA + "$", ""))) {
                 throw new UsageError(
                         "the file has no alias '" + parts[0] + "'." + DidYouMean.hint(parts[0], layout.aliases()));
             }

@@ -15,6 +15,10 @@ import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Operation;
 import org.systole.cib.view.Primitive;
 import org.systole.core.command.session.Terminal;
+import org.systole.support.InputLimit;
+import org.systole.support.Pvfs2Configuration;
+import org.systole.support.Pvfs2Parser;
+import org.systole.support.Pvfs2Setting;
 
 /**
  * Compares how long clients of PVFS2 servers try again, as the file systems' configurations say, with how long the
@@ -37,11 +41,13 @@ final class RetryBudget {
     private record Patience(String file, long limit, long delayMillis, boolean assumed) {
         static Patience of(String file, Terminal files) {
             try {
-                String text = new String(files.read(file), StandardCharsets.UTF_8);
+                Pvfs2Parser.FileSource source =
+                        path -> new String(InputLimit.SETTINGS.check(path, files.read(path)), StandardCharsets.UTF_8);
+                Pvfs2Configuration settings = Pvfs2Parser.parse(file, source.read(file), source);
                 return new Patience(
                         file,
-                        value(text, "ClientRetryLimit", LIMIT),
-                        value(text, "ClientRetryDelayMilliSecs", DELAY_MILLIS),
+                        value(settings, "ClientRetryLimit", LIMIT),
+                        value(settings, "ClientRetryDelayMilliSecs", DELAY_MILLIS),
                         false);
             } catch (IOException e) {
                 return new Patience(file, LIMIT, DELAY_MILLIS, true);
@@ -123,11 +129,11 @@ final class RetryBudget {
     }
 
     /** The last setting of that name, as PVFS2 takes it; a comment or nonsense is none. */
-    private static long value(String text, String name, long otherwise) {
-        return text.lines()
-                .map(line -> line.split("#", 2)[0].strip().split("\\s+"))
-                .filter(words -> words.length == 2 && words[0].equals(name) && words[1].matches("[0-9]{1,9}"))
-                .map(words -> Long.parseLong(words[1]))
+    private static long value(Pvfs2Configuration settings, String name, long otherwise) {
+        return settings.named(name)
+                .map(Pvfs2Setting::value)
+                .filter(value -> value.matches("[0-9]{1,9}"))
+                .map(Long::parseLong)
                 .reduce((first, second) -> second)
                 .orElse(otherwise);
     }

@@ -191,7 +191,7 @@ final class Subcommands {
                         .withDetails(
                                 """
     Creates a group of an address, a disk and a server for each alias of FS_CONF that has none yet, and shows
-    the plan. FS_CONF is the file's absolute path on all nodes.
+    the plan. FS_CONF is the file's absolute path on all nodes. ALIAS:metadata=DEVICE adds a metadata disk.
     """),
                 s -> new Pvfs2Setup(s).run());
     }
@@ -200,6 +200,9 @@ final class Subcommands {
         add(
                 change("move RESOURCE NODE", "move a resource; keeps a constraint only if one is needed", OPERATOR),
                 PlannedMove::run);
+        add(
+                change("rebalance", "move resources back to their preferred nodes, one at a time", OPERATOR),
+                s -> new RebalanceCommand(s).run());
         add(change("standby NODE", "move all resources off a node", OPERATOR), s -> NodeSubcommands.standby(s, true));
         add(change("online NODE", "end the standby of a node", OPERATOR), s -> NodeSubcommands.standby(s, false));
         add(

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.core.command.session.Refusal;
+import org.systole.support.Pvfs2Parser;
 
 class Pvfs2LayoutTest {
     private static final String CONF =
@@ -40,7 +41,7 @@ class Pvfs2LayoutTest {
     private static Pvfs2Layout layout(String text) {
         return new Pvfs2Layout(
                 "/fs.conf",
-                text.lines().toList(),
+                Pvfs2Parser.parse("/fs.conf", text, path -> ""),
                 List.of("node1", "node2"),
                 host -> Optional.ofNullable(HOSTS.get(host)));
     }
@@ -49,7 +50,7 @@ class Pvfs2LayoutTest {
         Pvfs2Layout layout = layout(text);
         List<String> lines = new ArrayList<>();
         for (String alias : layout.aliases()) {
-            lines.addAll(layout.commands(alias, "LABEL=" + alias, false));
+            lines.addAll(layout.commands(alias, "LABEL=" + alias, Optional.empty(), false));
         }
         return String.join("\n", lines);
     }
@@ -64,17 +65,41 @@ class Pvfs2LayoutTest {
                         "pvfs2-a prefers node1",
                         "ip=10.0.0.102",
                         "directory=/san/b/fs ",
-                        "create_storage=no",
+                        "san_paths=auto",
+                        "OCF_CHECK_LEVEL=20",
+                        "failure-timeout=120s",
                         "pvfs2-b prefers node2");
-        assertThat(layout(CONF).commands("b", "/dev/sdb,/san/b", true).toString())
-                .contains("device=/dev/sdb directory=/san/b ", "create_storage=yes");
+        assertThat(layout(CONF)
+                        .commands("b", "/dev/sdb,/san/b", Optional.empty(), true)
+                        .toString())
+                .contains("device=/dev/sdb directory=/san/b ", "meta pvfs2-initialize=true");
+    }
+
+    @Test
+    void theLastStorageOptionWins() throws Refusal {
+        assertThat(commands(CONF.replace("</ServerOptions>", "storagespace /srv/own")))
+                .contains("device=LABEL=b directory=/srv/own ");
+    }
+
+    @Test
+    void metadataMayHaveItsOwnDisk() throws Refusal {
+        assertThat(layout(CONF)
+                        .commands("b", "/dev/sdb", Optional.of("/dev/sdc"), false)
+                        .toString())
+                .containsSubsequence(
+                        "sdb directory=/san/b/fs/data ",
+                        "sdc directory=/san/b/fs/meta ",
+                        "storage_mount=/san/b/fs/data metadata_mount=/san/b/fs/meta");
     }
 
     @Test
     void reportsUnsafeSettings() {
+        assertThat(layout(CONF.replace("TroveSync", "#").replace("TCPBind", "TcpBind"))
+                        .unsafeSettings())
+                .isEmpty();
         assertThat(layout(CONF).unsafeSettings()).isEmpty();
         String unsafe =
-                CONF.replace("TCPBind", "#").replace("TroveSyncMeta", "#").replace("Data yes", "Data no");
+                CONF.replace("TCPBind", "#").replace("Meta yes", "Meta no").replace("Data yes", "Data no");
         assertThat(layout(unsafe).unsafeSettings().toString())
                 .containsSubsequence("TCPBindSpecific yes", "TroveSyncMeta yes", "/fs.conf:16: ", "TroveSyncData yes");
     }

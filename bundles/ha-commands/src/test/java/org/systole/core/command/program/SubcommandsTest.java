@@ -84,7 +84,7 @@ class SubcommandsTest {
     why = server0
     stonith level add = 2 node1 second
     stonith level delete = 1 node1
-    .* list|stonith level|status|diagnose|version|history( plans| audit)?|report|config (export|history)|invite|fencing .* =
+    .* list|stonith level|status|diagnose|version|history( plans| audit)?|report|config (export|history)|invite|rebalance|fencing .* =
     resource .*|config blame|group (show|delete) = team
     stonith .* = second
     group (create|add) = new one
@@ -163,7 +163,7 @@ class SubcommandsTest {
         @Override
         public Optional<String> describe(String agent) {
             return Optional.of(Stream.of(
-                            "ip cidr_netmask nic device directory fstype fsconfig alias storage_mount create_storage"
+                            "ip cidr_netmask nic device directory fstype fsconfig alias storage_mount san_paths"
                                     .split(" "))
                     .map(name -> "<parameter name='" + name + "'/>")
                     .collect(Collectors.joining("", "<resource-agent><parameters>", "</parameters></resource-agent>")));
