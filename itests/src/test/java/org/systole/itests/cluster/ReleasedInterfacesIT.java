@@ -138,7 +138,9 @@ class ReleasedInterfacesIT {
     private static SortedSet<String> options(Path distribution, String command) {
         String help = Programs.run(
                         Duration.ofMinutes(1),
-                        List.of(distribution.resolve("bin").resolve(command).toString(), "--help"),
+                        List.of(
+                                distribution.resolve("bin").resolve(command).toString(),
+                                distribution.equals(built) && command.equals("systole") ? "--help-all" : "--help"),
                         "")
                 .output();
         return OPTION.matcher(help)

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;
 
 /**
@@ -68,10 +69,10 @@ record Order(
      * @return empty when help was asked for
      */
     static Optional<Order> of(List<String> words) throws UsageError {
-        Parsed parsed = LocalSubcommands.FENCE_DEVICE.parse(words);
-        if (parsed.has("help")) {
+        if (Subcommand.asksForHelp(words)) {
             return Optional.empty();
         }
+        Parsed parsed = LocalSubcommands.FENCE_DEVICE.parse(words);
         String type = parsed.operand(0, "the type of the device, such as apc or fence_ipmilan,")
                 .replaceFirst("^stonith:", "");
         Action action = Action.of(parsed.operand(1, "the action, one of " + actions() + ","));

@@ -85,7 +85,7 @@ public final class MigrateCommand {
                     ? Optional.empty()
                     : Optional.of("specify check, takeover or back");
         } catch (UsageError e) {
-            return Optional.of(e.getMessage());
+            return Optional.of(e.withoutHelpHint());
         }
     }
 

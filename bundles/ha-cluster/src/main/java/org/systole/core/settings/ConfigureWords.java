@@ -49,7 +49,7 @@ record ConfigureWords(
         try {
             return new Parser(LocalSubcommands.CONFIGURE.parse(words)).words();
         } catch (UsageError e) {
-            throw new Wrong(e.getMessage());
+            throw new Wrong(e.withoutHelpHint());
         }
     }
 

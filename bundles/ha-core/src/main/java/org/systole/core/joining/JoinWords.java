@@ -46,7 +46,7 @@ record JoinWords(String token, Path base, Optional<String> node, boolean again, 
             return new JoinWords(
                     parsed.operand(0, "the token"), base, parsed.value("node"), parsed.has("again"), devices);
         } catch (UsageError e) {
-            throw wrong(e.getMessage());
+            throw wrong(e.withoutHelpHint());
         }
     }
 

@@ -402,13 +402,24 @@ class OperationRunnerTest {
 
     @Test
     void aCancelledMonitorOfAPromotableResourceFinishes() {
-        CompletableFuture<Outcome> monitor = runner.submit("ocf:x:Y", new Request(Operation.MONITOR, new ResourceId("a"), new NodeId("n"), Map.of(), LIMIT, 0, false, Map.of("promotable", "true")));
+        CompletableFuture<Outcome> monitor = runner.submit(
+                "ocf:x:Y",
+                new Request(
+                        Operation.MONITOR,
+                        new ResourceId("a"),
+                        new NodeId("n"),
+                        Map.of(),
+                        LIMIT,
+                        0,
+                        false,
+                        Map.of("promotable", "true")));
         agent.awaitInside("monitor a");
         submit("notify", "a");
 
         monitor.cancel(false);
 
-        await().during(Duration.ofMillis(300)).untilAsserted(() -> assertThat(List.copyOf(agent.inside)).containsExactly("monitor a"));
+        await().during(Duration.ofMillis(300))
+                .untilAsserted(() -> assertThat(List.copyOf(agent.inside)).containsExactly("monitor a"));
         agent.letGo("monitor a");
         agent.awaitInside("notify a");
     }

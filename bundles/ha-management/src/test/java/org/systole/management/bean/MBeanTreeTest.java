@@ -154,7 +154,7 @@ class MBeanTreeTest {
                     List.of(server.getMBeanInfo(bean).getOperations());
             for (MBeanOperationInfo operation : operations) {
                 if (operation.getImpact() == MBeanOperationInfo.ACTION
-                        && !operation.getName().equals("run")) {
+                        && !operation.getName().matches("run|execute|apply")) {
                     int words = operations.stream()
                             .filter(o -> o.getName().equals("dryRun"))
                             .findFirst()

@@ -37,9 +37,8 @@ record RebalanceCommand(Session session) {
             }
             if (session.words().has("dry-run")) {
                 session.println(id + " would move to " + node + ".");
-            } else {
-                new PlannedMove(session, id, node).run();
             }
+            new PlannedMove(session, id, node).run();
             moved.add(id);
         }
         session.data("moves", moved, "resource node", id -> List.of(id, preferred.get(id)));

@@ -24,7 +24,7 @@ final class SystoleHelp {
                 .add(entry.declaration().path().get(0)));
         return "systole: " + PURPOSE + "\n\nUsage: systole SUBCOMMAND [ARGUMENT...]\n\n"
                 + Columns.of(topics.entrySet().stream()
-                        .map(topic -> List.of("  " + topic.getKey(), String.join(", ", topic.getValue())))
+                        .map(topic -> List.of("  " + topic.getKey(), String.join(" ", topic.getValue())))
                         .toList())
                 + """
 

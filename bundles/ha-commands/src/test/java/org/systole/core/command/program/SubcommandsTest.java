@@ -61,6 +61,7 @@ class SubcommandsTest {
     resource create three lsb:three --group team --force
     stonith create second apc pcmk_host_list=node1 --force
     stonith level add 1 node1 strip
+    constraint location server1 prefers node3=5000
     alert create mail email recipient a@example.org
     property set batch-limit=3 acknowledged-problems=clock
     """;

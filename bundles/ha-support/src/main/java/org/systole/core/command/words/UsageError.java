@@ -7,4 +7,9 @@ public final class UsageError extends Exception {
     public UsageError(String message) {
         super(message);
     }
+
+    /** For a caller that refers to the help itself. */
+    public String withoutHelpHint() {
+        return getMessage().replaceFirst("\\. [^.]* --help lists the options\\.$", "");
+    }
 }
