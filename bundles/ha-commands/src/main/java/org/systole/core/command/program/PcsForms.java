@@ -36,7 +36,7 @@ final class PcsForms {
     resource unclone -> systole clone delete CLONE
     resource ungroup -> systole group delete GROUP, or systole group remove GROUP RESOURCE
     (resource|stonith) op add -> systole $1 update NAME op ACTION OPTION=VALUE
-    resource relocate -> systole move RESOURCE NODE
+    resource relocate -> systole rebalance
     resource move-with-constraint -> crm_resource --move --resource RESOURCE --node NODE
     resource safe-disable -> systole resource disable NAME --safe
     resource failcount -> crm_mon -1 --failcounts

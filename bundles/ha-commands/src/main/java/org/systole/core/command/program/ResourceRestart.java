@@ -49,7 +49,11 @@ final class ResourceRestart {
     }
 
     private ExitCode run(Element resource) throws Refusal {
-        Optional<String> before = role(resource).value(ROLE);
+        // A member's own role would override that of its group or clone.
+        List<Element> members = resource.descendants()
+                .filter(member -> !member.id().equals(id) && member.name().matches("primitive|group"))
+                .filter(member -> !role(member).value(ROLE).orElse("Stopped").equalsIgnoreCase("Stopped"))
+                .toList();
         List<String> places = ResourceMoves.runningOn(session, id);
         long up = up();
         ask(resource, "Stopped");
@@ -57,9 +61,15 @@ final class ResourceRestart {
             return ExitCode.OK;
         }
         try {
+            for (Element member : members) {
+                ask(member, "Stopped");
+            }
             await("stopped", () -> ResourceMoves.runningOn(session, id).isEmpty());
         } finally {
-            putBack(before);
+            for (Element member : members) {
+                putBack(member);
+            }
+            putBack(resource);
         }
         await("running again", () -> up() >= up);
         session.println(id + " was restarted; it ran on " + String.join(" and ", places) + " and is on "
@@ -77,8 +87,9 @@ final class ResourceRestart {
         session.change(Operation.MODIFY_OR_CREATE, payload);
     }
 
-    private void putBack(Optional<String> before) throws Refusal {
-        Element resource = new ResourceTree(session.cib()).resource(id);
+    private void putBack(Element original) throws Refusal {
+        Optional<String> before = role(original).value(ROLE);
+        Element resource = new ResourceTree(session.cib()).resource(original.id());
         if (before.isPresent()) {
             ask(resource, before.get());
             return;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
+import org.systole.cib.Xml;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
@@ -60,6 +61,22 @@ class ResourceRestartTest {
 
         assertThat(roles).containsExactly("Stopped", "");
         assertThat(terminal.out()).contains("server0 was restarted; it ran on node1 and is on node1.");
+    }
+
+    @Test
+    void stopsAMemberThatHasARoleOfItsOwn() {
+        run("crm_resource", "-r", "server0_fs", "-p", "target-role", "-v", "Started");
+        cluster.then(cib -> cib.replacing(
+                Xml.print(cib).contains("value=\"Started\"")
+                        ? healthy.childOrEmpty("status")
+                        : without(healthy.childOrEmpty("status"))));
+
+        assertThat(run("crm_resource", "--restart", "-r", "server0", "--timeout", "5"))
+                .isEqualTo(ExitCode.OK);
+
+        assertThat(Xml.print(cluster.snapshot().cib()))
+                .containsOnlyOnce("value=\"Started\"")
+                .doesNotContain("Stopped");
     }
 
     @Test
