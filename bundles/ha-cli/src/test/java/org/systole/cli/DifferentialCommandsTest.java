@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -33,21 +34,23 @@ class DifferentialCommandsTest {
     Path directory;
 
     record Result(int code, String output, String errors, Element cib) {
-        /** Each element with its ancestors. Versions, times and the order of attributes are left out. */
+        /** Each element with its ancestors. Versions, times and the order of attributes and locations are left out. */
         List<String> content() {
             return lines("", cib).toList();
         }
 
         private static Stream<String> lines(String path, Element parent) {
-            return parent.children().stream().flatMap(child -> {
-                String place = path + "/" + child.name() + (child.id().isEmpty() ? "" : "#" + child.id());
-                return Stream.concat(
-                        Stream.of(place + " "
-                                + new TreeMap<>(child.without("id")
-                                        .without("last-granted")
-                                        .attributes())),
-                        lines(place, child));
-            });
+            return parent.children().stream()
+                    .sorted(Comparator.comparing(child -> child.name().equals("rsc_location") ? child.id() : ""))
+                    .flatMap(child -> {
+                        String place = path + "/" + child.name() + (child.id().isEmpty() ? "" : "#" + child.id());
+                        return Stream.concat(
+                                Stream.of(place + " "
+                                        + new TreeMap<>(child.without("id")
+                                                .without("last-granted")
+                                                .attributes())),
+                                lines(place, child));
+                    });
         }
 
         List<String> without(Result other) {
@@ -86,7 +89,7 @@ class DifferentialCommandsTest {
         }
 
         private static String describe(String product, Result result, Result other) {
-            return "\n  %s: %d %s %s"
+            return "\n  %s: %d %s %.300s"
                     .formatted(
                             product,
                             result.code,
@@ -120,6 +123,9 @@ class DifferentialCommandsTest {
             Comparison comparison = new Comparison(String.join(" ", command), Xml.parse("cib", before), theirs, ours);
             if (!comparison.agrees()) {
                 different.add(comparison);
+                if (DeliberateDifferences.cause(comparison).isEmpty()) {
+                    System.out.println("command " + number + ":" + comparison);
+                }
             }
         }
         Map<String, List<Comparison>> byCause = different.stream()
@@ -129,7 +135,8 @@ class DifferentialCommandsTest {
         assertThat(byCause.getOrDefault("", List.of()))
                 .as("seed %d", seed)
                 .hasSizeLessThanOrEqualTo(count / 100)
-                .noneMatch(other -> other.ours.code == 0 && !other.hasSameEffect());
+                .filteredOn(other -> other.ours.code == 0 && !other.hasSameEffect())
+                .isEmpty();
     }
 
     private Result pacemaker(List<String> command, Path file) throws Exception {

@@ -14,7 +14,10 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.PowerUnit;
 
-/** Runs the example playbook over SSH, without its package installation, and then configures the cluster over Jolokia. */
+/**
+ * Runs the example playbook over SSH, without its package installation, and then configures the cluster over
+ * Jolokia.
+ */
 @Tag("cluster")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class AutomationIT {

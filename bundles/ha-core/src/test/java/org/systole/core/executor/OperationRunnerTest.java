@@ -402,24 +402,15 @@ class OperationRunnerTest {
 
     @Test
     void aCancelledMonitorOfAPromotableResourceFinishes() {
-        CompletableFuture<Outcome> monitor = runner.submit(
-                "ocf:x:Y",
-                new Request(
-                        Operation.MONITOR,
-                        new ResourceId("a"),
-                        new NodeId("n"),
-                        Map.of(),
-                        LIMIT,
-                        0,
-                        false,
-                        Map.of("promotable", "true")));
+        var meta = Map.of("promotable", "true");
+        var id = new ResourceId("a");
+        var request = new Request(Operation.MONITOR, id, new NodeId("n"), Map.of(), LIMIT, 0, false, meta);
+        CompletableFuture<Outcome> monitor = runner.submit("ocf:x:Y", request);
         agent.awaitInside("monitor a");
         submit("notify", "a");
-
         monitor.cancel(false);
 
-        await().during(Duration.ofMillis(300))
-                .untilAsserted(() -> assertThat(List.copyOf(agent.inside)).containsExactly("monitor a"));
+        await().during(Duration.ofMillis(300)).until(() -> agent.inside.equals(List.of("monitor a")));
         agent.letGo("monitor a");
         agent.awaitInside("notify a");
     }

@@ -184,14 +184,17 @@ final class ResourceMoves {
         }
         Optional<String> node = CrmResource.node(session);
         Instant now = session.clock().instant();
-        List<String> ids = left(session.cib(), id, node)
+        Stream<Element> forced = left(session.cib(), id, Optional.empty())
+                .filter(c -> session.words().has("force") && c.id().startsWith(PREFER));
+        List<String> ids = Stream.concat(left(session.cib(), id, node), forced)
+                .distinct()
                 .filter(c -> !expired || isOver(c, now))
                 .map(Element::id)
                 .toList();
+        if (node.isPresent() && left(session.cib(), id, node).findAny().isEmpty()) {
+            new ResourceTree(session.cib()).node(node.get());
+        }
         if (ids.isEmpty()) {
-            if (node.isPresent()) {
-                new ResourceTree(session.cib()).node(node.get());
-            }
             session.remark("No " + (expired ? "expired " : "") + "constraint from --move or --ban refers to "
                     + id.orElse("a resource") + node.map(n -> " and " + n).orElse("") + "; nothing to do.");
             return ExitCode.OK;
