@@ -32,7 +32,9 @@ final class DeliberateDifferences {
                 && (result.theirs().code() == 139 || (result.theirs().code() == 78 && ours == 0))) {
             return "utilization works where Pacemaker crashes or writes an invalid file";
         }
-        if (ours == 0 && result.theirs().code() == 108 && line.contains(" copy ")) {
+        if (ours == 0
+                && line.matches(".* copy (-M|--move) .*")
+                && (result.theirs().code() == 108 || theirs.contains("'cli-ban-copy-on-"))) {
             return "the name of a clone's member means all instances";
         }
         if (ours == 0
