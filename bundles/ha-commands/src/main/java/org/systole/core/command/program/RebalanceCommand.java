@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Location;
@@ -38,7 +39,7 @@ record RebalanceCommand(Session session) {
             if (session.words().has("dry-run")) {
                 session.println(id + " would move to " + node + ".");
             }
-            new PlannedMove(session, id, node).run();
+            move(id, node);
             moved.add(id);
         }
         session.data("moves", moved, "resource node", id -> List.of(id, preferred.get(id)));
@@ -46,6 +47,24 @@ record RebalanceCommand(Session session) {
             session.println("Nothing to move.");
         }
         return ExitCode.OK;
+    }
+
+    /** A leftover preference would send the resource back to the faulty node whenever its failure expires. */
+    private void move(String id, String node) throws Refusal, UsageError {
+        try {
+            new PlannedMove(session, id, node).run();
+        } catch (Refusal e) {
+            String constraint = ResourceMoves.PREFER + id;
+            if (e.code() != ExitCode.TIMEOUT
+                    || !ResourceMoves.leftBy(session.cib(), id, Optional.of(node))
+                            .contains(constraint)) {
+                throw e;
+            }
+            session.change(CibRequest.Operation.DELETE, Element.of("rsc_location", "id", constraint));
+            throw new Refusal(
+                    e.code(),
+                    id + " did not reach " + node + " in time, so the move was cancelled; see systole why " + id);
+        }
     }
 
     /** For each running group or primitive, the node with its highest location score. The current node wins a tie. */

@@ -350,6 +350,16 @@ class SubcommandsTest {
     }
 
     @Test
+    void aRebalanceThatTimesOutLeavesNoConstraint() {
+        run("batch -f setup", Role.ADMINISTRATOR);
+
+        assertThat(run("rebalance --timeout=1", Role.OPERATOR)).isEqualTo(ExitCode.TIMEOUT);
+
+        run("constraint list", Role.VIEWER);
+        assertThat(terminal.out()).contains("home0").doesNotContain("cli-prefer");
+    }
+
+    @Test
     void aLocalOneRefusesADryRunThatItCannotMake() {
         declarations()
                 .filter(declaration -> declaration.access() == Subcommand.Access.LOCAL)
