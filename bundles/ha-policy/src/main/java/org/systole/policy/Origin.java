@@ -20,7 +20,7 @@ public record Origin(boolean systole) {
                         .equals(NAME)));
     }
 
-    /** Resources run on members only: remote nodes, guests and bundles are left alone. */
+    /** Resources run on members only: workers are members, but guests and bundles are left alone. */
     public boolean hasOnlyMembers() {
         return systole;
     }
@@ -40,6 +40,11 @@ public record Origin(boolean systole) {
 
     /** Nothing starts before every node has probed it, so {@code enable-startup-probes=false} is ignored. */
     public boolean alwaysProbes() {
+        return systole;
+    }
+
+    /** A start does not wait for the fencing of a node outside the resource's discovery scope. */
+    public boolean scopesFencing() {
         return systole;
     }
 

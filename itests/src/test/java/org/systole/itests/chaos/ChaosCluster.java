@@ -1,5 +1,6 @@
 package org.systole.itests.chaos;
 
+import org.systole.itests.fixture.WorkerSetup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.awaitility.core.ThrowingRunnable;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.fixture.BackgroundTasks;
@@ -71,6 +73,7 @@ final class ChaosCluster implements AutoCloseable {
             Path cib = bed.inside(node, "/var/lib/systole/cib.xml");
             Files.writeString(cib, configuration(Files.readString(cib)));
             settings.network().configure(bed, node);
+            workers().configure(node, settings.network());
             flag.deploy(node);
             NodeClocks.setOffset(bed, node, 0);
             machines.put(
@@ -80,8 +83,21 @@ final class ChaosCluster implements AutoCloseable {
         tasks.repeat(POLL, this::thawSwitchedOff);
     }
 
+    private WorkerSetup workers() {
+        return new WorkerSetup(bed, ChaosSettings.workers(settings.nodes()));
+    }
+
+    private String withWorkers(String cib) {
+        String scopes = IntStream.range(0, story.groups())
+                .mapToObj(group -> WorkerSetup.pair("server" + group, "node" + (group + 1), "node" + ((group ^ 1) + 1)))
+                .collect(Collectors.joining());
+        return cib.replace(";node5:5", ";node5:5;node6:6;node7:7")
+                .replace("</resources>", workers().declarations() + "</resources>")
+                .replace("</constraints>", scopes + "</constraints>");
+    }
+
     private String configuration(String example) {
-        String cib = example;
+        String cib = workers().count() == 0 ? example : withWorkers(example);
         String options = option("cluster-delay", "30s");
         if (settings.fencing() == Fencing.WATCHDOG) {
             cib = cib.replaceFirst("(?s)<primitive id=\"power_strip\".*?</primitive>", "");

@@ -58,7 +58,8 @@ final class ChaosRound {
 
     /** Whether a fencing of the node has a cause. */
     boolean mayFence(String node) {
-        return losesQuorum()
+        return (losesQuorum()
+                        && bed.number(node) > ChaosSettings.workers(bed.nodes().size()))
                 || faults.stream()
                         .anyMatch(fault -> fault.kind().scope() == Scope.NODE
                                 && (fault.nodeName().equals(node) || splitsPair(fault)));

@@ -25,4 +25,9 @@ record ChaosSettings(int nodes, Fencing fencing, NetworkLayout network) {
     public String toString() {
         return (nodes + "-" + fencing + "-" + network).toLowerCase(Locale.ROOT);
     }
+
+    /** Of seven nodes, the first four are workers in two pairs. */
+    static int workers(int nodes) {
+        return nodes == 7 ? 4 : 0;
+    }
 }

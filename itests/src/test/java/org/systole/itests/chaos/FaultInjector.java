@@ -125,9 +125,11 @@ final class FaultInjector {
 
     private Repair cutMajority(Fault fault) {
         int nodes = bed.nodes().size();
-        List<String> majority = IntStream.rangeClosed(0, nodes / 2)
-                .mapToObj(offset -> bed.nodes().get((fault.node() - 1 + offset) % nodes))
-                .toList();
+        List<String> majority = ChaosSettings.workers(nodes) > 0
+                ? bed.nodes().subList(nodes - 2 - fault.node() % 2, nodes)
+                : IntStream.rangeClosed(0, nodes / 2)
+                        .mapToObj(offset -> bed.nodes().get((fault.node() - 1 + offset) % nodes))
+                        .toList();
         majority.parallelStream().map(cluster::machine).forEach(NodeMachine::powerCut);
         return () -> majority.forEach(this::restorePower);
     }

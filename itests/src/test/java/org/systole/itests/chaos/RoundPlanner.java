@@ -17,14 +17,16 @@ import org.systole.itests.chaos.FaultKind.Scope;
  */
 final class RoundPlanner {
     private final int nodes;
+    private final int workers;
     private final List<FaultKind> enabled;
     private final Random random;
     private final List<FaultKind> unused = new ArrayList<>();
 
     RoundPlanner(int nodes, Set<FaultKind> enabled, long seed) {
         this.nodes = nodes;
+        this.workers = ChaosSettings.workers(nodes);
         this.enabled = enabled.stream()
-                .filter(kind -> kind != FaultKind.RING || nodes > 3)
+                .filter(kind -> kind != FaultKind.RING || (nodes > 3 && workers == 0))
                 .filter(kind -> nodes > 2 || (kind.scope() != Scope.LINKS && kind != FaultKind.LARGE_PACKET_LOSS))
                 .sorted()
                 .toList();
@@ -54,6 +56,10 @@ final class RoundPlanner {
     private Fault fault(FaultKind kind, boolean main) {
         int node = 1 + random.nextInt(nodes);
         int peer = 1 + (node + random.nextInt(nodes - 1)) % nodes;
+        // A worker has no log on disk, and relays nothing.
+        if ((kind == FaultKind.DISK_HANG && node <= workers) || (kind == FaultKind.BRIDGE && peer <= workers)) {
+            return fault(kind, main);
+        }
         Optional<Duration> brief = Optional.of(Duration.ofMillis(300 + random.nextInt(9000)));
         Optional<Duration> length =
                 switch (kind) {
@@ -84,6 +90,12 @@ final class RoundPlanner {
                 && victims.size() + withoutAgent < nodes
                 && Set.copyOf(victims).size() + others == faults.size()
                 && 2 * victims.size() < Math.max(3, nodes)
+                && (workers == 0
+                        || victims.stream()
+                                        .map(node -> Math.min(node - 1, workers) / 2)
+                                        .distinct()
+                                        .count()
+                                == victims.size())
                 && areConnected(
                         IntStream.rangeClosed(1, nodes)
                                 .filter(node -> !victims.contains(node))
@@ -93,11 +105,14 @@ final class RoundPlanner {
     }
 
     private boolean areConnected(List<Integer> survivors, List<Fault> faults) {
-        Set<Integer> reached = new TreeSet<>(survivors.subList(0, 1));
+        Set<Integer> reached = new TreeSet<>(List.of(survivors.get(survivors.size() - 1)));
         for (int hop = 1; hop < survivors.size(); hop++) {
             for (int to : survivors) {
-                if (reached.stream().anyMatch(from -> faults.stream()
-                        .noneMatch(fault -> fault.cuts(from, to, nodes) || fault.cuts(to, from, nodes)))) {
+                if (reached.stream()
+                        .anyMatch(from -> from > workers
+                                && faults.stream()
+                                        .noneMatch(
+                                                fault -> fault.cuts(from, to, nodes) || fault.cuts(to, from, nodes)))) {
                     reached.add(to);
                 }
             }

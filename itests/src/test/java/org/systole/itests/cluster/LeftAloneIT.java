@@ -42,14 +42,14 @@ class LeftAloneIT {
                     .contains("remote");
 
             assertThat(configure(lamps, "<primitive id='far' class='ocf' provider='pacemaker' type='remote'/>"))
-                    .contains("warning [left-alone] <primitive id=\"far\">");
+                    .doesNotContain("left-alone");
             assertThat(configure(lamps, "<bundle id='store'><podman image='store:1' replicas='2'/></bundle>"))
                     .contains("warning [left-alone] <bundle id=\"store\">");
 
             lamps.change("lamp", "blue");
             lamps.awaitLit("node1:lamp.blue");
             assertThat(lamps.ask("crm_mon", "-1", "-r"))
-                    .contains("Stopped (remote nodes are not managed)", "Stopped (bundles are not managed)")
+                    .contains("Stopped (the worker is not connected)", "Stopped (bundles are not managed)")
                     .doesNotContain("Failed");
             assertThat(lamps.bed().nodes())
                     .allSatisfy(

@@ -60,7 +60,7 @@ final class AvailabilityCheck {
     private boolean mustRun() {
         boolean failureBans = site.has(Site.Feature.THRESHOLD) || site.onFail().equals("standby");
         return simulation.names().stream()
-                .filter(node -> !failed.contains(node) && !standby.contains(node) && !site.isWitness(node))
+                .filter(node -> !failed.contains(node) && !standby.contains(node) && site.mayRunGroup(node))
                 .anyMatch(node -> !(failureBans && hasAgentFailure(node)));
     }
 

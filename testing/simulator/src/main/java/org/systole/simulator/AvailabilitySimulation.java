@@ -52,7 +52,11 @@ final class AvailabilitySimulation {
     }
 
     AvailabilitySimulation(long seed) {
-        site = Site.of(seed);
+        this(Site.of(seed));
+    }
+
+    AvailabilitySimulation(Site site) {
+        this.site = site;
         simulation = new Simulation(site.options(), PolicyBrain::new, Optional.of(site));
         agenda = simulation.agenda;
         world = simulation.world;
@@ -99,7 +103,7 @@ final class AvailabilitySimulation {
         int nodes = simulation.names().size();
         boolean active = check.active().equals(Optional.of(node));
         boolean fenceable = nodes > 1 && fencingsForAgents < FENCINGS_FOR_AGENTS;
-        boolean devices = site.supply() != Options.Supply.WATCHDOG;
+        boolean devices = site.supply() != Options.Supply.WATCHDOG && !site.hasWorkers();
         return switch (incident) {
             case POWER_CUT, POWER_CUT_OF_ALL, PROCESS_CRASH, PAUSE, REBOOT, REBOOT_OF_ALL -> true;
             case UNPLUG, SWITCH_OUTAGE, TEST_FENCING, TEST_FENCING_IN_MAINTENANCE, STANDBY -> nodes > 1;
@@ -169,7 +173,7 @@ final class AvailabilitySimulation {
         return simulation.names().get(1 - simulation.names().indexOf(node));
     }
 
-    private void isolate(List<NodeId> nodes, boolean carrier) {
+    void isolate(List<NodeId> nodes, boolean carrier) {
         for (NodeId node : nodes) {
             world.machine(node).group = 1 + simulation.machines().indexOf(node);
             world.machine(node).carrier = carrier;

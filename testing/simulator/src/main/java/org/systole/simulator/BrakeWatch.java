@@ -65,6 +65,7 @@ final class BrakeWatch {
         down.values().removeIf(at -> at <= now - SECONDS);
         confirmed.removeIf(at -> at <= now - SECONDS);
         int limit = before.options().autoTieBreaker() ? nodes / 2 : Math.max(1, nodes - (nodes / 2 + 1));
+        limit = before.roll().workers().isEmpty() ? limit : 1 + before.options().workerFencingLimit();
         if (!last.contains(target) && (down.size() > limit || confirmed.size() > 2 * limit)) {
             world.violation("S13 " + target + " is fenced although " + down + " are down by fencing and "
                     + confirmed.size() + " fencings were confirmed of late");

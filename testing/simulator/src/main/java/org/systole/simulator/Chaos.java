@@ -43,6 +43,12 @@ final class Chaos {
             simulation.releaseBrake();
         }
         simulation.operators.act();
+        if (simulation.options.hasWorkers() && agenda.chance(0.3)) {
+            change(WorkerLayout.scope(
+                    List.of("g0", "g1", "v0").get(agenda.pick(3)),
+                    agenda.pick(2),
+                    1 + agenda.pick(WorkerLayout.NODES)));
+        }
         switch (agenda.pick(19)) {
             case 0, 1 -> {
                 simulation.powerCut(victim);
@@ -69,7 +75,10 @@ final class Chaos {
                                     new org.systole.api.model.ResourceId("g0a"), Optional.empty(), "simulator"));
         }
         // Two nodes survive only one fault at a time.
-        agenda.within(100, simulation.options.nodes() == 2 ? 9000 : 1200, this::strike);
+        agenda.within(
+                100,
+                simulation.options.nodes() == 2 ? 9000 : simulation.options.hasWorkers() ? 4000 : 1200,
+                this::strike);
     }
 
     /** What only matters to watchdogs; often nothing more happens for as long as the others wait for one. */

@@ -34,7 +34,7 @@ final class Configurations {
         StringBuilder text = new StringBuilder("<cib admin_epoch='0' epoch='1' num_updates='0' "
                 + "validate-with='pacemaker-3.9'><configuration><crm_config><cluster_property_set id='options'>");
         options(text, options);
-        text.append("</cluster_property_set></crm_config><nodes/><resources>");
+        text.append("</cluster_property_set></crm_config>" + WorkerLayout.nodesSection(options) + "<resources>");
         for (int i = 0; i < options.services(); i++) {
             text.append("<group id='g").append(i).append("'>");
             primitive(text, "g" + i + "a", false);
@@ -72,7 +72,10 @@ final class Configurations {
             text.append("<primitive id='%s' class='stonith' type='simulated'>%s</primitive>"
                     .formatted(device, FabricSwitch.metaAttributes(options)));
         }
-        text.append("</resources><constraints>");
+        text.append("</resources><constraints>"
+                + (options.hasWorkers()
+                        ? WorkerLayout.pair("g0", 4) + WorkerLayout.pair("g1", 6) + WorkerLayout.pair("v0", 5)
+                        : ""));
         for (int i = 0; i < options.services(); i++) {
             text.append("<rsc_location id='l%d' rsc='g%d' node='node%d' score='100'/>"
                     .formatted(i, i, i % options.nodes() + 1));

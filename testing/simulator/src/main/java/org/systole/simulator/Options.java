@@ -181,6 +181,26 @@ public record Options(
         return new Options(seed, even, services, 2500, quietMillis, bugs, noQuorumPolicy, supply, fewer, checks);
     }
 
+    /** The same with three voters and four workers, and with discovery scopes that change. */
+    public Options withWorkers() {
+        Set<Habit> fewer = Set.of(Habit.STANDBY, Habit.MAINTENANCE, Habit.PARAMETERS);
+        return new Options(
+                seed,
+                WorkerLayout.NODES,
+                services,
+                2000,
+                quietMillis,
+                bugs,
+                noQuorumPolicy,
+                supply,
+                fewer,
+                Set.of(Check.EXACTLY, Check.CALM, Check.TIME));
+    }
+
+    boolean hasWorkers() {
+        return nodes == WorkerLayout.NODES;
+    }
+
     boolean hasDynamicVoters() {
         return nodes > 2 && nodes % 2 == 0;
     }

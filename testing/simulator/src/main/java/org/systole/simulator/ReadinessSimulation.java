@@ -31,7 +31,11 @@ final class ReadinessSimulation {
     private String forecastKind = "";
 
     ReadinessSimulation(long seed) {
-        history = new AvailabilitySimulation(seed);
+        this(Site.of(seed));
+    }
+
+    ReadinessSimulation(Site site) {
+        history = new AvailabilitySimulation(site);
         simulation = history.simulation;
         changes = new SiteChanges(history);
     }
@@ -98,10 +102,13 @@ final class ReadinessSimulation {
             return;
         }
         long cut = simulation.agenda.now();
-        history.check.expect("R2 the node is fenced", 0, () -> isDown(victim));
-        require(
-                simulation.agenda.now() - cut <= promisedMillis(forecast),
-                "R2 the node is fenced in the forecast time");
+        // A worker is fenced only if that lets something start, which R3 checks.
+        if (!simulation.isWorker(victim) || forecast.survived()) {
+            history.check.expect("R2 the node is fenced", 0, () -> isDown(victim));
+            require(
+                    simulation.agenda.now() - cut <= promisedMillis(forecast),
+                    "R2 the node is fenced in the forecast time");
+        }
         before.values().removeIf(List::isEmpty);
         before.replaceAll((id, nodes) -> forecast.destinations().getOrDefault(id, nodes));
         history.check.expect("R3 the services run as forecast " + before, 20_000, () -> places().entrySet()
@@ -148,6 +155,7 @@ final class ReadinessSimulation {
         places.put(
                 "web",
                 nodes(machine -> Site.GROUP.stream().map(Site::identity).allMatch(machine.running.keySet()::contains)));
+        places.put(Site.NEIGHBOR, nodes(machine -> machine.running.containsKey(Site.identity(Site.NEIGHBOR))));
         places.put("p", nodes(machine -> !machine.promoted.isEmpty()));
         changes.services.forEach(
                 id -> places.put(id, nodes(machine -> machine.running.containsKey(Site.identity(id)))));

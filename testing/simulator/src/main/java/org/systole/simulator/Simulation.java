@@ -60,6 +60,7 @@ public final class Simulation {
     private int handled;
     private boolean troubled;
     private boolean staysAway;
+    private boolean workersRegistered;
 
     /** @param brain makes one brain for each process */
     public Simulation(Options options, Supplier<Brain> brain) {
@@ -81,7 +82,12 @@ public final class Simulation {
                 .toList();
         this.founders = machines.subList(0, options.nodes());
         this.world = new World(agenda, machines);
-        this.log = new SimulatedLog(agenda, world, founders, new Planted(options.bugs()), coverage);
+        this.log = new SimulatedLog(
+                agenda,
+                world,
+                options.hasWorkers() ? founders.subList(0, WorkerLayout.VOTERS) : founders,
+                new Planted(options.bugs()),
+                coverage);
         this.invariants = new Invariants(this);
         this.predictions = new Predictions(this);
         this.operators = new Operators(this);
@@ -90,7 +96,9 @@ public final class Simulation {
                 site.map(s -> s.has(Site.Feature.WATCHDOG)).orElse(options.supply() == Options.Supply.WATCHDOG);
         this.watchdogs = watched ? Optional.of(new Watchdogs(this)) : Optional.empty();
         this.fabric = new FabricSwitch(this);
-        this.hearing = options.hears() && site.isEmpty() ? Optional.of(new Hearing(this)) : Optional.empty();
+        this.hearing = options.hears() && site.isEmpty() && !options.hasWorkers()
+                ? Optional.of(new Hearing(this))
+                : Optional.empty();
         this.template = ControllerSettings.of(founders.get(0), founders, java.time.Duration.ofSeconds(20));
     }
 
@@ -107,7 +115,7 @@ public final class Simulation {
         founders.forEach(n -> agenda.within(0, 500, () -> startProcess(n)));
         hearing.ifPresent(Hearing::begin);
         chaos = new Chaos(this);
-        agenda.after(1200, chaos::strike);
+        agenda.after(options.hasWorkers() ? 8000 : 1200, chaos::strike);
         while (handled < options.events() && world.violations().isEmpty() && agenda.step()) {
             coverage.elections = log.size();
         }
@@ -130,6 +138,10 @@ public final class Simulation {
         return log.committed().roll().called()
                 ? List.copyOf(log.committed().nodes().keySet())
                 : founders;
+    }
+
+    boolean isWorker(NodeId node) {
+        return options.hasWorkers() && machines.indexOf(node) >= WorkerLayout.VOTERS;
     }
 
     /** How many nodes run services. */
@@ -156,7 +168,7 @@ public final class Simulation {
         invariants.restarted(node);
         ControllerSettings settings = new ControllerSettings(
                 node,
-                names(),
+                !options.hasWorkers() ? names() : isWorker(node) ? List.of() : founders.subList(0, WorkerLayout.VOTERS),
                 template.initdead(),
                 template.recheck(),
                 template.fencingRetry(),
@@ -235,6 +247,10 @@ public final class Simulation {
                 .filter(p -> p.alive && !p.paused && world.connected(node, p.node))
                 .filter(p -> names().contains(p.node))
                 .forEach(p -> members.put(p.node, p.incarnation()));
+        members.keySet()
+                .removeIf(member -> isWorker(member)
+                        && !member.equals(node)
+                        && !log.committed().isWorker(member));
         hearing.ifPresent(h -> h.complete(node, members));
         return members;
     }
@@ -360,6 +376,10 @@ public final class Simulation {
     void check(SimulatedNode node) {
         if (!names().contains(node.node)) {
             agenda.after(1, () -> killProcess(node.node)); // whoever removed it switches it off
+        }
+        if (!workersRegistered && !log.committed().roll().workers().isEmpty()) {
+            workersRegistered = true;
+            networkChanged();
         }
         causes.check(node, log.committed());
         watchdogs.ifPresent(Watchdogs::check);

@@ -15,6 +15,7 @@ import org.systole.simulator.Options.Supply;
  */
 record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onFail, Set<Feature> features) {
     static final List<String> GROUP = List.of("address", "daemon");
+    static final String NEIGHBOR = "neighbor";
     static final NodeId WITNESS = new NodeId("node3");
 
     /** The node that {@code pcmk_delay_base} protects. Its name sorts last, so that the name cannot decide. */
@@ -51,6 +52,22 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onF
         String policy = pick(random, List.of("stop", "stop", "freeze", "demote", "suicide"));
         return new Site(
                 seed, nodes, supply, policy, pick(random, List.of("restart", "restart", "fence", "standby")), features);
+    }
+
+    /** The same with workers: the group runs on node4 or node5, and {@link #NEIGHBOR} on node6 or node7. */
+    Site withWorkers() {
+        Set<Feature> kept = EnumSet.copyOf(features);
+        kept.remove(Feature.WITNESS);
+        return new Site(
+                seed, WorkerLayout.NODES, supply == Supply.WATCHDOG ? Supply.ONE : supply, quorumPolicy, onFail, kept);
+    }
+
+    boolean hasWorkers() {
+        return nodes == WorkerLayout.NODES;
+    }
+
+    boolean mayRunGroup(NodeId node) {
+        return hasWorkers() ? node.value().matches("node[45]") : !isWitness(node);
     }
 
     private static <T> T pick(SplittableRandom random, List<T> values) {
@@ -104,14 +121,17 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onF
         Element cib = Changes.xml(
                 """
                 <cib admin_epoch='0' epoch='1' num_updates='0' validate-with='pacemaker-3.9'><configuration>
-                <crm_config><cluster_property_set id='options'>%s</cluster_property_set></crm_config><nodes/>
+                <crm_config><cluster_property_set id='options'>%s</cluster_property_set></crm_config>%s
                 <resources>%s</resources><constraints>%s</constraints>
                 <rsc_defaults><meta_attributes id='defaults'>%s</meta_attributes></rsc_defaults>%s
                 </configuration><status/></cib>
                 """,
                 options,
+                WorkerLayout.nodesSection(options()),
                 resources(),
-                has(Feature.PROMOTABLE) ? promotion : "",
+                (has(Feature.PROMOTABLE) ? promotion : "")
+                        + (hasWorkers() ? WorkerLayout.pair("web", 4) + WorkerLayout.pair(NEIGHBOR, 6) : "")
+                        + (hasWorkers() && has(Feature.PROMOTABLE) ? WorkerLayout.pair("p", 4) : ""),
                 defaults,
                 Configurations.topology(options()));
         return TwoNodeDefault.apply(cib, nodes);
@@ -120,7 +140,7 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onF
     private String resources() {
         StringBuilder xml = new StringBuilder("<group id='web'>");
         GROUP.forEach(id -> xml.append(service(id, "")));
-        xml.append("</group>");
+        xml.append("</group>").append(hasWorkers() ? service(NEIGHBOR, "") : "");
         if (has(Feature.PROMOTABLE)) {
             xml.append("<clone id='p'><meta_attributes id='p-m'>" + pair("p", "promotable", true)
                             + "</meta_attributes>")

@@ -127,7 +127,7 @@ final class SiteChanges {
         }
     }
 
-    private void omitHost(String device, NodeId node) {
+    void omitHost(String device, NodeId node) {
         String hosts = simulation.machines().stream()
                 .filter(other -> !other.equals(node))
                 .map(NodeId::value)

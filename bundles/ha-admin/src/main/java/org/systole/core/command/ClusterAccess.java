@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.console.PluginView;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Problem;
@@ -252,6 +254,13 @@ public interface ClusterAccess {
         public List<Problem> failedFirstProbes() {
             return source.input().readiness().stream()
                     .flatMap(readiness -> readiness.get().blockedResources().stream())
+                    .toList();
+        }
+
+        public List<NodeId> presentWithoutWorkers() {
+            Set<String> workers = WorkerDeclarations.registered(cib());
+            return present().stream()
+                    .filter(node -> !workers.contains(node.value()))
                     .toList();
         }
 

@@ -86,7 +86,7 @@ public final class LazyStatus {
         }
         return switch (agent) {
             case "bundle" -> "bundles are not managed";
-            case "ocf:pacemaker:remote" -> "remote nodes are not managed";
+            case "ocf:pacemaker:remote" -> "the worker is not connected";
             default -> input.agents().values().stream().anyMatch(offered -> AgentTemplate.covers(offered, agent))
                     ? ""
                     : "agent missing";

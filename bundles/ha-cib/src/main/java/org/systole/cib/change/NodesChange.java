@@ -23,6 +23,9 @@ public sealed interface NodesChange {
                             : List.of(e.attribute("reached-at", "").split(" ")),
                     Boolean.parseBoolean(e.attribute("standby", "false")));
             case Witness.NAME -> new Witness(node(e, "node"), Boolean.parseBoolean(e.attribute("votes-only", "false")));
+            case AddWorkers.NAME -> new AddWorkers(
+                    e.children("worker").map(worker -> node(worker, "name")).toList(),
+                    Boolean.parseBoolean(e.attribute("may-be-active", "false")));
             case Pace.NAME -> new Pace(number(e, "keepalive"), number(e, "deadtime"));
             default -> throw new IllegalArgumentException("<" + e.name() + "> is not a valid node change");
         };
@@ -118,6 +121,32 @@ public sealed interface NodesChange {
         @Override
         public String sentence() {
             return "every node switches to keepalive " + keepaliveMillis + " ms, deadtime " + deadtimeMillis + " ms";
+        }
+    }
+
+    /**
+     * Registers nodes that run resources without a vote.
+     *
+     * @param mayBeActive whether they may already run resources, so that each must join or be fenced first
+     */
+    record AddWorkers(List<NodeId> nodes, boolean mayBeActive) implements NodesChange {
+        private static final String NAME = "add-workers";
+
+        public AddWorkers {
+            nodes = List.copyOf(nodes);
+        }
+
+        @Override
+        public Element element() {
+            return Element.of(NAME, "may-be-active", String.valueOf(mayBeActive))
+                    .withChildren(nodes.stream()
+                            .map(node -> Element.of("worker", "name", node.value()))
+                            .toList());
+        }
+
+        @Override
+        public String sentence() {
+            return nodes.size() == 1 ? nodes.get(0) + " may join as a worker" : nodes.size() + " workers may join";
         }
     }
 }

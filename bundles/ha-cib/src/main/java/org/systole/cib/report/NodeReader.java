@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.systole.cib.Element;
@@ -13,6 +14,7 @@ import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.ClusterReport.ResourceHistory;
 import org.systole.cib.verify.Secrets;
 import org.systole.cib.view.AttributeLookup;
+import org.systole.cib.view.WorkerDeclarations;
 
 /** Reads nodes, their states and their histories. */
 final class NodeReader {
@@ -20,6 +22,9 @@ final class NodeReader {
     private static final String LAST_FAILURE = "last-failure-";
 
     private final Element cib;
+    private final Set<String> workers;
+    private final Map<String, Element> states = new LinkedHashMap<>();
+    private final Map<String, List<String>> nodesWithHistory = new LinkedHashMap<>();
     private final AttributeLookup lookup;
     private final Map<String, String> options;
     private final List<Node> nodes = new ArrayList<>();
@@ -74,13 +79,20 @@ final class NodeReader {
         this.cib = cib;
         this.lookup = lookup;
         this.options = options;
+        this.workers = WorkerDeclarations.registered(cib);
+        cib.childOrEmpty("status")
+                .children("node_state")
+                .forEach(s -> states.putIfAbsent(s.attribute("uname", s.id()), s));
         cib.childOrEmpty("configuration")
                 .childOrEmpty("nodes")
                 .children("node")
                 .map(this::node)
-                .filter(n -> !n.leftAlone())
+                .filter(n -> !n.leftAlone() || workers.contains(n.name()))
                 .forEach(nodes::add);
         nodes.forEach(n -> byName.putIfAbsent(n.name(), n));
+        byName.forEach((name, node) -> node.histories().keySet().forEach(id -> nodesWithHistory
+                .computeIfAbsent(id, key -> new ArrayList<>())
+                .add(name)));
         byName.values().stream()
                 .filter(n -> n.online() || n.pending() || unclean(n))
                 .forEach(n -> counting.add(n.name()));
@@ -100,11 +112,7 @@ final class NodeReader {
     }
 
     private Node node(Element configured) {
-        Element state = cib.childOrEmpty("status")
-                .children("node_state")
-                .filter(s -> s.attribute("uname", s.id()).equals(configured.attribute("uname", configured.id())))
-                .findFirst()
-                .orElse(Element.of("node_state"));
+        Element state = states.getOrDefault(configured.attribute("uname", configured.id()), Element.of("node_state"));
         TreeMap<String, String> attributes = new TreeMap<>(lookup.nodeAttributes(configured));
         state.children("transient_attributes")
                 .flatMap(t -> t.children("instance_attributes"))
@@ -122,6 +130,20 @@ final class NodeReader {
 
     List<String> names() {
         return nodes.stream().map(Node::name).toList();
+    }
+
+    List<String> withHistoryOf(String resource) {
+        return nodesWithHistory.getOrDefault(resource, List.of());
+    }
+
+    /** The coordinator, if this is a worker that is online. Its connection resource is shown as started there. */
+    Optional<String> connectionHost(String worker) {
+        return workers.contains(worker) && online(worker)
+                ? nodes.stream()
+                        .filter(n -> n.configured().id().equals(cib.attribute("dc-uuid", "")))
+                        .findFirst()
+                        .map(Node::name)
+                : Optional.empty();
     }
 
     boolean online(String name) {
@@ -145,7 +167,9 @@ final class NodeReader {
         if (Booleans.isTrue(node.state().attribute("unreachable", "false"))) {
             return true; // not declared down, so its resources may still run, with fencing or without
         }
-        if (!Booleans.isTrue(options.get("stonith-enabled")) || node.online() || node.pending()) {
+        if (!(Booleans.isTrue(options.get("stonith-enabled")) || workers.contains(node.name()))
+                || node.online()
+                || node.pending()) {
             return false;
         }
         boolean neverSeen = node.state().attributes().isEmpty();
@@ -173,10 +197,14 @@ final class NodeReader {
 
     List<NodeLine> lines(List<Instance> instances) {
         String coordinator = cib.attribute("dc-uuid", "");
-        return nodes.stream().map(n -> line(n, instances, coordinator)).toList();
+        Map<String, Integer> running = new LinkedHashMap<>();
+        instances.forEach(i -> i.places().forEach(p -> running.merge(p.node(), 1, Integer::sum)));
+        return nodes.stream()
+                .map(n -> line(n, running.getOrDefault(n.name(), 0), coordinator))
+                .toList();
     }
 
-    private NodeLine line(Node node, List<Instance> instances, String coordinator) {
+    private NodeLine line(Node node, int running, String coordinator) {
         Map<String, String> shown = new TreeMap<>(node.attributes());
         shown.replaceAll(Secrets::shown);
         shown.keySet()
@@ -199,10 +227,7 @@ final class NodeReader {
                 !shutdown.equals("0") && !shutdown.isEmpty(),
                 node.state().attribute("expected", "").equals("member"),
                 !coordinator.isEmpty() && coordinator.equals(node.configured().id()),
-                (int) instances.stream()
-                        .flatMap(i -> i.places().stream())
-                        .filter(p -> p.node().equals(node.name()))
-                        .count(),
+                running,
                 new TreeMap<>(shown),
                 histories(node));
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
@@ -19,6 +20,8 @@ import org.systole.cib.view.CloneSet;
 
 /** Reads resources and where they are. */
 final class ResourceReader {
+    private static final Predicate<String> ANY_NODE = node -> true;
+
     private final Element configuration;
     private final AttributeLookup attributes;
     private final boolean fencing;
@@ -52,12 +55,12 @@ final class ResourceReader {
         List<Item> out = new ArrayList<>();
         for (Element resource : configuration.childOrEmpty("resources").children()) {
             switch (resource.name()) {
-                case "primitive" -> out.add(primitive(List.of(resource), resource.id(), nodes.names()));
-                case "group" -> out.add(group(List.of(resource), nodes.names(), ""));
+                case "primitive" -> out.add(primitive(List.of(resource), resource.id(), ANY_NODE));
+                case "group" -> out.add(group(List.of(resource), ANY_NODE, ""));
                 case "clone", "master" -> out.add(cloned(resource));
                 case "bundle" -> {
                     if (!notes.apply("bundle").isEmpty()) { // else nothing is known of it
-                        out.add(primitive(List.of(resource), resource.id(), nodes.names()));
+                        out.add(primitive(List.of(resource), resource.id(), ANY_NODE));
                     }
                 }
                 default -> {
@@ -69,7 +72,7 @@ final class ResourceReader {
         return out;
     }
 
-    private Group group(List<Element> path, List<String> where, String number) {
+    private Group group(List<Element> path, Predicate<String> where, String number) {
         Element group = path.get(path.size() - 1);
         Meta meta = Meta.of(attributes, path);
         List<Instance> members = group.children("primitive")
@@ -122,7 +125,7 @@ final class ResourceReader {
     private List<Group> uniqueCopies(Element clone, Element child, int max) {
         List<Group> copies = new ArrayList<>();
         for (int i = 0; i < max; i++) {
-            copies.add(copy(clone, child, nodes.names(), ":" + i));
+            copies.add(copy(clone, child, ANY_NODE, ":" + i));
         }
         return copies;
     }
@@ -131,18 +134,18 @@ final class ResourceReader {
     private List<Group> anonymousCopies(Element clone, Element child, int max) {
         List<Group> copies = new ArrayList<>();
         for (String node : nodes.names()) {
-            Group copy = copy(clone, child, List.of(node), "");
+            Group copy = copy(clone, child, node::equals, "");
             if (copy.members().stream().anyMatch(Instance::active)) {
                 copies.add(copy);
             }
         }
         while (copies.size() < max) {
-            copies.add(copy(clone, child, List.of(), ""));
+            copies.add(copy(clone, child, node -> false, ""));
         }
         return copies;
     }
 
-    private Group copy(Element clone, Element child, List<String> where, String number) {
+    private Group copy(Element clone, Element child, Predicate<String> where, String number) {
         if (child.name().equals("group")) {
             return group(List.of(clone, child), where, number);
         }
@@ -151,20 +154,23 @@ final class ResourceReader {
         return new Group(child.id(), only.managed(), only.disabled(), List.of(only));
     }
 
-    private Instance primitive(List<Element> path, String id, List<String> where) {
+    private Instance primitive(List<Element> path, String id, Predicate<String> where) {
         known.add(id);
         Element primitive = path.get(path.size() - 1);
         Meta meta = Meta.of(attributes, path);
         return instance(id, agent(primitive), meta, where, false);
     }
 
-    private Instance instance(String id, String agent, Meta meta, List<String> where, boolean orphaned) {
+    private Instance instance(String id, String agent, Meta meta, Predicate<String> where, boolean orphaned) {
         List<Place> places = new ArrayList<>();
         boolean blocked = false;
         boolean unmanagedThere = false;
         String note = notes.apply(agent);
-        for (String node : where) {
-            if (!nodes.counts(node)) {
+        if (agent.equals("ocf:pacemaker:remote") && !disabled(meta)) {
+            nodes.connectionHost(id).ifPresent(host -> places.add(new Place(host, "Started", false, false, "")));
+        }
+        for (String node : nodes.withHistoryOf(id)) {
+            if (!where.test(node) || !nodes.counts(node)) {
                 continue;
             }
             Activity activity = Activity.of(nodes.history(node, id));
@@ -226,7 +232,7 @@ final class ResourceReader {
         }
         Meta meta = Meta.none();
         return agents.entrySet().stream()
-                .map(e -> instance(e.getKey(), e.getValue(), meta, nodes.names(), true))
+                .map(e -> instance(e.getKey(), e.getValue(), meta, ANY_NODE, true))
                 .filter(Instance::active)
                 .map(Item.class::cast)
                 .toList();

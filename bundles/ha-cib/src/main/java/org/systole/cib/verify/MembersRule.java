@@ -1,16 +1,12 @@
 package org.systole.cib.verify;
 
-/** What a cluster that runs resources on its members only leaves alone: remote nodes, guests and bundles. */
+/** Warns of guest nodes and container bundles, which Systole does not manage. */
 final class MembersRule implements Rule {
     private static final String CODE = "left-alone";
-    private static final String FIX = "run its resources on cluster members";
+    private static final String FIX = "run its resources on voters or workers";
 
     @Override
     public void check(Document document, Report report) {
-        document.all("primitive")
-                .filter(p -> connects(document, p))
-                .forEach(p -> report.warning(
-                        CODE, p, p.text() + " connects to a remote node; Systole does not manage remote nodes", FIX));
         document.all("bundle")
                 .forEach(b -> report.warning(
                         CODE, b, b.text() + " is a bundle; Systole does not manage bundle resources", FIX));

@@ -189,4 +189,8 @@ public final class ClusterOptions {
             };
         }
     }
+
+    public int workerFencingLimit() {
+        return Score.of(value("worker-fencing-limit"), 0);
+    }
 }

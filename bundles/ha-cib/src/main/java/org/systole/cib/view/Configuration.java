@@ -32,6 +32,9 @@ public final class Configuration {
     private final boolean unfencing;
     private final boolean watchingStopped;
 
+    /** Computed on first use; two threads may both compute it. */
+    private volatile DiscoveryScopes scopes;
+
     private Configuration(Element cib, RuleContext context) {
         Element configuration = cib.childOrEmpty("configuration");
         Map<String, Element> byId = new IdIndex(configuration);
@@ -193,5 +196,12 @@ public final class Configuration {
     /** What is wrong in the configuration and was left out. */
     public List<String> warnings() {
         return warnings;
+    }
+
+    public DiscoveryScopes scopes() {
+        if (scopes == null) {
+            scopes = new DiscoveryScopes(this);
+        }
+        return scopes;
     }
 }

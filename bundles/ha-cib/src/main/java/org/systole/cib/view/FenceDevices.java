@@ -185,7 +185,7 @@ public final class FenceDevices {
         attributes.putAll(nodes.getOrDefault(node, new TreeMap<>()));
         attributes.put("#uname", node.value());
         attributes.put("#id", configured(node).map(Node::uuid).orElse(node.value()));
-        attributes.put("#kind", "cluster");
+        attributes.put("#kind", configured(node).map(Node::kind).orElse("cluster"));
         String cluster = options().get("cluster-name", "");
         if (!cluster.isEmpty()) {
             attributes.put("#cluster-name", cluster);

@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import org.systole.cib.Element;
 
 /**
- * Reads a configuration as a cluster of ours carries it out, which runs resources on its members only: remote and guest
- * nodes are not there, and connections to remote nodes and bundles run nowhere and are not looked for, so that what
- * needs them waits. A resource that contains a guest node is one like any other.
+ * Reads a configuration as Systole runs it. Registered workers are ordinary nodes. Other remote nodes and guest nodes
+ * are left out, and their connections and bundles neither run nor are probed, so that what needs them waits. A resource
+ * that contains a guest node is an ordinary resource.
  */
 public final class MembersOnly {
     /** The constraint that keeps them from running. It is not written down, so its id has to say it all. */
@@ -17,7 +17,10 @@ public final class MembersOnly {
     private MembersOnly() {}
 
     /** Reads the {@code <cib>}; rules that depend on time are evaluated at the given moment, where the cluster is. */
-    public static Configuration read(Element cib, Instant now, RuleZone zone) {
+    public static Configuration read(Element original, Instant now, RuleZone zone) {
+        Element cib = WorkerDeclarations.registered(original).isEmpty()
+                ? original
+                : WorkerDeclarations.translate(original, Configuration.of(original, now, zone));
         Configuration whole = Configuration.of(cib, now, zone);
         List<String> alone =
                 whole.resources().stream().flatMap(MembersOnly::alone).toList();

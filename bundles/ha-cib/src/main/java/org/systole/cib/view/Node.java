@@ -43,4 +43,18 @@ public record Node(
     public boolean remote() {
         return type.equals("remote") || type.equals("guest");
     }
+
+    /** Whether it is a worker of a running Systole cluster. Only {@link MembersOnly} assigns that type. */
+    public boolean worker() {
+        return type.equals("worker");
+    }
+
+    /** The value of the attribute {@code #kind}. */
+    public String kind() {
+        return switch (type) {
+            case "guest" -> "container";
+            case "remote", "worker" -> "remote";
+            default -> "cluster";
+        };
+    }
 }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ public final class IncarnationSource {
     private final Path var;
     private final Path proc;
     private final Path sys;
+    private boolean derived;
     private final AtomicLong recorded = new AtomicLong();
 
     /** @param var the node's {@code var} directory; made when missing */
@@ -53,6 +55,15 @@ public final class IncarnationSource {
         long counter = Math.max(counter(), recorded.get()) + 1;
         write(var.resolve("incarnation"), Long.toString(counter));
         return new Incarnation(uuid(), boot(), counter);
+    }
+
+    /**
+     * Lets a machine that boots with an empty directory prove that it has rebooted: the UUID derives from its hardware,
+     * and the counter starts at the current time. If the clock is behind, the Raft log corrects the counter.
+     */
+    public synchronized void deriveFromMachine() {
+        derived = true;
+        recorded(TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()));
     }
 
     /** The log has this counter for the node. The file has a lower one after a restore from a backup. Never waits. */
@@ -102,7 +113,12 @@ public final class IncarnationSource {
                     machineFile);
         }
         if (moved || !Files.exists(file)) {
-            write(file, UUID.randomUUID().toString());
+            write(
+                    file,
+                    (derived
+                                    ? UUID.nameUUIDFromBytes(machine.format().getBytes(StandardCharsets.UTF_8))
+                                    : UUID.randomUUID())
+                            .toString());
         }
         if (!recordedMachine.equals(machine)) {
             write(machineFile, machine.format());

@@ -13,6 +13,7 @@ import org.systole.support.Nearest;
 final class HaCfDirectives {
     private static final List<String> USED = List.of(
             "node",
+            "voters",
             "mcast",
             "ucast",
             "bcast",

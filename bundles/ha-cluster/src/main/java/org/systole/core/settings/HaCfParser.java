@@ -19,12 +19,15 @@ final class HaCfParser {
     /** Heartbeat's own port, {@code ha-cluster} in {@code /etc/services}. */
     private static final int DEFAULT_PORT = 694;
 
+    private static final int MAX_WORKER_BASE_PORT = 65_235;
+
     private final String file;
     private final List<String> problems = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<NodeId> nodes = new ArrayList<>();
     private final MediaLines media = new MediaLines(this::problem, notes::add);
     private final List<String> physical = new ArrayList<>();
+    private final List<String> voters = new ArrayList<>();
     private boolean allPhysical;
     private final Map<String, Duration> times = new LinkedHashMap<>();
     private final List<String> unsupported = new ArrayList<>();
@@ -48,6 +51,7 @@ final class HaCfParser {
     private void directive(String name, List<String> values) {
         switch (name) {
             case "node" -> node(values);
+            case "voters" -> voters(values);
             case "mcast" -> multicast(values);
             case "ucast" -> unicast(values);
             case "bcast" -> broadcast(values);
@@ -73,6 +77,19 @@ final class HaCfParser {
             } else {
                 nodes.add(new NodeId(name));
             }
+        }
+    }
+
+    private void voters(List<String> addresses) {
+        if (addresses.isEmpty()) {
+            problem("voters needs at least one IP address; write: voters ADDRESS [ADDRESS...]");
+        }
+        for (String address : addresses) {
+            Addresses.unicastProblem(address)
+                    .ifPresentOrElse(
+                            this::problem,
+                            () -> voters.add(Addresses.plain(
+                                    address.replaceFirst("%.*", ""), address.replaceFirst("[^%]*%?", ""))));
         }
     }
 
@@ -200,10 +217,20 @@ final class HaCfParser {
 
     HaCf end() throws BadSettings {
         where = file + ": ";
-        if (nodes.isEmpty() && problems.isEmpty()) {
+        if (nodes.isEmpty() && voters.isEmpty() && problems.isEmpty()) {
             problem("no node is listed; add a line: node NAME [NAME...]");
         }
         List<Medium> all = media.media(nodes.size());
+        if (!voters.isEmpty()) {
+            if (!nodes.isEmpty() || !all.isEmpty()) {
+                problem(
+                        "the voters line makes this node a worker, which has no node, ucast or mcast lines; remove those, or the voters line");
+            }
+            if (port > MAX_WORKER_BASE_PORT) {
+                problem("workers connect to udpport + 300, so udpport must be at most " + MAX_WORKER_BASE_PORT);
+            }
+            all = List.of(new Medium.Unicast("", voters, port));
+        }
         if (all.isEmpty() && problems.isEmpty()) {
             problem((unsupported.isEmpty()
                             ? "no cluster network is configured"

@@ -98,6 +98,11 @@ public record NodeSettings(
         }
     }
 
+    /** A worker's {@code ha.cf} lists no nodes. The peers of its transport are the addresses of the voters. */
+    public boolean isWorker() {
+        return nodes.isEmpty();
+    }
+
     /** How many voters make a majority. */
     public int majority() {
         return nodes.size() / 2 + 1;

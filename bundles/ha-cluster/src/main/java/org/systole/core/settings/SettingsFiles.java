@@ -58,7 +58,8 @@ public final class SettingsFiles {
         HaCf haCf = HaCf.parse(path.toString(), lines(path));
         KeyRing keys = AuthKeys.read(base.resolve("authkeys"));
         NodeId name = new NodeId(self.isPresent() ? self.get() : ownName(haCf));
-        if (!haCf.nodes().contains(name)) {
+        boolean worker = haCf.nodes().isEmpty();
+        if (!worker && !haCf.nodes().contains(name)) {
             throw new BadSettings(path + " does not list this node, " + name + " ("
                     + (self.isPresent() ? "as specified at startup" : "uname -n") + "); it lists "
                     + String.join(", ", haCf.nodes().stream().map(NodeId::value).toList())
@@ -67,7 +68,7 @@ public final class SettingsFiles {
                     + " systole replace OLD " + name + " on another node");
         }
         List<String> notes = new ArrayList<>(haCf.notes());
-        List<Transport> all = transports(path, haCf, name, notes);
+        List<Transport> all = worker ? List.of(further(haCf.medium())) : transports(path, haCf, name, notes);
         NodeSettings settings = new NodeSettings(
                 name, haCf.nodes(), base, haCf.keepalive(), haCf.deadtime(), haCf.initdead(), all.get(0), keys);
         settings = settings.with(new NodeSettings.Networks(all.subList(1, all.size()), haCf.physical()));

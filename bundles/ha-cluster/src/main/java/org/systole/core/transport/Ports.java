@@ -8,6 +8,9 @@ public final class Ports {
     /** Machines that were invited ask to join here (TCP), only while an invitation is open. */
     public static final int JOINING = 200;
 
+    /** Workers connect to the voters here (TCP). */
+    public static final int WORKERS = 300;
+
     static final int LAST = 65_535;
 
     /** A second node at one address takes the next free port, and of these at most so many. */

@@ -40,6 +40,7 @@ final class Alone {
     private long number;
     private Optional<PlanRequest> underWay = Optional.empty();
     private boolean acted;
+    private boolean monitorFailed;
     private boolean away;
     private boolean drain;
     private boolean newLifeAsked;
@@ -91,6 +92,11 @@ final class Alone {
             keepsResources = now;
             planned = null;
         }
+    }
+
+    /** A worker that cannot reach a quorum keeps its resources, because only its fencing releases them. */
+    boolean freezesAsWorker() {
+        return known.isWorker() && !known.inMajority() && !leaves() && !grace.canBeReplacedWhileRunning(known.self());
     }
 
     boolean keepsResources() {
@@ -245,20 +251,33 @@ final class Alone {
                 && known.serviceNetworkUp
                 && fork.tickets().children().isEmpty()) {
             participant.monitors().useFork(Optional.of(fork));
-            participant.monitors().news().forEach(this::settle);
+            List<Entry.Result> news = participant.monitors().news();
+            monitorFailed |= !news.stream().allMatch(participant.monitors()::isAsExpected);
+            news.forEach(this::settle);
         }
-        if (planned != fork && underWay.isEmpty() && !known.me().resources().isEmpty() && !isInGracePeriod()) {
+        boolean frozen = keepsResources && known.isWorker() && !monitorFailed;
+        if (!frozen
+                && planned != fork
+                && underWay.isEmpty()
+                && !known.me().resources().isEmpty()
+                && !isInGracePeriod()) {
             ask();
         }
     }
 
     /** A node that was paused cannot know how long ago the others lost it. */
     private boolean isInGracePeriod() {
-        return !acted && !leaves() && !isRejoining() && participant.isProved() && grace.isRunning();
+        return !acted
+                && !known.isWorker()
+                && !leaves()
+                && !isRejoining()
+                && participant.isProved()
+                && grace.isRunning();
     }
 
     private void begin() {
         fork = known.state;
+        monitorFailed = false;
         grace.start();
         participant.notBegun().forEach(this::settle);
         participant.unsettled().forEach(this::settle);
@@ -278,7 +297,9 @@ final class Alone {
                 ? known.present() + " of " + known.voters() + " are present"
                 : "this node cannot write the Raft log";
         known.warn("SY-1014 no quorum: " + why
-                + (keepsResources ? "; resources keep running in two-node mode" : "; no-quorum-policy=" + policy())
+                + (keepsResources
+                        ? "; resources keep running " + (known.isWorker() ? "on this worker" : "in two-node mode")
+                        : "; no-quorum-policy=" + policy())
                 + (isInGracePeriod()
                         ? " applies in " + fork.options().quorumGrace().toSeconds() + " s"
                         : ""));

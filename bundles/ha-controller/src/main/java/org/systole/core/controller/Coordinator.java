@@ -53,6 +53,8 @@ final class Coordinator {
     private final SortedMap<NodeId, Long> missing = new TreeMap<>();
 
     private final Absences absences;
+    private final WorkerRegistration workers;
+    private final WorkerFencingGuard workerFencing;
     private final OutstandingGrace grace;
     private final HeldFencings heldFencings;
     private final MemberDeadlines deadlines;
@@ -84,6 +86,8 @@ final class Coordinator {
         this.reboots = new RebootEvidence(known);
         this.planning = new Planning(known);
         this.absences = new Absences(known);
+        this.workers = new WorkerRegistration(known);
+        this.workerFencing = new WorkerFencingGuard(known);
         this.grace = new OutstandingGrace(known);
         this.heldFencings = new HeldFencings(known);
         this.deadlines = new MemberDeadlines(known);
@@ -117,6 +121,8 @@ final class Coordinator {
         all.addAll(ProblemCode.NODE_OFFLINE.each("", fabricFenced.problems()));
         all.addAll(ProblemCode.NODE_OFFLINE.each("", reboots.problems()));
         all.addAll(ProblemCode.NODE_STALLED.each("", deadlines.problems()));
+        all.addAll(workerFencing.problems());
+        workers.problem().ifPresent(all::add);
         List<String> blocked = new ArrayList<>(leftovers());
         blocked.addAll(grace.problems());
         if (!planning.trouble().isEmpty()) {
@@ -138,7 +144,12 @@ final class Coordinator {
         return leftovers;
     }
 
+    void paused() {
+        workers.restartLeases();
+    }
+
     void leadershipChanged() {
+        workers.restartLeases();
         barrierUnderWay = false;
         setBackUnderWay = false;
         seedAsked = false;
@@ -321,6 +332,7 @@ final class Coordinator {
         return candidate
                 && (over || hasJoinedAndLeft(record))
                 && !expected
+                && !workers.mayReconnect(record.node())
                 && !mayFollow()
                 && !absences.isWaitedFor(record)
                 && !(TwoNodeMode.isAwaitedAfterCleanStop(record) && known.state.fencingEnabled())
@@ -373,6 +385,9 @@ final class Coordinator {
     }
 
     private void planAndWalk() {
+        if (workers.decide()) {
+            planning.askAgain();
+        }
         planning.ask();
         if (!intentsUnderWay) {
             begin(planning.next());
@@ -398,7 +413,7 @@ final class Coordinator {
 
     private void begin(List<Intent> wanted) {
         List<Intent> due = planning.announced(wanted.stream()
-                .filter(i -> !unfencing.holds(i) && !(i.activates() && grace.holdsStarts()))
+                .filter(i -> !unfencing.holds(i) && !(i.activates() && (grace.holdsStarts() || workers.holdsStarts())))
                 .toList());
         if (!due.isEmpty()) {
             propose(due);
@@ -432,6 +447,7 @@ final class Coordinator {
                 .forEach(demand -> due.putIfAbsent(demand.target(), new Walk.Fence(demand.how(), demand.reason())));
         due.keySet()
                 .removeIf(n -> known.state.node(n).life() != Life.UNCLEAN || absences.isBack(n) || hasBootedAnew(n));
+        due.keySet().removeAll(workerFencing.held(planning.newest()));
         return due;
     }
 

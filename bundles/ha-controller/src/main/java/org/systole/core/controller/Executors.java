@@ -61,8 +61,9 @@ final class Executors {
     }
 
     private List<NodeRecord> others(NodeId target) {
-        return known.state.nodes().values().stream()
-                .filter(n -> !n.node().equals(target) && known.view.members().containsKey(n.node()))
+        return known.view.members().keySet().stream()
+                .filter(n -> !n.equals(target) && !known.state.isWorker(n))
+                .map(known.state::node)
                 .filter(n -> n.mayFence(known.view.members().get(n.node())))
                 .toList();
     }

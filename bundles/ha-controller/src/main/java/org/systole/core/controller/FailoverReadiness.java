@@ -26,6 +26,11 @@ public final class FailoverReadiness {
     private final ClusterState state;
     private final View view;
     private final long at;
+    private final List<NodeId> fullMembers;
+
+    /** The view without the workers, which neither vote nor fence. */
+    private final SortedMap<NodeId, Incarnation> presentMembers;
+
     private final FencingReadiness fencing;
 
     /** Takes the cluster time in seconds since the epoch. */
@@ -33,6 +38,9 @@ public final class FailoverReadiness {
         this.state = state;
         this.view = view;
         this.at = at;
+        this.fullMembers = state.fullMembers();
+        this.presentMembers = new TreeMap<>(view.members());
+        presentMembers.keySet().removeIf(state::isWorker);
         this.fencing = new FencingReadiness(state);
     }
 
@@ -50,15 +58,13 @@ public final class FailoverReadiness {
 
     /** What the coordinator would know, whichever of the other nodes that is. */
     private Knowledge without(NodeId lost) {
-        SortedMap<NodeId, Incarnation> others = new TreeMap<>(view.members());
+        SortedMap<NodeId, Incarnation> others = new TreeMap<>(presentMembers);
         others.remove(lost);
         NodeId self = state.coordinator()
                 .filter(node -> others.containsKey(node))
                 .orElse(others.isEmpty() ? lost : others.firstKey());
         Knowledge known = new Knowledge(
-                ControllerSettings.of(self, List.copyOf(state.nodes().keySet()), Duration.ZERO),
-                new PolicyBrain(),
-                others.get(self));
+                ControllerSettings.of(self, fullMembers, Duration.ZERO), new PolicyBrain(), others.get(self));
         known.state = state;
         known.view = new View(view.number() + 1, others);
         return known;
@@ -74,6 +80,12 @@ public final class FailoverReadiness {
         Optional<Problem> obstacle = quorum(known);
         if (obstacle.isPresent()) {
             return Coverage.none(obstacle.get());
+        }
+        if (state.isWorker(lost) && !state.fencingEnabled()) {
+            return Coverage.none(
+                    ProblemCode.FAILOVER_NO_FENCING.of(
+                            "",
+                            "fencing is disabled, but only a fencing or 'stonith_admin --confirm' releases the resources of a lost worker"));
         }
         String detection =
                 "detected in " + state.node(lost).deadtime().plusMillis(999).toSeconds() + " s, ";
@@ -97,7 +109,8 @@ public final class FailoverReadiness {
             return Optional.empty();
         }
         if (known.view.members().isEmpty()) {
-            return Optional.of(ProblemCode.FAILOVER_NO_QUORUM.of("", "no other node is online"));
+            return Optional.of(ProblemCode.FAILOVER_NO_QUORUM.of(
+                    "", state.roll().workers().isEmpty() ? "no other node is online" : "no other voter is online"));
         }
         if (TwoNodeMode.isActive(state)) {
             boolean hasVote = known.voters().contains(known.self()) && TwoNodeMode.holdsVote(known.me());
@@ -106,7 +119,7 @@ public final class FailoverReadiness {
                     .map(cause -> ProblemCode.TWO_NODE.of("", cause));
         }
         return Optional.of(
-                state.nodes().size() == 2
+                fullMembers.size() == 2 && state.roll().workers().isEmpty()
                         ? ProblemCode.TWO_NODE.of("", TwoNodeQuorum.NO_FAILOVER)
                         : ProblemCode.FAILOVER_NO_QUORUM.of(
                                 "",
@@ -165,7 +178,9 @@ public final class FailoverReadiness {
                             .withRemedy(
                                     "The nodes check it within seconds. If this lasts, run: systole fencing drill"));
                 }
-                obstacle.filter(problem -> problem.code() != ProblemCode.FAILOVER_NO_FENCING || needsFencing)
+                obstacle.filter(problem -> problem.code() != ProblemCode.FAILOVER_NO_FENCING
+                                || needsFencing
+                                || (state.isWorker(node.node()) && !node.idle()))
                         .ifPresent(all::add);
                 if (obstacle.isEmpty()
                         && needsFencing
@@ -177,6 +192,24 @@ public final class FailoverReadiness {
                 }
             }
         }
+        workersStopWithoutQuorum().ifPresent(all::add);
         return all.stream().distinct().toList();
+    }
+
+    private Optional<Problem> workersStopWithoutQuorum() {
+        if (state.roll().workers().isEmpty()
+                || state.options().value("no-quorum-policy").equalsIgnoreCase("freeze")) {
+            return Optional.empty();
+        }
+        QuorumGrace grace = new QuorumGrace(without(state.roll().workers().first()));
+        return state.roll().workers().stream()
+                .filter(grace::canBeReplacedWhileRunning)
+                .findFirst()
+                .map(worker -> ProblemCode.SETTINGS
+                        .of(
+                                "no-quorum-policy",
+                                "with tickets or fabric fencing, workers such as " + worker
+                                        + " apply no-quorum-policy when they lose the voters")
+                        .withRemedy("Add a power device to each fencing level, or set no-quorum-policy=freeze."));
     }
 }

@@ -71,7 +71,9 @@ public final class FencingReadiness {
                         .filter(report -> !report.node().equals(target))
                         .collect(Collectors.partitioningBy(report -> passed(report, target)));
                 List<String> executors = state.nodes().values().stream()
-                        .filter(node -> !node.node().equals(target) && Executors.drives(node, device))
+                        .filter(node -> !node.node().equals(target)
+                                && !state.isWorker(node.node())
+                                && Executors.drives(node, device))
                         .map(node -> node.node().value())
                         .toList();
                 uses.add(new DeviceUse(
@@ -119,7 +121,8 @@ public final class FencingReadiness {
                     ? withoutAttempt(target, levels)
                     : target + " cannot be fenced: "
                             + failure(usable.get(usable.size() - 1), target).orElseThrow();
-            return Coverage.none(ProblemCode.FAILOVER_NO_FENCING.of(target, cause + withoutWatchdog(known)));
+            return Coverage.none(ProblemCode.FAILOVER_NO_FENCING.of(
+                    target, cause + (state.isWorker(target) ? "" : withoutWatchdog(known))));
         }
         return new Coverage(
                 Optional.empty(),

@@ -48,7 +48,7 @@ public final class ImaginedLoss {
 
     private List<Entry> play(NodeId lost, NodeId self, View view) {
         NodeController controller = new NodeController(
-                ControllerSettings.of(self, List.copyOf(state.nodes().keySet()), Duration.ofMinutes(1)),
+                ControllerSettings.of(self, state.fullMembers(), Duration.ofMinutes(1)),
                 new PolicyBrain(),
                 view.members().get(self));
         TreeMap<NodeId, Incarnation> left = new TreeMap<>(view.members());

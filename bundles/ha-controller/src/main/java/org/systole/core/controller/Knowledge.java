@@ -18,6 +18,7 @@ import org.systole.core.model.Votes;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Roll;
 import org.systole.core.state.TwoNodeMode;
 
 /**
@@ -43,6 +44,9 @@ final class Knowledge {
     private final List<Effect> effects = new ArrayList<>();
     private final Map<Long, TicketHolder> tickets = new TreeMap<>();
     private long lastTicket;
+    private View countedView;
+    private Roll countedRoll;
+    private List<NodeId> nonVoters = List.of();
 
     /** Told what came of a submission. */
     interface TicketHolder {
@@ -97,15 +101,26 @@ final class Knowledge {
     }
 
     Votes votes() {
-        List<NodeId> nonVoters = view.members().keySet().stream()
-                .filter(node -> !voters().contains(node))
-                .toList();
+        if (countedView != view || countedRoll != state.roll()) {
+            countedView = view;
+            countedRoll = state.roll();
+            nonVoters = view.members().keySet().stream()
+                    .filter(node -> !state.isWorker(node) && !voters().contains(node))
+                    .toList();
+        }
         return new Votes(presentVoters(), voters().size(), Optional.empty(), nonVoters);
     }
 
     /** Whose votes count: the one place that says so. */
     Collection<NodeId> voters() {
-        return state.roll().called() ? state.roll().voters() : settings.voters();
+        if (state.roll().called()) {
+            return state.roll().voters();
+        }
+        return isWorker() ? state.fullMembers() : settings.voters();
+    }
+
+    boolean isWorker() {
+        return state.isWorker(self());
     }
 
     /** A time that is made for five nodes, longer in proportion where there are more. */

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
+import org.systole.core.model.View;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 
 /**
@@ -15,6 +17,8 @@ final class MissingMemberTimer {
     static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
 
     private final Knowledge known;
+    private ClusterState seenState;
+    private View seenView;
     private final SortedMap<NodeId, Long> missingSinceMillis = new TreeMap<>();
 
     MissingMemberTimer(Knowledge known) {
@@ -22,6 +26,11 @@ final class MissingMemberTimer {
     }
 
     void update() {
+        if (known.state == seenState && known.view == seenView) {
+            return;
+        }
+        seenState = known.state;
+        seenView = known.view;
         missingSinceMillis.keySet().removeIf(node -> !isMissing(known.state.node(node)));
         for (NodeRecord record : known.state.nodes().values()) {
             if (isMissing(record)) {

@@ -157,7 +157,7 @@ final class NodeChanges {
         } else if (known.state.roll().called()) {
             next.run();
         } else {
-            count(known.state.nodes().keySet(), said -> {
+            count(new TreeSet<>(known.state.fullMembers()), said -> {
                 if (said.how() == How.ACCEPTED) {
                     next.run();
                 } else {
@@ -195,7 +195,7 @@ final class NodeChanges {
                 .filter(n -> !known.state.nodes().containsKey(n) || handsOver(n))
                 .findFirst();
         List<NodeId> candidates = known.state.nodes().values().stream()
-                .filter(n -> voters.contains(n.node()) || isThere(n))
+                .filter(n -> voters.contains(n.node()) || (!known.state.isWorker(n.node()) && isThere(n)))
                 .map(NodeRecord::node)
                 .toList();
         SortedSet<NodeId> wanted = VoterSelection.select(

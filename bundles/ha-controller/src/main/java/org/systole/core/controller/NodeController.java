@@ -69,9 +69,11 @@ public final class NodeController {
             participant.decide();
             boolean shutsDown = alone.leaves() && !participant.reboots().isRebootingAnotherNode();
             twoNodes.decide(shutsDown || alone.isRejoining(), participant.isProved());
-            alone.keepResources(twoNodes.keepsResources());
+            alone.keepResources(twoNodes.keepsResources() || alone.freezesAsWorker());
             alone.decide();
-            coordinator.decide();
+            if (!known.isWorker()) {
+                coordinator.decide();
+            }
             requests.decide();
             breakerRelease.decide();
             leaveIfDrained();
@@ -126,6 +128,7 @@ public final class NodeController {
         } else if (event instanceof Event.Paused e) {
             participant.paused(e.millis());
             twoNodes.paused(e.millis());
+            coordinator.paused();
         } else if (event instanceof Event.WasAway) {
             alone.wasAway();
         } else if (event instanceof Event.LifeBegan e) {

@@ -439,7 +439,7 @@ final class Participant {
                 .filter(n -> known.view.members().containsKey(n))
                 .filter(n -> known.state.node(n).online())
                 .count();
-        if (draining.isEmpty() || staying > known.majority()) {
+        if (draining.isEmpty() || known.isWorker() || staying > known.majority()) {
             return false;
         }
         boolean getsOn = draining.stream().anyMatch(n -> !isCalm(n));

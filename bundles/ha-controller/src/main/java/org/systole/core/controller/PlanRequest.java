@@ -2,6 +2,7 @@ package org.systole.core.controller;
 
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -16,7 +17,6 @@ import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;
 import org.systole.core.state.Entry;
-import org.systole.core.state.TwoNodeMode;
 import org.systole.policy.SnapshotInput;
 
 /**
@@ -50,7 +50,7 @@ public record PlanRequest(
         ALONE,
         /** The same, and whatever the configuration says, everything on it has to stop. */
         ALONE_AND_ENDING,
-        /** One of two nodes without its peer: the peer's resources are frozen, and this node recovers its own. */
+        /** A worker, or one of two nodes: the others' resources are frozen, and this node recovers its own. */
         ALONE_AND_FROZEN
     }
 
@@ -63,9 +63,11 @@ public record PlanRequest(
     /** The state to plan with. */
     ClusterState planned() {
         if (manner == Manner.ALONE_AND_FROZEN) {
-            NodeId peer = TwoNodeMode.peerOf(state, present.first()).node();
-            return Applier.apply(
-                            state, Position.NONE, new Entry.SetAttribute(peer, "maintenance", Optional.of("true"), at))
+            List<Entry.SetAttribute> frozen = state.nodes().keySet().stream()
+                    .filter(node -> !present.contains(node))
+                    .map(node -> new Entry.SetAttribute(node, "maintenance", Optional.of("true"), at))
+                    .toList();
+            return Applier.apply(state, Position.NONE, new Entry.SetAttributes(frozen, at))
                     .state();
         }
         return early.isEmpty() ? state : state.asIfStaying(early);

@@ -35,6 +35,9 @@ final class Planning {
     /** With so many operations under way the nodes have work, and the next plan can wait a little. */
     private static final int BUSY = 100;
 
+    /** Keeps an entry below about a megabyte. The next plan proposes the rest. */
+    private static final int MAX_INTENTS_PER_ENTRY = 2000;
+
     /** It waits so many times as long as the last one took, but no longer than this. */
     private static final int REST = 5;
 
@@ -98,6 +101,10 @@ final class Planning {
     /** The plan for the state as it is; empty while one is being made. */
     Optional<Plan> current() {
         return base == known.state ? Optional.ofNullable(plan) : Optional.empty();
+    }
+
+    Optional<Plan> newest() {
+        return Optional.ofNullable(plan);
     }
 
     /** What blocks steps of the newest plan, which may be for a state that has passed. */
@@ -257,6 +264,7 @@ final class Planning {
         }
         List<Intent> all =
                 ActionLimits.of(known.state.options()).admit(different, known.state, known.present(), known.at());
+        all = all.subList(0, Math.min(all.size(), MAX_INTENTS_PER_ENTRY));
         notices.begun(all);
         return all;
     }

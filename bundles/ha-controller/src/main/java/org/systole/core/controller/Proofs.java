@@ -47,6 +47,9 @@ final class Proofs {
 
     /** Called only while this node is a member with quorum. */
     void decide() {
+        if (known.isWorker()) {
+            return;
+        }
         begun = begun < 0 ? known.nowMillis : begun;
         if (known.nowMillis < begun + (turn() + 1) * TURN_MILLIS || isFencing()) {
             return;
@@ -77,11 +80,15 @@ final class Proofs {
 
     /** Nodes come one after the other, in the order of their names. */
     private long turn() {
-        return known.state.nodes().headMap(known.self()).size();
+        return known.state.fullMembers().indexOf(known.self());
     }
 
     private boolean isFencing() {
-        return known.state.nodes().values().stream().anyMatch(n -> n.life() == Life.UNCLEAN);
+        // A worker can stay unclean for long, and the other devices must still be checked.
+        return known.state.nodes().values().stream()
+                .anyMatch(n -> n.life() == Life.UNCLEAN
+                        && (!known.state.isWorker(n.node())
+                                || known.state.fencings().containsKey(n.node())));
     }
 
     private boolean drives(Device device) {

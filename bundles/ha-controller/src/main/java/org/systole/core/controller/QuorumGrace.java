@@ -63,6 +63,18 @@ final class QuorumGrace {
                 && levels.stream().allMatch(level -> level.devices().stream().anyMatch(traits::cutsPower));
     }
 
+    /** Whether a worker's resources could start elsewhere while it runs: at another site, or after a fabric fencing. */
+    boolean canBeReplacedWhileRunning(NodeId worker) {
+        return !known.state.tickets().children().isEmpty()
+                || FencingTopology.of(
+                                devices.of(known.state), known.state.fencing().reports())
+                        .of(worker)
+                        .levels()
+                        .stream()
+                        .anyMatch(level -> level.devices().stream()
+                                .allMatch(device -> device.leavesPowerOn(traits.traits(device))));
+    }
+
     private boolean startsWithoutFencing(ResourceId instance, ResourceRecord record) {
         if (record.certainlyInactive() || record.agent().startsWith("stonith:")) {
             return false;

@@ -120,6 +120,7 @@ final class TwoNodeQuorum {
     private void warnIfDisabled() {
         if (!warned
                 && known.state.nodes().size() == 2
+                && known.state.roll().workers().isEmpty()
                 && known.quorate()
                 && !known.state.options().twoNode()) {
             warned = true;
@@ -154,6 +155,7 @@ final class TwoNodeQuorum {
     Optional<String> problem() {
         if (!isActive()) {
             boolean tooOld = known.state.nodes().size() == 2
+                    && known.state.roll().workers().isEmpty()
                     && known.state.options().twoNode()
                     && known.state.level() < LogLevel.TWO_NODES;
             return tooOld

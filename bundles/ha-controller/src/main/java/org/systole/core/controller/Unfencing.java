@@ -61,7 +61,8 @@ final class Unfencing {
                 .flatMap(other -> other.resources().entrySet().stream())
                 .filter(held -> !held.getValue().certainlyInactive())
                 .map(Map.Entry::getKey)
-                .anyMatch(id -> state.facts().exclusive(id) && !node.certainlyInactive(id));
+                .anyMatch(id ->
+                        state.facts().exclusive(id) && state.mayBeActive(id).test(node));
     }
 
     private void submit(NodeRecord node, Entry entry) {

@@ -19,7 +19,7 @@ final class WatchdogPromise {
 
     /** Has what this node offers follow the option. @return whether that changed it */
     boolean word(SortedSet<String> offered) {
-        return hasWatchdog(offered) && !SelfFencing.isCountedOn(known.state)
+        return hasWatchdog(offered) && !isCountedOn()
                 ? offered.add(NodeRecord.FEEDS_ALONE)
                 : offered.remove(NodeRecord.FEEDS_ALONE);
     }
@@ -51,9 +51,7 @@ final class WatchdogPromise {
 
     /** Whether this node must not feed its watchdog without a majority. */
     boolean binds() {
-        return SelfFencing.isCountedOn(known.state)
-                || given > takenBack
-                || promises(known.me().agents());
+        return isCountedOn() || given > takenBack || promises(known.me().agents());
     }
 
     /** Whether the log may say that this node has a watchdog, which SBD also relies on. */
@@ -68,5 +66,10 @@ final class WatchdogPromise {
     private static boolean hasWatchdog(SortedSet<String> words) {
         return !words.subSet(NodeRecord.WATCHDOG, NodeRecord.WATCHDOG + Character.MAX_VALUE)
                 .isEmpty();
+    }
+
+    /** The loss of the voters must not reset the workers. */
+    private boolean isCountedOn() {
+        return SelfFencing.isCountedOn(known.state) && !known.isWorker();
     }
 }

@@ -45,6 +45,9 @@ final class Watchdogs {
         if (!SelfFencing.isCountedOn(known.state)) {
             return "";
         }
+        if (known.state.isWorker(target)) {
+            return ". Watchdog fencing does not apply to workers";
+        }
         if (needed.isEmpty()) {
             return ". No watchdog was running on " + target
                     + " when it was last seen, so watchdog fencing is not possible";

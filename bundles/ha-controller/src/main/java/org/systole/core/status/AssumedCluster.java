@@ -8,12 +8,16 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.cib.change.NodesChange;
 import org.systole.cib.load.TwoNodeDefault;
+import org.systole.cib.view.Configuration;
 import org.systole.cib.view.FenceAgentClass;
 import org.systole.cib.view.FenceDevice;
 import org.systole.cib.view.FenceDevices;
+import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
@@ -49,7 +53,11 @@ public final class AssumedCluster {
                 new ArrayList<>(List.of(new Entry.Seed("assumed", TwoNodeDefault.apply(cib, nodes.size()), nodes, at)));
         SortedMap<NodeId, Incarnation> members = new TreeMap<>();
         SortedSet<String> capabilities = capabilities(cib);
-        for (NodeId node : nodes) {
+        List<NodeId> workers = WorkerDeclarations.declared(Configuration.of(cib));
+        for (NodeId node : Stream.concat(nodes.stream(), workers.stream()).toList()) {
+            if (members.size() == nodes.size()) {
+                entries.add(new Entry.ChangeNodes(new NodesChange.AddWorkers(workers, false), "", "", at));
+            }
             members.put(node, INCARNATION);
             entries.add(new Entry.Joined(0, node, INCARNATION, at));
             entries.add(new Entry.Agents(node, INCARNATION, capabilities, at));

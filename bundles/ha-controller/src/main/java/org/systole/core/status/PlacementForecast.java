@@ -2,6 +2,7 @@ package org.systole.core.status;
 
 import java.lang.ref.SoftReference;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +25,7 @@ import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
 import org.systole.policy.SnapshotInput;
 
-/** Where the scheduler would run each service once a node is down. Each answer costs a plan. Thread-safe. */
+/** Where the scheduler would run each service once a node is down. Thread-safe. */
 public final class PlacementForecast {
     private final SnapshotInput input;
     private final Map<String, SortedMap<String, List<String>>> cache = new TreeMap<>();
@@ -32,14 +33,23 @@ public final class PlacementForecast {
     /** Holds only the parsed CIB, which the plans for all nodes share. */
     private SoftReference<ClusterSnapshot> parsed = new SoftReference<>(null);
 
-    PlacementForecast(Element cib, EvaluationTime time) {
+    private final ClusterReport report;
+    private FailoverDomains domains;
+    private List<Set<String>> groups;
+
+    PlacementForecast(Element cib, EvaluationTime time, ClusterReport report) {
+        this.report = report;
         this.input = new SnapshotInput(cib, true, time.instant(), time.zone());
     }
 
     /** The CIB with a node certainly down and running nothing. */
     public static Element withNodeDown(Element cib, String node) {
+        return withNodesDown(cib, Set.of(node));
+    }
+
+    private static Element withNodesDown(Element cib, Set<String> nodes) {
         return cib.replacing(cib.childOrEmpty("status")
-                .mapChildren(state -> state.attribute("uname", state.id()).equals(node)
+                .mapChildren(state -> nodes.contains(state.attribute("uname", state.id()))
                         ? state.withChildren(List.of())
                                 .with("in_ccm", "false")
                                 .with("crmd", "offline")
@@ -52,51 +62,106 @@ public final class PlacementForecast {
      * The top-level resources that run on the node or would be affected, with their nodes afterwards: those of the
      * primary for a promotable clone, and none if a part of the resource would stop.
      */
-    synchronized SortedMap<String, List<String>> without(String node, ClusterReport report, boolean fenced) {
-        return cache.computeIfAbsent(node, lost -> {
-            Places before = new Places(report, "");
-            Places after = new Places(report, lost);
-            Element down = withNodeDown(input.cib(), lost);
-            Plan plan = plan(input.with(down));
-            Set<String> stopped = stoppedDuringFencing(plan, report);
-            if (fenced && !stopped.isEmpty()) {
-                SortedMap<ResourceId, NodeId> returning = new TreeMap<>();
-                Places.runnable(plan).stream()
-                        .filter(action -> action.operation() == Operation.START
-                                && stopped.contains(action.resource().value()))
-                        .forEach(action -> returning.put(action.instance(), action.node()));
-                stopped.forEach(id -> after.of(id).clear());
-                plan = plan(new SnapshotInput(
-                        down.replacing(withStopped(down.childOrEmpty("status"), stopped)),
-                        true,
-                        input.now(),
-                        input.zone(),
-                        returning));
+    synchronized SortedMap<String, List<String>> without(String node, boolean fenced) {
+        if (!cache.containsKey(node)) {
+            Set<String> lost = groups().stream()
+                    .filter(group -> group.contains(node))
+                    .findFirst()
+                    .orElse(Set.of(node));
+            store(lost, placesWithout(lost, fenced));
+        }
+        return Collections.unmodifiableSortedMap(cache.get(node));
+    }
+
+    /** The nodes that run something, in groups that cost one plan each. */
+    synchronized List<Set<String>> groups() {
+        if (groups == null) {
+            domains = new FailoverDomains(parse(input).configuration());
+            groups = domains.independentGroups(report.nodes().stream()
+                    .filter(node -> node.online() && node.running() > 0)
+                    .map(ClusterReport.NodeLine::name)
+                    .toList());
+        }
+        return groups;
+    }
+
+    synchronized boolean areInOneDomain(String node, String other) {
+        groups();
+        return domains.ofNode(node).equals(domains.ofNode(other));
+    }
+
+    private Places placesWithout(Set<String> lost, boolean fenced) {
+        Places after = new Places(report, lost);
+        Element down = withNodesDown(input.cib(), lost);
+        Plan plan = plan(input.with(down));
+        Set<String> stopped = stoppedDuringFencing(plan, report);
+        if (fenced && !stopped.isEmpty()) {
+            SortedMap<ResourceId, NodeId> returning = new TreeMap<>();
+            Places.runnable(plan).stream()
+                    .filter(action -> action.operation() == Operation.START
+                            && stopped.contains(action.resource().value()))
+                    .forEach(action -> returning.put(action.instance(), action.node()));
+            stopped.forEach(id -> after.of(id).clear());
+            plan = plan(new SnapshotInput(
+                    down.replacing(withStopped(down.childOrEmpty("status"), stopped)),
+                    true,
+                    input.now(),
+                    input.zone(),
+                    returning));
+        }
+        after.execute(plan);
+        return after;
+    }
+
+    private void store(Set<String> lost, Places after) {
+        Places before = new Places(report, Set.of());
+        Map<Object, String> lostByDomain = new LinkedHashMap<>();
+        for (String node : lost) {
+            cache.put(node, new TreeMap<>());
+            lostByDomain.put(domains.ofNode(node), node);
+        }
+        for (Item item : report.resources()) {
+            List<String> ids = item.instances().stream()
+                    .filter(i -> i.active() && !i.disabled() && !i.orphaned())
+                    .map(Instance::id)
+                    .distinct()
+                    .toList();
+            boolean promoted = item instanceof Clone clone
+                    && clone.needsPrimary()
+                    && !before.of(ids, true).isEmpty();
+            List<String> nodes = after.of(ids, promoted);
+            List<String> previous = before.of(ids, promoted);
+            if (!isConnection(item)
+                    && !nodes.equals(previous)
+                    && lostByDomain.containsKey(domains.ofResource(item.id()))) {
+                cache.get(lostByDomain.get(domains.ofResource(item.id()))).put(item.id(), nodes);
             }
-            after.execute(plan);
-            SortedMap<String, List<String>> destinations = new TreeMap<>();
-            for (Item item : report.resources()) {
-                List<String> ids = item.instances().stream()
-                        .filter(i -> i.active() && !i.disabled() && !i.orphaned())
-                        .map(Instance::id)
-                        .distinct()
-                        .toList();
-                boolean promoted = item instanceof Clone clone
-                        && clone.needsPrimary()
-                        && !before.of(ids, true).isEmpty();
-                List<String> nodes = after.of(ids, promoted);
-                if (!ids.isEmpty() && (item.nodes().contains(lost) || !nodes.equals(before.of(ids, promoted)))) {
-                    destinations.put(item.id(), nodes);
-                }
-            }
-            return Collections.unmodifiableSortedMap(destinations);
-        });
+            item.nodes().stream()
+                    .filter(node -> !ids.isEmpty() && lost.contains(node) && !isConnection(item))
+                    .forEach(node -> cache.get(node)
+                            .put(
+                                    item.id(),
+                                    domains.isEverywhere(item.id())
+                                            ? previous.stream()
+                                                    .filter(other -> !other.equals(node))
+                                                    .toList()
+                                            : nodes));
+        }
+    }
+
+    /** The resource that declares a worker is only displayed on the coordinator. */
+    private static boolean isConnection(Item item) {
+        return item instanceof Instance instance && instance.agent().equals("ocf:pacemaker:remote");
+    }
+
+    private ClusterSnapshot parse(SnapshotInput from) {
+        ClusterSnapshot snapshot = ClusterSnapshot.of(from, parsed.get());
+        parsed = new SoftReference<>(snapshot);
+        return snapshot;
     }
 
     private Plan plan(SnapshotInput from) {
-        ClusterSnapshot snapshot = ClusterSnapshot.of(from, parsed.get());
-        parsed = new SoftReference<>(snapshot);
-        return new Scheduler().plan(snapshot);
+        return new Scheduler().plan(parse(from));
     }
 
     /** What depends on a lost service stops at once. The plan after the fencing no longer finds it running. */
@@ -126,9 +191,9 @@ public final class PlacementForecast {
     private static final class Places {
         private final Map<String, Map<String, Operation>> nodes = new TreeMap<>();
 
-        Places(ClusterReport report, String lost) {
+        Places(ClusterReport report, Set<String> lost) {
             report.instances().forEach(instance -> instance.places().stream()
-                    .filter(place -> !place.node().equals(lost))
+                    .filter(place -> !lost.contains(place.node()))
                     .forEach(place -> of(instance.id())
                             .put(
                                     place.node(),

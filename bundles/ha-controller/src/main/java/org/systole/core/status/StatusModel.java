@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
@@ -16,6 +17,7 @@ import org.systole.cib.verify.AlertFault;
 import org.systole.cib.view.Alert;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.RuleContext;
+import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.controller.FencingReadiness.Coverage;
 import org.systole.core.model.ClusterHealth;
@@ -27,6 +29,8 @@ import org.systole.core.model.Votes;
 public final class StatusModel {
     /** One cause, such as a standby node, can leave thousands of services without a target. */
     private static final int MAX_WITHOUT_TARGET = 10;
+
+    private static final int MAX_INTERACTIVE_PLANS = 32;
 
     private final Input input;
     private final ClusterReport report;
@@ -78,7 +82,7 @@ public final class StatusModel {
         this.input = input;
         this.report = report;
         this.live = input.readiness().map(Supplier::get);
-        this.placement = new PlacementForecast(input.cib(), input.time());
+        this.placement = new PlacementForecast(input.cib(), input.time(), report);
         this.acknowledgements = Acknowledgement.parse(
                 report.summary().options().getOrDefault(Acknowledgement.OPTION, ""),
                 input.time().instant());
@@ -86,7 +90,8 @@ public final class StatusModel {
         List<Problem> all = new ArrayList<>(ReportProblems.of(report, input.votes(), configuration));
         all.addAll(input.reported());
         live.ifPresent(readiness -> all.addAll(readiness.blockedResources()));
-        if (outage(all).isEmpty()) {
+        if (outage(all, unclean -> !WorkerDeclarations.registered(input.cib()).contains(unclean))
+                .isEmpty()) {
             live.ifPresent(readiness -> all.addAll(readiness.problems(true)));
             nothingManaged().ifPresent(all::add);
         }
@@ -101,11 +106,11 @@ public final class StatusModel {
         this.health = ClusterHealth.of(all, this::isAcknowledged);
     }
 
-    /** Until these are over, nothing is recovered and nothing can be forecast. */
-    private static Optional<Problem> outage(List<Problem> problems) {
+    /** Until these are over, nothing can be forecast. An unclean worker blocks only the resources in its scope. */
+    private static Optional<Problem> outage(List<Problem> problems, Predicate<String> blocks) {
         return problems.stream()
-                .filter(problem ->
-                        problem.code() == ProblemCode.NO_QUORUM || problem.code() == ProblemCode.NODE_UNCLEAN)
+                .filter(problem -> problem.code() == ProblemCode.NO_QUORUM
+                        || (problem.code() == ProblemCode.NODE_UNCLEAN && blocks.test(problem.subject())))
                 .findFirst();
     }
 
@@ -173,9 +178,15 @@ public final class StatusModel {
         return shown;
     }
 
+    /** Whether the forecasts for all nodes need few enough plans for an interactive command. */
+    public boolean areForecastsCheap() {
+        return report.nodes().size() <= MAX_INTERACTIVE_PLANS
+                || placement.groups().size() <= MAX_INTERACTIVE_PLANS;
+    }
+
     public List<String> onlineNodes() {
         return report.nodes().stream()
-                .filter(node -> node.online() && node.type().equals("member"))
+                .filter(node -> node.online() && !node.type().equals("ping"))
                 .map(NodeLine::name)
                 .toList();
     }
@@ -188,7 +199,7 @@ public final class StatusModel {
 
     /** Costs a plan the first time, unless quorum or fencing already prevents the failover. */
     public Forecast ifLost(String node) {
-        Coverage coverage = outage(health.problems())
+        Coverage coverage = outage(health.problems(), unclean -> placement.areInOneDomain(unclean, node))
                 .or(() -> nothingManaged().filter(any -> isFenced(node)))
                 .map(Coverage::none)
                 .or(() -> live.map(readiness -> readiness.ifLost(new NodeId(node))))
@@ -204,7 +215,7 @@ public final class StatusModel {
             return new Forecast(coverage.obstacle(), "", destinations, List.of());
         }
         if (report.node(node).filter(line -> line.running() > 0).isPresent()) {
-            destinations.putAll(placement.without(node, report, isFenced(node)));
+            destinations.putAll(placement.without(node, isFenced(node)));
         }
         List<String> lost = report.resources().stream()
                 .filter(item -> List.of().equals(destinations.get(item.id())))

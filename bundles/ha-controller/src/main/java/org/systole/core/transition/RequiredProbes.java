@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.Primitive;
 import org.systole.core.state.ClusterState;
@@ -36,10 +37,15 @@ final class RequiredProbes {
             return List.of();
         }
         List<Action.ResourceAction> probes = new ArrayList<>();
+        Predicate<NodeRecord> mayBeActive = state.mayBeActive(action.resource());
+        boolean exclusive = state.facts().exclusive(action.resource());
         for (NodeRecord node : state.nodes().values()) {
-            boolean concerned = migrates
-                    || node.node().equals(action.node())
-                    || state.facts().exclusive(action.resource());
+            boolean concerned = node.node().equals(action.node())
+                    || ((migrates || exclusive) && mayBeActive.test(node))
+                    || (migrates
+                            && plan.placement()
+                                    .getOrDefault(action.instance(), new TreeSet<>())
+                                    .contains(node.node()));
             if (concerned && isUnprobed(node, action)) {
                 state.view()
                         .primitive(action.resource())
@@ -47,6 +53,31 @@ final class RequiredProbes {
                         .ifPresent(primitive -> probes.add(probe(action, primitive, node.node())));
             }
         }
+        return probes;
+    }
+
+    /** A cleanup or a restart can leave a resource unknown on a node that its scope no longer includes. */
+    List<Action.ResourceAction> outsideScopes() {
+        List<Action.ResourceAction> probes = new ArrayList<>();
+        if (state.view().scopes().isEmpty()) {
+            return probes;
+        }
+        state.nodes().values().forEach(node -> node.resources().forEach((id, record) -> {
+            if (record.history().isEmpty() && !state.scopeOf(id).test(node.node())) {
+                Primitive primitive = state.view().primitive(id).orElseThrow();
+                Action.ResourceAction probe = new Action.ResourceAction(
+                        Action.Operation.PROBE,
+                        id,
+                        id,
+                        node.node(),
+                        Duration.ZERO,
+                        primitive.operation("monitor", Duration.ZERO).timeout(),
+                        Optional.of(primitive.definition()));
+                if (isUnprobed(node, probe) && schedule(probe, node.node())) {
+                    probes.add(probe);
+                }
+            }
+        }));
         return probes;
     }
 

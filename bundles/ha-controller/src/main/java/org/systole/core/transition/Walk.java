@@ -84,6 +84,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         for (Plan.Step step : due(plan, passed)) {
             step.action().accept(collector.at(step));
         }
+        collector.requiredProbes.outsideScopes().forEach(collector::operate);
         Leftovers.probes(state, present, at).forEach(collector::decide);
         SentCopies.stops(state, at).stream()
                 .filter(stop -> present.contains(stop.node()) && !stops(plan, stop))

@@ -109,28 +109,15 @@ public final class Join {
         try (Socket socket = connect(token);
                 SealedTalk talk = new SealedTalk(socket, token, true)) {
             tryLargeMessages(talk, token);
-            talk.say(Element.of("hello", "name", name, "level", String.valueOf(LogLevel.NEWEST))
-                    .with("time", String.valueOf(System.currentTimeMillis() / 1000)));
+            Element hello = Element.of("hello", "name", name, "level", String.valueOf(LogLevel.NEWEST))
+                    .with("time", String.valueOf(System.currentTimeMillis() / 1000));
+            talk.say(asked.worker() ? hello.with("worker", "true") : hello);
             Element welcome = answer(talk);
-            String own = Addresses.text(socket.getLocalAddress());
-            Map<String, String> devices = devices(asked.devices(), Reception.lines(welcome), own);
-            HaCf settings = parse(NodeLines.renamed(Reception.lines(welcome), devices));
-            hearTheCluster(settings);
-            Doors doors = new Doors(own, welcome.attribute("ports", ""));
-            Element files;
-            List<String> addresses = addresses(settings, own);
-            try (DatagramSocket udp = settings.medium() instanceof HaCf.Medium.Unicast unicast
-                    ? UdpCheck.respond(addresses.get(0), unicast.port())
-                    : null) {
-                Element ready = Element.of("ready", "addresses", String.join(" ", addresses));
-                talk.say(udp == null ? ready : ready.with("udp-port", String.valueOf(udp.getLocalPort())));
-                files = answer(talk);
-            } finally {
-                doors.close();
+            if (asked.worker()) {
+                writeWorkerFiles(welcome, directory);
+            } else {
+                joinAsVoter(asked, socket, talk, welcome, directory);
             }
-            directory.write(
-                    NodeLines.renamed(Reception.lines(files.childOrEmpty("ha.cf")), devices),
-                    Reception.lines(files.childOrEmpty("authkeys")));
             talk.say(Element.of("done"));
         } catch (IOException e) {
             throw new Stop(
@@ -144,6 +131,36 @@ public final class Join {
                         ? "systemctl start systole"
                         : "systole node --base " + asked.base())
                 + (asked.node().isPresent() ? " --node " + name : ""));
+    }
+
+    private static void writeWorkerFiles(Element files, NewNode directory) throws Stop {
+        if (!files.name().equals("files")) {
+            throw new Stop(JoinWords.REFUSED, "workers need version 0.2.0 on all nodes; update the cluster first");
+        }
+        directory.write(Reception.lines(files.childOrEmpty("ha.cf")), Reception.lines(files.childOrEmpty("authkeys")));
+    }
+
+    private void joinAsVoter(JoinWords asked, Socket socket, SealedTalk talk, Element welcome, NewNode directory)
+            throws IOException, Stop {
+        String own = Addresses.text(socket.getLocalAddress());
+        Map<String, String> devices = devices(asked.devices(), Reception.lines(welcome), own);
+        HaCf settings = parse(NodeLines.renamed(Reception.lines(welcome), devices));
+        hearTheCluster(settings);
+        Doors doors = new Doors(own, welcome.attribute("ports", ""));
+        Element files;
+        List<String> addresses = addresses(settings, own);
+        try (DatagramSocket udp = settings.medium() instanceof HaCf.Medium.Unicast unicast
+                ? UdpCheck.respond(addresses.get(0), unicast.port())
+                : null) {
+            Element ready = Element.of("ready", "addresses", String.join(" ", addresses));
+            talk.say(udp == null ? ready : ready.with("udp-port", String.valueOf(udp.getLocalPort())));
+            files = answer(talk);
+        } finally {
+            doors.close();
+        }
+        directory.write(
+                NodeLines.renamed(Reception.lines(files.childOrEmpty("ha.cf")), devices),
+                Reception.lines(files.childOrEmpty("authkeys")));
     }
 
     /** Small ones have come through by now. Of the node's files nothing would, after the cluster has taken it. */

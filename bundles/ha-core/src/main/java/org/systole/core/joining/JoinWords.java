@@ -18,7 +18,8 @@ import org.systole.core.joining.Join.Stop;
  * @param again whether the machine may have been a node, whose settings are set aside
  * @param devices by which names this machine has the devices of the cluster's nodes
  */
-record JoinWords(String token, Path base, Optional<String> node, boolean again, Map<String, String> devices) {
+record JoinWords(
+        String token, Path base, Optional<String> node, boolean again, boolean worker, Map<String, String> devices) {
     static final int USAGE = 64;
     static final int CANNOT_READ = 66;
     static final int NO_ANSWER = 69;
@@ -44,7 +45,12 @@ record JoinWords(String token, Path base, Optional<String> node, boolean again, 
                     .map(name -> Path.of(name).toAbsolutePath().normalize())
                     .orElse(BASE);
             return new JoinWords(
-                    parsed.operand(0, "the token"), base, parsed.value("node"), parsed.has("again"), devices);
+                    parsed.operand(0, "the token"),
+                    base,
+                    parsed.value("node"),
+                    parsed.has("again"),
+                    parsed.has("worker"),
+                    devices);
         } catch (UsageError e) {
             throw wrong(e.withoutHelpHint());
         }

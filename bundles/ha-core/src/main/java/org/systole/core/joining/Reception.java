@@ -49,6 +49,12 @@ public final class Reception implements AutoCloseable {
 
         /** Has the cluster take it; empty when that is done, else why not. */
         Optional<String> add(NodeId name, List<String> addresses);
+
+        /** The same for a worker. */
+        Optional<String> addWorker(NodeId name);
+
+        /** The lines of a worker's {@code ha.cf}. */
+        List<String> workerHaCf() throws IOException;
     }
 
     private Reception(Household household, ServerSocket door, Token token, Duration open) {
@@ -128,6 +134,12 @@ public final class Reception implements AutoCloseable {
             return refuse(talk, called, objection.get());
         }
         NodeId name = new NodeId(called);
+        if (hello.attribute("worker").isPresent()) {
+            Optional<String> refusal = household.addWorker(name);
+            return refusal.isPresent()
+                    ? refuse(talk, called, refusal.get())
+                    : sendFiles(talk, name, household.workerHaCf());
+        }
         talk.say(lines("welcome", household.haCf(name, List.of()))
                 .with(
                         "ports",
@@ -144,9 +156,11 @@ public final class Reception implements AutoCloseable {
         if (silence.isPresent()) {
             return refuse(talk, called, silence.get());
         }
-        talk.say(Element.of("files")
-                .and(lines("ha.cf", household.haCf(name, addresses)))
-                .and(lines("authkeys", household.authKeys())));
+        return sendFiles(talk, name, household.haCf(name, addresses));
+    }
+
+    private boolean sendFiles(SealedTalk talk, NodeId name, List<String> haCf) throws IOException {
+        talk.say(Element.of("files").and(lines("ha.cf", haCf)).and(lines("authkeys", household.authKeys())));
         talk.hear(); // that they are written; who is cut off here can be invited once more
         log.info("{} has joined and can be started.", name);
         return true;

@@ -156,7 +156,7 @@ final class ControllerRuntime {
             services.applied(state);
             loop.tellState(new Event.StateAdvanced(position, state));
         });
-        link.log().start(machine.telling(alerts::applied), logTrouble);
+        link.log().start(machine.telling(alerts::applied).feeding(link::committed), logTrouble);
     }
 
     /** Runs a task that never blocks, until the node closes. */

@@ -12,6 +12,7 @@ import org.systole.core.membership.IncarnationSource;
 import org.systole.core.membership.Membership;
 import org.systole.core.membership.Passport;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.node.rpc.ClusterLink;
@@ -25,6 +26,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.transport.BrokenLink;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
+import org.systole.core.worker.WorkerGateway;
 
 /** The link over JGroups and the log on this node's disk. */
 final class JGroupsLink implements ClusterLink {
@@ -32,11 +34,14 @@ final class JGroupsLink implements ClusterLink {
     private final IncarnationSource lives;
     private final ClusterNode node;
     private final KeyRounds keys;
+    private final WorkerGateway workers;
     private Incarnation incarnation;
 
     private JGroupsLink(
-            NodeId self, IncarnationSource lives, ClusterNode node, KeyRounds keys, Incarnation incarnation) {
-        this.self = self;
+            NodeSettings settings, IncarnationSource lives, ClusterNode node, KeyRounds keys, Incarnation incarnation) {
+        this.self = settings.self();
+        this.workers =
+                new WorkerGateway(settings, node.membership(), node.messenger(), node.log()::leadership, keys::used);
         this.lives = lives;
         this.node = node;
         this.keys = keys;
@@ -61,17 +66,27 @@ final class JGroupsLink implements ClusterLink {
                 node.membership(),
                 node::use);
         keys.start();
-        return new JGroupsLink(settings.self(), lives, node, keys, first);
+        return new JGroupsLink(settings, lives, node, keys, first);
     }
 
     @Override
     public Messenger messenger() {
-        return node.messenger();
+        return workers;
     }
 
     @Override
     public Membership membership() {
-        return node.membership();
+        return workers.membership();
+    }
+
+    @Override
+    public void committed(Position position, Optional<byte[]> entry, ClusterState state) {
+        workers.applied(position, entry, state);
+    }
+
+    @Override
+    public List<String> voterAddresses() {
+        return workers.exchangePresence().join();
     }
 
     @Override
@@ -110,6 +125,7 @@ final class JGroupsLink implements ClusterLink {
     @Override
     public void use(Duration keepalive, Duration deadtime) {
         node.use(keepalive, deadtime);
+        workers.setDeadtime(deadtime);
     }
 
     @Override
@@ -137,6 +153,7 @@ final class JGroupsLink implements ClusterLink {
                         node.brokenLinks().stream().map(BrokenLink::message),
                         node.narrowNetworks().stream(),
                         node.portProblems().stream(),
+                        workers.problems().stream(),
                         node.wireFormatProblem().stream())
                 .flatMap(all -> all)
                 .toList();
@@ -175,6 +192,7 @@ final class JGroupsLink implements ClusterLink {
 
     @Override
     public void close() {
+        workers.close();
         keys.close();
         node.close();
     }

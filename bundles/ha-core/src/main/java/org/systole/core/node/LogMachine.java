@@ -23,6 +23,7 @@ public final class LogMachine implements StateMachine {
 
     private final BiConsumer<Position, ClusterState> listener;
     private Steps steps = (position, time, before, after) -> {};
+    private Feed feed = (position, entry, after) -> {};
     private volatile ClusterState state = ClusterState.empty();
 
     /** @param listener told each new state with its position; must only queue */
@@ -33,6 +34,16 @@ public final class LogMachine implements StateMachine {
     /** Told what each single entry did, and nothing of snapshots; must only queue. */
     interface Steps {
         void applied(Position position, long time, ClusterState before, ClusterState after);
+    }
+
+    /** Receives what workers need in order to follow the log; must only queue. */
+    interface Feed {
+        void committed(Position position, Optional<byte[]> entry, ClusterState state);
+    }
+
+    LogMachine feeding(Feed next) {
+        feed = next;
+        return this;
     }
 
     /** Before the log starts. */
@@ -59,6 +70,7 @@ public final class LogMachine implements StateMachine {
         }
         listener.accept(position, state);
         steps.applied(position, time, before, state);
+        feed.committed(position, Optional.of(entry), state);
         return verdict.encode();
     }
 
@@ -85,6 +97,7 @@ public final class LogMachine implements StateMachine {
     @Override
     public void restore(Position position, byte[] snapshot) {
         state = StateCodec.decode(snapshot);
+        feed.committed(position, Optional.empty(), state);
         listener.accept(position, state);
     }
 }

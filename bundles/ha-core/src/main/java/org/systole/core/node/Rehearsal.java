@@ -110,7 +110,9 @@ final class Rehearsal implements NodeServices.Service, AutoCloseable {
             turn = turn.hasNext() ? turn : others.iterator();
             ImaginedLoss.of(turn.next(), snapshot.self(), snapshot.state(), snapshot.view());
             plans++;
-            resources += snapshot.state().node(snapshot.self()).resources().size();
+            resources += (int) snapshot.state().view().resources().stream()
+                    .flatMap(resource -> resource.primitives())
+                    .count();
         }
     }
 

@@ -125,12 +125,14 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.changeCheck = changeCheck();
         this.requests = leaderRequests();
         this.agentAttributes = services.add(new AgentAttributes(this::now, requests::submit));
-        this.hosting = services.add(new Hosting(settings, this::now, requests::submit));
+        this.hosting = services.add(new Hosting(settings, this::now, requests::submit, link::voterAddresses));
         this.outliving = services.add(new Outliving(self, settings.nodes(), this::now, dispatch, link));
         this.reports =
                 services.add(new ReportRounds(self, dispatch, LiveFacts.folder(settings, this::now, this::snapshot)));
         services.add(new LocalCib(settings.base()));
-        services.add(new Rehearsal(this::now));
+        if (!settings.isWorker()) {
+            services.add(new Rehearsal(this::now));
+        }
         services.add(new ClockRounds(self, dispatch, System::currentTimeMillis, runtime::tell));
         services.reportProblems(ProblemCode.PLUGIN, localProblems);
         this.snapshots = statusServices();

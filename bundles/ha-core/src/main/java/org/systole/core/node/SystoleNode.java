@@ -115,7 +115,9 @@ public final class SystoleNode implements ClusterAccess, Drainable {
             new LeftoverPrograms(ledger, ProcessTable.local(), LEFTOVERS_LIMIT).end();
             RunningNode running = new RunningNode(
                     settings,
-                    JGroupsLink.open(settings),
+                    settings.isWorker()
+                            ? new WorkerLink(settings, reason -> process.exit(RETRY, reason))
+                            : JGroupsLink.open(settings),
                     plugIns.apply(ledger),
                     process.witness(),
                     process::deploymentProblems);
@@ -138,7 +140,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
         Path file = settings.base().resolve("cib.xml");
         SeedSearch.restrictToOwner(file);
         SeedSearch.checkRestoredState(settings.base());
-        if (Files.exists(settings.base().resolve("var/raft")) || !Files.exists(file)) {
+        if (settings.isWorker() || Files.exists(settings.base().resolve("var/raft")) || !Files.exists(file)) {
             return;
         }
         Seeds.Seed seed = Seeds.read(file.toString(), InputLimit.CONFIGURATION.read(file));

@@ -237,4 +237,14 @@ class JoinTest implements Reception.Household {
         added.add(name + " at " + addresses);
         return Optional.empty();
     }
+
+    @Override
+    public Optional<String> addWorker(NodeId name) {
+        return add(name, List.of());
+    }
+
+    @Override
+    public List<String> workerHaCf() {
+        return List.of("voters 127.0.0.1");
+    }
 }

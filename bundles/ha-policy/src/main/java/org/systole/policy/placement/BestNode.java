@@ -49,7 +49,11 @@ final class BestNode {
      */
     Assignment of(Instance instance, int[] scores, boolean crowded) {
         for (NodeStatus node : unable) {
-            causes.note(instance, node, node.unavailable(), node.id().value(), node.unavailableSentence());
+            if (scores.length <= Preferences.MAX_NODES_WITH_CAUSES
+                    || scores[node.index()] > Score.MINUS_INFINITY
+                    || (!instance.active().isEmpty() && instance.role(node.id()) != Role.STOPPED)) {
+                causes.note(instance, node, node.unavailable(), node.id().value(), node.unavailableSentence());
+            }
         }
         int highest = highest(scores);
         if (highest < 0) {

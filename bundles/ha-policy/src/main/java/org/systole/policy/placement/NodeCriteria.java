@@ -67,6 +67,11 @@ final class NodeCriteria {
      * Explained, Bundles).
      */
     void remotes(Instance instance, int[] scores) {
+        if (instance.primitive().fencing()) {
+            health.nodes().stream()
+                    .filter(n -> n.report().node().worker())
+                    .forEach(n -> scores[n.index()] = Score.MINUS_INFINITY);
+        }
         if (plain && instance.inside() == null) {
             return;
         }

@@ -23,6 +23,8 @@ import org.systole.policy.state.NodeStatuses;
  * What others want of it comes later.
  */
 final class Preferences {
+    static final int MAX_NODES_WITH_CAUSES = 32;
+
     private final ClusterSnapshot snapshot;
     /** Whether what runs stays for want of a reason to move; a placement strategy is one. */
     private final boolean sticky;
@@ -166,7 +168,9 @@ final class Preferences {
                                     + Score.text(score));
                 }
             }
-            exclusive(instance, location, wish, scores);
+        }
+        if (owner.equals(instance.top())) {
+            exclusive(instance, scores);
         }
     }
 
@@ -198,31 +202,52 @@ final class Preferences {
      * With exclusive discovery, the nodes the constraint does not name are out of the question. Not so for a
      * group's member, which is only not looked for there. Seen by experiment with Pacemaker.
      */
-    private void exclusive(Instance instance, Location location, int[] wish, int[] scores) {
-        boolean member = !location.resource().equals(instance.top());
-        if (!location.discovery().equals("exclusive") || member) {
+    private void exclusive(Instance instance, int[] scores) {
+        List<Location> excluding = locations.of(instance.top()).stream()
+                .filter(l -> l.discovery().equals("exclusive") && !l.promotedOnly())
+                .toList();
+        if (excluding.isEmpty()) {
             return;
         }
-        for (NodeStatus node : health.nodes()) {
-            if (wish[node.index()] == Locations.ABSENT && !namedExclusively(instance, node)) {
-                scores[node.index()] = Score.MINUS_INFINITY;
-                bar(instance, node.index(), Score.MINUS_INFINITY);
-                causes.add(
-                        instance,
-                        node,
-                        "LOCATION",
-                        location.id(),
-                        Score.MINUS_INFINITY,
-                        "resource-discovery=exclusive of " + location.id() + " excludes node " + node.id());
+        boolean[] named = namedExclusively(instance);
+        // In a large cluster, a cause for each excluded node would cost more than the rest of the plan.
+        boolean perNode = scores.length <= MAX_NODES_WITH_CAUSES;
+        for (int i = 0; i < scores.length; i++) {
+            if (!named[i]) {
+                scores[i] = Score.MINUS_INFINITY;
+                NodeStatus node = health.nodes().get(i);
+                if (perNode) {
+                    excluding.forEach(location -> excluded(instance, node, location, "node " + node.id()));
+                }
             }
+        }
+        if (!perNode) {
+            excluded(instance, null, excluding.get(0), "the nodes that no such constraint names");
         }
     }
 
-    private boolean namedExclusively(Instance instance, NodeStatus node) {
-        return Stream.of(instance.top(), instance.primitive().id())
+    private void excluded(Instance instance, NodeStatus node, Location location, String nodes) {
+        causes.add(
+                instance,
+                node,
+                "LOCATION",
+                location.id(),
+                Score.MINUS_INFINITY,
+                "resource-discovery=exclusive of " + location.id() + " excludes " + nodes);
+    }
+
+    private boolean[] namedExclusively(Instance instance) {
+        boolean[] named = new boolean[health.nodes().size()];
+        Stream.of(instance.top(), instance.primitive().id())
                 .flatMap(owner -> locations.of(owner).stream())
                 .filter(l -> l.discovery().equals("exclusive"))
-                .anyMatch(l -> locations.scores(l, instance)[node.index()] != Locations.ABSENT);
+                .map(l -> locations.scores(l, instance))
+                .forEach(wish -> {
+                    for (int i = 0; i < wish.length; i++) {
+                        named[i] |= wish[i] != Locations.ABSENT;
+                    }
+                });
+        return named;
     }
 
     /**

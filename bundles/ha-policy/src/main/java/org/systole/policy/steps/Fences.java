@@ -5,14 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.OnFail;
 import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;
+import org.systole.policy.state.Instance;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
+import org.systole.policy.state.RuntimeResource;
 
 /** Who is fenced, in which order (Pacemaker Explained, Cluster Options, concurrent-fencing), and what waits for it. */
 final class Fences {
@@ -67,14 +70,34 @@ final class Fences {
         boolean connects = work.instance.primitive().connection();
         String requires = connects ? "quorum" : work.instance.primitive().requires();
         if (requires.equals("fencing") || requires.equals("unfencing")) {
-            return List.copyOf(fences.values());
+            return fences.entrySet().stream()
+                    .filter(f -> concerns(work.instance, f.getKey()))
+                    .map(Map.Entry::getValue)
+                    .toList();
         }
         boolean asks = requires.equals("quorum");
         PossiblyActive doubts = new PossiblyActive(snapshot, instances);
         return fences.entrySet().stream()
-                .filter(f -> asks && doubts.mayRun(work.instance, health.node(f.getKey())))
+                .filter(f -> asks
+                        && concerns(work.instance, f.getKey())
+                        && doubts.mayRun(work.instance, health.node(f.getKey())))
                 .map(Map.Entry::getValue)
                 .toList();
+    }
+
+    /** A deleted resource that still runs on the node may be this one under its former name. */
+    private boolean concerns(Instance instance, NodeId node) {
+        if (!snapshot.origin().scopesFencing()) {
+            return true;
+        }
+        if (instance.primitive().fencing() && health.node(node).report().node().worker()) {
+            return false;
+        }
+        Stream<Instance> related = instances.unit(instance.top()).stream().flatMap(RuntimeResource::instances);
+        return snapshot.configuration().scopes().includes(instance.primitive().id(), node)
+                || Stream.concat(related, instances.orphans().stream())
+                        .flatMap(other -> other.active().stream())
+                        .anyMatch(active -> active.node().equals(node));
     }
 
     /** What a fencing brings about for a part of a whole, the whole begins with after it. */
@@ -181,6 +204,7 @@ final class Fences {
     private void inTurn() {
         SortedMap<NodeId, Integer> real = new TreeMap<>(fences);
         real.keySet().removeIf(n -> health.node(n).guest()); // these need no device
+        real.keySet().removeIf(n -> health.node(n).report().node().worker()); // one that fails must not delay others
         Integer before = null;
         for (NodeStatus node : health.nodes()) {
             Integer fence = real.get(node.id());

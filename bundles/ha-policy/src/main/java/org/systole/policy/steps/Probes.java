@@ -2,6 +2,7 @@ package org.systole.policy.steps;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ final class Probes {
     private final Instances instances;
     private final NodeStatuses health;
     private final Discovery discoveries;
+    private final List<NodeStatus> withoutWorkers;
     private final Map<ResourceId, ResourceActions> works;
     private final Map<ResourceId, List<Integer>> steps = new LinkedHashMap<>();
     /** The copies that are to be on a node, by name and node: the probe there asks for them. */
@@ -47,6 +49,8 @@ final class Probes {
         this.instances = instances;
         this.health = health;
         this.works = works;
+        this.withoutWorkers =
+                health.nodes().stream().filter(n -> !n.report().node().worker()).toList();
         this.discoveries = new Discovery(snapshot);
         for (ResourceActions work : works.values()) {
             boolean copy = !work.instance.name().equals(work.instance.id()); // others are asked for by their own id
@@ -86,7 +90,7 @@ final class Probes {
         List<Integer> found = new ArrayList<>();
         List<Location> discovery = discoveries.of(instance);
         Duration timeout = null;
-        for (NodeStatus node : health.nodes()) {
+        for (NodeStatus node : candidates(instance)) {
             // A node without the agent answers as well: that nothing of it was started there.
             if (asks(instance, node)
                     && !snapshot.witness(node.id())
@@ -115,6 +119,22 @@ final class Probes {
             }
         }
         steps.put(instance.name(), found);
+    }
+
+    /** Saves a look at every node for a resource with a small scope. Workers have no fence devices. */
+    private List<NodeStatus> candidates(Instance instance) {
+        if (instance.primitive().fencing()) {
+            return withoutWorkers;
+        }
+        return snapshot.configuration()
+                .scopes()
+                .of(instance.primitive().id())
+                .filter(scope -> snapshot.origin().hasOnlyMembers())
+                .map(scope -> scope.stream()
+                        .map(health::node)
+                        .sorted(Comparator.comparingInt(NodeStatus::index))
+                        .toList())
+                .orElse(health.nodes());
     }
 
     /**

@@ -174,7 +174,7 @@ public final class Admission {
     private static Optional<String> elsewhere(ClusterState state, ResourceId resource, Set<NodeId> except) {
         return state.nodes().values().stream()
                 .filter(n -> !except.contains(n.node()))
-                .filter(n -> !n.certainlyInactive(resource))
+                .filter(state.mayBeActive(resource))
                 .findFirst()
                 .map(n -> {
                     Known known = n.resources().containsKey(resource)

@@ -122,7 +122,9 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                 return refused(held.get());
             }
             boolean mayBeActive = !unseen || TwoNodeMode.isAwaitedByLastVoter(state, node);
-            boolean dangerous = state.fencingEnabled() && (mayBeActive || AppliedOption.STARTUP_FENCING.in(state));
+            // A worker keeps its resources when it is cut off, so it is never assumed to be down.
+            boolean dangerous = (mayBeActive && state.isWorker(entry.node()))
+                    || (state.fencingEnabled() && (mayBeActive || AppliedOption.STARTUP_FENCING.in(state)));
             NodeRecord after;
             if (node.harmless()) {
                 after = node.down("", entry.why() + "; it is a witness and ran nothing, so it need not be fenced");
@@ -387,7 +389,10 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
     /** Never refused: the log counts by it already. */
     @Override
     public Applied voters(Entry.Voters entry) {
-        return changed(state.withRoll(state.roll().withVoters(entry.voters())), entry.at());
+        return changed(
+                WorkerRecords.afterVotersChanged(state, entry.voters())
+                        .withRoll(state.roll().withVoters(entry.voters())),
+                entry.at());
     }
 
     @Override

@@ -24,6 +24,7 @@ public final class BackupState {
         ClusterPlugins installed =
                 new ClusterPlugins(state.plugins().installed(), Optional.empty(), List.of(), new TreeMap<>());
         return Element.of(ELEMENT, "witnesses", EntryCodec.names(state.roll().witnesses()))
+                .with("workers", EntryCodec.names(state.roll().workers()))
                 .withChildren(Stream.of(state.secrets().write(), state.users().write(), PluginCodec.write(installed))
                         .flatMap(part -> part)
                         .toList());
@@ -37,10 +38,13 @@ public final class BackupState {
         Element saved = cib.childOrEmpty(ELEMENT);
         SortedSet<NodeId> witnesses = new TreeSet<>(EntryCodec.nodes(saved.attribute("witnesses", "")));
         witnesses.retainAll(state.nodes().keySet());
-        Roll roll = state.roll();
-        return state.withSecrets(KeptSecrets.read(saved.children("secret")))
+        ClusterState withWorkers =
+                WorkerRecords.registered(state, EntryCodec.nodes(saved.attribute("workers", "")), true);
+        Roll roll = withWorkers.roll();
+        return withWorkers
+                .withSecrets(KeptSecrets.read(saved.children("secret")))
                 .withUsers(ClusterUsers.read(saved.children("user")))
                 .withPlugins(PluginCodec.state(saved.childOrEmpty("plugins")))
-                .withRoll(new Roll(roll.voters(), roll.addresses(), witnesses, roll.pace()));
+                .withRoll(new Roll(roll.voters(), roll.addresses(), witnesses, roll.pace(), roll.workers()));
     }
 }

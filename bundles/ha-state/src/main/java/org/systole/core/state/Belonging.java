@@ -14,7 +14,7 @@ public final class Belonging {
     /** The state with the node, which is down until it comes; empty if it was a node before. */
     static Optional<ClusterState> added(ClusterState state, Entry.AddNode entry) {
         NodeRecord before = state.nodes().get(entry.node());
-        if (before != null && !before.isAwaited()) {
+        if (before != null && (!before.isAwaited() || state.isWorker(entry.node()))) {
             return Optional.empty();
         }
         NodeRecord record = NodeRecord.awaited(entry.node(), "").withLevel(state.level());
@@ -63,6 +63,12 @@ public final class Belonging {
                     + "; only a node that is confirmed down can be removed. Drain it with 'systole drain " + node
                     + "', or fence it: stonith_admin --fence " + node);
         }
+        if (state.isWorker(node)
+                && state.view().remotes().stream()
+                        .anyMatch(remote -> remote.node().equals(node))) {
+            return Optional.of(
+                    "the resource " + node + " declares this worker; delete it first: systole resource delete " + node);
+        }
         if (state.fencings().containsKey(node)) {
             return Optional.of("fencing of " + node + " is in progress; wait until it has finished");
         }
@@ -99,7 +105,7 @@ public final class Belonging {
         Element nodes = edit.of(state.configuration().childOrEmpty(NODES));
         Element cib = Element.of("cib").and(state.configuration().replacing(nodes));
         Element completed = state.level() >= LogLevel.TWO_NODE_DEFAULTS
-                ? TwoNodeDefault.apply(cib, state.nodes().size())
+                ? TwoNodeDefault.apply(cib, state.fullMembers().size())
                 : cib;
         return state.withConfiguration(
                 state.clusterId(),

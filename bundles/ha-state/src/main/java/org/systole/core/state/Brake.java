@@ -112,9 +112,17 @@ public record Brake(List<Cut> cuts, Release released) {
         if (isEnding(nodes)) {
             return Optional.empty();
         }
-        List<Cut> late = since(now);
-        int limit = VoterSelection.breaksTies(state) ? nodes.size() / 2 : limit(nodes.size());
+        // Workers and voters have separate limits.
+        boolean worker = state.isWorker(target);
+        List<Cut> late = since(now).stream()
+                .filter(cut -> state.isWorker(cut.node()) == worker)
+                .toList();
+        int members = nodes.size() - state.roll().workers().size();
+        int limit = worker
+                ? state.options().workerFencingLimit()
+                : VoterSelection.breaksTies(state) ? members / 2 : limit(members);
         SortedSet<NodeId> down = new TreeSet<>(fenced);
+        down.removeIf(node -> state.isWorker(node) != worker);
 
         down.remove(target);
         if (down.size() >= limit) {

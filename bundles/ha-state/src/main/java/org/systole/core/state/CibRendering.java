@@ -19,6 +19,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.legacy.LegacyImport;
 import org.systole.cib.view.Primitive;
+import org.systole.cib.view.WorkerDeclarations;
 
 /**
  * The state as the CIB that {@code cibadmin -Q} prints: configuration and status in Pacemaker's form, so that its own
@@ -104,6 +105,11 @@ public final class CibRendering {
             nodeStates.add(state.tickets());
         }
         Element status = Element.of("status").withChildren(nodeStates);
+        if (!state.roll().workers().isEmpty()) {
+            status = status.with(
+                    WorkerDeclarations.STATUS_ATTRIBUTE,
+                    EntryCodec.names(state.roll().workers()));
+        }
         boolean copiesStay = state.level() < LogLevel.COPIES_MIGRATE; // some nodes would refuse to send one
         return cib.withChildren(
                 List.of(state.configuration(), copiesStay ? status.with("copies-stay", "true") : status));

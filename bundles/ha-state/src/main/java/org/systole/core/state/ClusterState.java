@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -67,7 +68,10 @@ public record ClusterState(
         Objects.requireNonNull(configuration);
         Objects.requireNonNull(version);
         Objects.requireNonNull(lastChange);
-        nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+        // A map that is unmodifiable already comes from the previous state.
+        if (Collections.unmodifiableSortedMap(nodes) != nodes) {
+            nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+        }
         Objects.requireNonNull(roll);
         Objects.requireNonNull(tickets);
         Objects.requireNonNull(secrets);
@@ -109,6 +113,34 @@ public record ClusterState(
     public NodeRecord node(NodeId node) {
         NodeRecord record = nodes.get(node);
         return record == null ? NodeRecord.unseen(node) : record;
+    }
+
+    public boolean isWorker(NodeId node) {
+        return roll.workers().contains(node);
+    }
+
+    /** The nodes that store the Raft log: all except the workers. */
+    public List<NodeId> fullMembers() {
+        return nodes.keySet().stream().filter(node -> !isWorker(node)).toList();
+    }
+
+    /** Whether a node must have probed the resource, or be down, before it starts elsewhere. */
+    public Predicate<NodeId> scopeOf(ResourceId resource) {
+        return facts.scope(resource)
+                .<Predicate<NodeId>>map(scope -> scope::contains)
+                .orElse(node -> true);
+    }
+
+    /** Outside its scope, a resource is active only where the cluster has recorded that. */
+    public Predicate<NodeRecord> mayBeActive(ResourceId resource) {
+        Predicate<NodeId> inScope = scopeOf(resource);
+        return node -> {
+            if (inScope.test(node.node())) {
+                return !node.certainlyInactive(resource);
+            }
+            ResourceRecord record = node.resources().get(resource);
+            return record != null && !record.certainlyInactive() && node.life() != Life.DOWN;
+        };
     }
 
     /** The node that has sent the resource to this one and not stopped it yet; empty for none. */
@@ -200,7 +232,7 @@ public record ClusterState(
 
     /** Up to which {@link LogLevel} every node knows the log, also those that are away. */
     public int level() {
-        return level(nodes);
+        return facts.level();
     }
 
     private static int level(SortedMap<NodeId, NodeRecord> nodes) {

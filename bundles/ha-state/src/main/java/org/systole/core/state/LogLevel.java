@@ -151,6 +151,9 @@ public final class LogLevel {
     /** Settings files are installed cluster-wide and compared, and unclean members follow rollouts. */
     public static final int PLUGIN_SETTINGS = 5;
 
+    /** Nodes without a vote, and resources that are probed only within their discovery scope. */
+    public static final int WORKERS_AND_SCOPES = 5;
+
     /** What this version knows. */
     public static final int NEWEST = 5;
 
@@ -189,6 +192,9 @@ public final class LogLevel {
                 .isPresent())) {
             uses.add(new Use(PLUGIN_SETTINGS, "cluster-wide settings of plug-ins"));
         }
+        if (!state.roll().workers().isEmpty()) {
+            uses.add(new Use(WORKERS_AND_SCOPES, "workers"));
+        }
         if (TwoNodeMode.isActive(state)) {
             uses.add(new Use(TWO_NODES, "two-node mode"));
         }
@@ -213,8 +219,10 @@ public final class LogLevel {
      */
     static ClusterState settled(ClusterState before, ClusterState next) {
         int known = before.level();
-        boolean all = next.nodes().values().stream().noneMatch(n -> isForgotten(n, known));
-        ClusterState settled = all ? next : next.mapNodes(n -> isForgotten(n, known) ? n.withLevel(known) : n);
+        boolean all = next.nodes().values().stream().noneMatch(n -> isForgotten(n, known) && !next.isWorker(n.node()));
+        ClusterState settled = all
+                ? next
+                : next.mapNodes(n -> isForgotten(n, known) && !next.isWorker(n.node()) ? n.withLevel(known) : n);
         int now = settled.level();
         if (known >= EXCLUSIVE_CLAIMS && now < EXCLUSIVE_CLAIMS) {
             settled = ExclusiveClaims.cleared(settled);

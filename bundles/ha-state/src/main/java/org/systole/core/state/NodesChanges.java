@@ -17,6 +17,18 @@ public final class NodesChanges {
 
     /** Why it cannot be done; empty if it can. */
     public static Optional<String> refusal(ClusterState state, NodesChange change) {
+        if (change instanceof NodesChange.AddWorkers workers) {
+            return WorkerRecords.refusal(state, workers);
+        }
+        if (change instanceof Witness witness && state.isWorker(witness.node())) {
+            return Optional.of(witness.node() + " is a worker, which has no vote");
+        }
+        if (change instanceof Replace replace
+                && state.isWorker(replace.old())
+                && !replace.addresses().isEmpty()) {
+            return Optional.of(replace.old()
+                    + " is a worker; start the new machine under the same name, with: systole join --worker");
+        }
         if (change instanceof Replace replace) {
             return Belonging.mustStay(state, replace.old()).or(() -> unfit(state, replace));
         }
@@ -82,13 +94,16 @@ public final class NodesChanges {
                             + state.nodes().keySet())
                     : Optional.empty();
         }
-        return next != null && !next.isAwaited()
+        return next != null && (!next.isAwaited() || state.isWorker(next.node()))
                 ? Optional.of(change.next() + " is already a node of this cluster")
                 : Optional.empty();
     }
 
     /** The state after a change that is not refused. */
     public static ClusterState made(ClusterState state, Entry.ChangeNodes entry) {
+        if (entry.change() instanceof NodesChange.AddWorkers workers) {
+            return WorkerRecords.added(state, workers, entry);
+        }
         if (entry.change() instanceof Replace replace) {
             return replaced(state, replace, entry);
         }

@@ -12,6 +12,9 @@ import org.systole.core.plugin.RolloutRules;
 
 /** Applies {@link Entry.Plugins}, and adapts the plug-in state to what other entries change. */
 final class PluginEntries {
+    /** So many workers take a turn in a rollout. The others follow together once it has succeeded. */
+    private static final int CANARY_WORKERS = 8;
+
     private PluginEntries() {}
 
     /** The version of the CIB stays the same, because the CIB does not show plug-ins. */
@@ -65,6 +68,7 @@ final class PluginEntries {
                 .filter(NodeRecord::online)
                 .map(NodeRecord::node)
                 .collect(Collectors.toCollection(TreeSet::new));
+        nodes.stream().filter(state::isWorker).skip(CANARY_WORKERS).toList().forEach(nodes::remove);
         if (nodes.isEmpty() && state.level() >= LogLevel.PLUGIN_SETTINGS) {
             // A faulty plug-in can leave all nodes unclean. The others catch up after the coordinator's turn.
             state.coordinator()

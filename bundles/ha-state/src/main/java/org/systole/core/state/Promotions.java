@@ -32,6 +32,12 @@ final class Promotions {
     }
 
     private static boolean mayHavePromoted(ClusterState state, NodeRecord node, ResourceId resource) {
+        if (!state.scopeOf(resource).test(node.node())
+                && node.resources().entrySet().stream()
+                        .noneMatch(e -> state.facts().sameResource(e.getKey(), resource)
+                                && !e.getValue().certainlyInactive())) {
+            return false;
+        }
         return switch (node.life()) {
             case DOWN -> false;
             case UNSEEN, UNCLEAN -> true;

@@ -4,11 +4,13 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.CloneSet;
@@ -38,10 +40,11 @@ public final class ResourceFacts {
     private volatile SortedMap<String, Element> groups;
 
     private final boolean resolved;
+    private final int level;
 
-    private ResourceFacts(
-            SortedMap<String, Fact> facts, Element configuration, TimedConfiguration timed, boolean resolved) {
-        this.resolved = resolved;
+    private ResourceFacts(SortedMap<String, Fact> facts, Element configuration, TimedConfiguration timed, int level) {
+        this.level = level;
+        this.resolved = level >= LogLevel.RESOLVED_CLONES;
         this.facts = Collections.unmodifiableSortedMap(facts);
         this.agents = facts.values().stream().map(Fact::agent).collect(Collectors.toCollection(TreeSet::new));
         this.configuration = configuration;
@@ -58,16 +61,22 @@ public final class ResourceFacts {
 
     public static ResourceFacts of(Element configuration) {
         return new ResourceFacts(
-                new FactReader(configuration).read(), configuration, new TimedConfiguration(configuration), false);
+                new FactReader(configuration).read(),
+                configuration,
+                new TimedConfiguration(configuration),
+                LogLevel.FIRST);
     }
 
     /** The facts with which entries of this {@link LogLevel} are applied. */
     ResourceFacts at(int level) {
-        if (resolved == (level >= LogLevel.RESOLVED_CLONES)) {
+        if (level == this.level) {
             return this;
         }
+        if (resolved == (level >= LogLevel.RESOLVED_CLONES)) {
+            return new ResourceFacts(facts, configuration, timed, level);
+        }
         if (resolved) {
-            return of(configuration);
+            return of(configuration).at(level);
         }
         SortedMap<String, Fact> all = new TreeMap<>(facts);
         if (configuration.childOrEmpty("resources").children().stream()
@@ -80,7 +89,18 @@ public final class ResourceFacts {
                             .forEach(member ->
                                     all.computeIfPresent(member.id().value(), (id, fact) -> inClone(fact, clone))));
         }
-        return new ResourceFacts(all, configuration, timed, true);
+        return new ResourceFacts(all, configuration, timed, level);
+    }
+
+    int level() {
+        return level;
+    }
+
+    /** The discovery scope; empty for all nodes. */
+    public Optional<Set<NodeId>> scope(ResourceId resource) {
+        return level < LogLevel.WORKERS_AND_SCOPES
+                ? Optional.empty()
+                : primitive(resource).flatMap(primitive -> view.scopes().of(primitive.id()));
     }
 
     /** Where date rules choose between several limits, the largest applies. */

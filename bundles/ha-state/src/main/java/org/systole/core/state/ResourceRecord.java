@@ -121,7 +121,7 @@ public record ResourceRecord(
     }
 
     /** Whether it is certainly active, and nothing is known to be wrong with it. */
-    boolean runs() {
+    public boolean runs() {
         return known == Known.STARTED || known == Known.PROMOTED;
     }
 

@@ -1,5 +1,6 @@
 package org.systole.core.state;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -20,12 +21,14 @@ import org.systole.cib.change.NodesChange.Pace;
  * @param addresses of nodes that were added, one for each network, in the order of {@code ha.cf}
  * @param witnesses nodes that only vote, whatever they offer
  * @param pace how nodes watch each other; empty while the settings of the nodes say it
+ * @param workers nodes that never vote
  */
 public record Roll(
         SortedSet<NodeId> voters,
         SortedMap<NodeId, List<String>> addresses,
         SortedSet<NodeId> witnesses,
-        Optional<Pace> pace) {
+        Optional<Pace> pace,
+        SortedSet<NodeId> workers) {
     static final Roll NONE = new Roll(new TreeSet<>(), new TreeMap<>());
 
     public Roll {
@@ -33,11 +36,12 @@ public record Roll(
         addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
         witnesses = Collections.unmodifiableSortedSet(new TreeSet<>(witnesses));
         Objects.requireNonNull(pace);
+        workers = Collections.unmodifiableSortedSet(new TreeSet<>(workers));
     }
 
     /** Where all nodes may run services and watch each other as their settings say. */
     public Roll(SortedSet<NodeId> voters, SortedMap<NodeId, List<String>> addresses) {
-        this(voters, addresses, new TreeSet<>(), Optional.empty());
+        this(voters, addresses, new TreeSet<>(), Optional.empty(), new TreeSet<>());
     }
 
     /** Whether the log says whose votes count. */
@@ -46,19 +50,27 @@ public record Roll(
     }
 
     Roll withVoters(SortedSet<NodeId> now) {
-        return new Roll(now, addresses, witnesses, pace);
+        return new Roll(now, addresses, witnesses, pace, workers);
     }
 
     Roll with(NodeId node, List<String> at) {
         TreeMap<NodeId, List<String>> all = new TreeMap<>(addresses);
         all.put(node, List.copyOf(at));
-        return new Roll(voters, all, witnesses, pace);
+        return new Roll(voters, all, witnesses, pace, workers);
     }
 
     Roll without(NodeId node) {
         TreeMap<NodeId, List<String>> all = new TreeMap<>(addresses);
         all.remove(node);
-        return new Roll(voters, all, witnesses, pace).withWitness(node, false);
+        TreeSet<NodeId> remaining = new TreeSet<>(workers);
+        remaining.remove(node);
+        return new Roll(voters, all, witnesses, pace, remaining).withWitness(node, false);
+    }
+
+    Roll withWorkers(Collection<NodeId> added) {
+        TreeSet<NodeId> all = new TreeSet<>(workers);
+        all.addAll(added);
+        return new Roll(voters, addresses, witnesses, pace, all);
     }
 
     Roll withWitness(NodeId node, boolean votesOnly) {
@@ -68,11 +80,11 @@ public record Roll(
         } else {
             all.remove(node);
         }
-        return new Roll(voters, addresses, all, pace);
+        return new Roll(voters, addresses, all, pace, workers);
     }
 
     Roll withPace(Pace now) {
-        return new Roll(voters, addresses, witnesses, Optional.of(now));
+        return new Roll(voters, addresses, witnesses, Optional.of(now), workers);
     }
 
     /** What counts of what a node says it offers: nothing that runs anything, where it is to vote only. */

@@ -107,7 +107,8 @@ public final class StateCodec {
                 ? Stream.empty()
                 : Stream.of(of("witnesses", "nodes", EntryCodec.names(roll.witnesses())));
         Stream<Element> pace = roll.pace().stream().map(NodesChange::element);
-        return Stream.of(voters, addresses, witnesses, pace).flatMap(x -> x);
+        Stream<Element> workers = roll.workers().stream().map(worker -> of("worker", "name", worker));
+        return Stream.of(voters, addresses, witnesses, pace, workers).flatMap(x -> x);
     }
 
     private static Roll roll(Element e) {
@@ -121,7 +122,9 @@ public final class StateCodec {
                 voters,
                 addresses,
                 witnesses,
-                e.child("pace").map(NodesChange::of).map(NodesChange.Pace.class::cast));
+                e.child("pace").map(NodesChange::of).map(NodesChange.Pace.class::cast),
+                new TreeSet<>(
+                        e.children("worker").map(worker -> node(worker, "name")).toList()));
     }
 
     private static Element write(NodeRecord n) {

@@ -17,7 +17,7 @@ public final class TwoNodeMode {
     }
 
     private static boolean isPossible(ClusterState state) {
-        return state.nodes().size() == 2 && state.level() >= LogLevel.TWO_NODES;
+        return state.nodes().size() == 2 && state.roll().workers().isEmpty() && state.level() >= LogLevel.TWO_NODES;
     }
 
     /** The other one of two nodes. */

@@ -20,7 +20,8 @@ public final class VoterSelection {
     private VoterSelection() {}
 
     private static boolean isPossible(ClusterState state) {
-        return state.nodes().size() > FEWEST_VOTERS && state.level() >= LogLevel.DYNAMIC_VOTERS;
+        return state.nodes().size() - state.roll().workers().size() > FEWEST_VOTERS
+                && state.level() >= LogLevel.DYNAMIC_VOTERS;
     }
 
     public static boolean isActive(ClusterState state) {

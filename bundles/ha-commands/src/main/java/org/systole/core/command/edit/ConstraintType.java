@@ -1,5 +1,6 @@
 package org.systole.core.command.edit;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ final class ConstraintType implements ObjectType {
     public List<Subcommand> subcommands() {
         return List.of(
                 new Subcommand(
-                        "location RESOURCE prefers|avoids NODE[=SCORE]...\n| RESOURCE rule [score=SCORE] [role=ROLE] EXPRESSION",
+                        "location RESOURCE prefers|avoids NODE[=SCORE]... [resource-discovery=MODE]\n| RESOURCE rule [score=SCORE] [role=ROLE] EXPRESSION",
                         "choose its nodes",
                         ConstraintType::location),
                 new Subcommand(
@@ -85,23 +86,29 @@ final class ConstraintType implements ObjectType {
         if (!avoids && !arguments.accept("prefers")) {
             throw new UsageError("the keyword 'prefers' or 'avoids' is missing");
         }
+        List<String> entries = new ArrayList<>();
         do {
-            String[] parts = arguments.nextText("the node").split("=", 2);
+            entries.add(arguments.nextText("the node"));
+        } while (arguments.peek().isPresent());
+        Element location = Element.of("rsc_location", "rsc", resource);
+        if (entries.size() > 1 && entries.get(entries.size() - 1).startsWith("resource-discovery=")) {
+            location = location.with(
+                    "resource-discovery", entries.remove(entries.size() - 1).split("=", 2)[1]);
+        }
+        List<String> nodes = draft.resources().nodes();
+        for (String entry : entries) {
+            String[] parts = entry.split("=", 2);
             String node = parts[0];
             String score = parts.length == 1 ? "INFINITY" : parts[1];
             if (!score.matches(SCORE)) {
                 throw new UsageError("the score for " + node + " must be a whole number or INFINITY");
             }
-            List<String> nodes = draft.resources().nodes();
             if (!nodes.contains(node)) {
                 arguments.refuseUnlessForced("There is no node '" + node + "'." + DidYouMean.hint(node, nodes));
             }
             String signed = (avoids == score.startsWith("-") ? "" : "-") + score.replaceFirst("^[+-]", "");
-            add(
-                    draft,
-                    Element.of("rsc_location", "rsc", resource, "node", node, "score", signed),
-                    "location-" + resource + "-" + node);
-        } while (arguments.peek().isPresent());
+            add(draft, location.with("node", node).with("score", signed), "location-" + resource + "-" + node);
+        }
     }
 
     private static void rule(Draft draft, String resource, Arguments arguments) throws Refusal, UsageError {
@@ -198,7 +205,9 @@ final class ConstraintType implements ObjectType {
     /** The scores of duplicate constraints would add up, so a repeated command is refused. */
     private static void add(Draft draft, Element constraint, String defaultId) throws Refusal {
         for (Element existing : draft.section("constraints").children()) {
-            if (!existing.id().startsWith("cli-") && meaning(existing).equals(meaning(constraint))) {
+            if (existing.attribute("rsc", "").equals(constraint.attribute("rsc", ""))
+                    && !existing.id().startsWith("cli-")
+                    && meaning(existing).equals(meaning(constraint))) {
                 throw new Refusal(
                         ExitCode.EXISTS,
                         "This constraint already exists; change it with systole constraint update " + existing.id()

@@ -42,7 +42,7 @@ final class CorosyncQuorumtool implements Command {
         String row = session.words().has("parsable") ? "%10s %10s %10s %s" : "%1$10s %2$10s %4$s";
         session.println("\n" + heading("Membership information"));
         session.println(row.formatted("Nodeid", "Votes", "Qdevice", "Name"));
-        for (NodeId node : snapshot.present()) {
+        for (NodeId node : snapshot.presentWithoutWorkers()) {
             session.println(row.formatted(
                     CorosyncNode.named(snapshot, node).id(),
                     snapshot.votes().nonVoters().contains(node) ? 0 : 1,
@@ -60,7 +60,7 @@ final class CorosyncQuorumtool implements Command {
         session.println(heading("Quorum information"));
         field.accept("Date", DATE.format(ZonedDateTime.now(session.clock())));
         field.accept("Quorum provider", "systole");
-        field.accept("Nodes", snapshot.present().size());
+        field.accept("Nodes", snapshot.presentWithoutWorkers().size());
         field.accept("Node ID", CorosyncNode.named(snapshot, snapshot.self()).id());
         field.accept("Ring ID", "%x.%x".formatted(leader, snapshot.leadership().term()));
         field.accept("Quorate", snapshot.quorate() ? "Yes" : "No");

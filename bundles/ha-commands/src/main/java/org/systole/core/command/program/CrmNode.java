@@ -61,7 +61,7 @@ final class CrmNode implements Command {
                     .node(snapshot.self().value())
                     .id());
             case "partition" -> session.println(
-                    snapshot.present().stream().map(NodeId::value).collect(Collectors.joining(" ")));
+                    snapshot.presentWithoutWorkers().stream().map(NodeId::value).collect(Collectors.joining(" ")));
             case "quorum" -> session.println(snapshot.quorate() ? "1" : "0");
             case "remove" -> {
                 NodeId node = NodeRemoval.certainlyOff(session, words.need("remove"));

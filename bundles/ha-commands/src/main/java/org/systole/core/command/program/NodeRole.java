@@ -2,14 +2,16 @@ package org.systole.core.command.program;
 
 import java.util.List;
 import org.systole.api.model.NodeId;
+import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.NodesChange.Witness;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.request.Verb;
 
-/** {@code systole witness NODE [off]}: whether a node only votes, from its next start on. */
+/** {@code systole witness} and {@code systole worker}: nodes that only vote, and nodes that never do. */
 final class NodeRole {
     private NodeRole() {}
 
@@ -23,5 +25,21 @@ final class NodeRole {
         NodeId node = NodeRemoval.certainlyOff(session, name);
         return session.submit(new Verb.ChangeNodes(
                 new Witness(node, more.isEmpty()), session.terminal().user(), session.program()));
+    }
+
+    static ExitCode addWorkers(Session session) throws Refusal, UsageError {
+        List<NodeId> nodes = expand(session.words().operand(2, "the list of nodes")).stream()
+                .map(NodeId::new)
+                .toList();
+        return session.submit(new Verb.ChangeNodes(
+                new NodesChange.AddWorkers(nodes, false), session.terminal().user(), session.program()));
+    }
+
+    static List<String> expand(String ranges) throws UsageError {
+        try {
+            return NodeRanges.expand(ranges);
+        } catch (IllegalArgumentException e) {
+            throw new UsageError(e.getMessage());
+        }
     }
 }

@@ -28,6 +28,7 @@ final class PlannedMove {
     private final String id;
     private final String node;
     private final String constraint;
+    private boolean failedThere;
 
     PlannedMove(Session session, String id, String node) {
         this.session = session;
@@ -86,8 +87,12 @@ final class PlannedMove {
     private void waitUntilThere() throws Refusal, UsageError {
         Duration patience = session.patience(PATIENCE);
         long end = System.nanoTime() + patience.toNanos();
+        List<String> members = List.copyOf(ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id)));
         while (!there()) {
+            failedThere |= session.snapshot().report().failures().stream()
+                    .anyMatch(failure -> failure.node().equals(node) && members.contains(failure.resource()));
             if (System.nanoTime() - end >= 0) {
+                cancelIfFailedThere();
                 throw new Refusal(
                         ExitCode.TIMEOUT,
                         id + " is not on " + node + " after " + patience.toSeconds()
@@ -95,6 +100,16 @@ final class PlannedMove {
                                 + " shows what blocks it, and crm_resource --clear -r " + id + " cancels it.");
             }
             ResourceRepair.pause();
+        }
+    }
+
+    /** The constraint would send the resource back to the faulty node whenever its failure expires. */
+    private void cancelIfFailedThere() throws Refusal {
+        if (failedThere) {
+            session.change(Operation.DELETE, Element.of("rsc_location", "id", constraint));
+            throw new Refusal(
+                    ExitCode.TIMEOUT,
+                    id + " has failed on " + node + ", so the move was cancelled; see systole why " + id);
         }
     }
 

@@ -18,19 +18,22 @@ import org.systole.support.Pvfs2Setting;
 final class Pvfs2Layout {
     private final String file;
     private final Pvfs2Configuration settings;
-    private final List<String> nodes;
+    private final ServerPlacement placement;
     private final Function<String, Optional<String>> resolver;
     private final Map<Path, String> mountPoints = new TreeMap<>();
     private final Map<String, String> addresses = new TreeMap<>();
 
-    /** The nodes are those that may run a server. The resolver returns the address of a host. */
+    /** The resolver returns the address of a host. */
     Pvfs2Layout(
-            String file, Pvfs2Configuration settings, List<String> nodes, Function<String, Optional<String>> resolver) {
+            String file,
+            Pvfs2Configuration settings,
+            ServerPlacement placement,
+            Function<String, Optional<String>> resolver) {
         this.file = file;
         this.settings = settings;
-        this.nodes = nodes;
+        this.placement = placement;
         this.resolver = resolver;
-        nodes.forEach(node -> resolver.apply(node).ifPresent(address -> addresses.put(address, node)));
+        placement.nodes().forEach(node -> resolver.apply(node).ifPresent(address -> addresses.put(address, node)));
     }
 
     List<String> aliases() {
@@ -78,8 +81,7 @@ final class Pvfs2Layout {
         }
         commands.add(member(group, "server", "ocf:external:PVFS2", server));
         commands.add("resource update " + group + " meta resource-stickiness=200 failure-timeout=120s");
-        commands.add(Order.line(
-                List.of("constraint", "location", group, "prefers", nodes.get(index % nodes.size()) + "=100")));
+        commands.add("constraint location " + group + " " + Order.line(placement.arguments(index)));
         return commands;
     }
 

@@ -17,12 +17,14 @@ import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
+import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
 import org.systole.support.InputLimit;
@@ -30,7 +32,7 @@ import org.systole.support.Pvfs2Parser;
 
 /** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
 record Pvfs2Setup(Session session) {
-    private static final int MAX_SERVERS = 200;
+    private static final int MAX_SERVERS = 1024;
     private static final String METADATA = ":metadata";
 
     ExitCode run() throws Refusal, UsageError {
@@ -49,14 +51,14 @@ record Pvfs2Setup(Session session) {
                                 InputLimit.SETTINGS.check(
                                         path, session.terminal().read(path)),
                                 StandardCharsets.UTF_8)),
-                nodes(before),
+                placement(before),
                 Pvfs2Setup::resolve);
         if (layout.aliases().isEmpty() || layout.aliases().size() > MAX_SERVERS) {
             throw new Refusal(
                     ExitCode.DATA,
                     file + " must have 1 to " + MAX_SERVERS + " Alias lines; is it the file system's configuration?");
         }
-        List<String> commands = commands(layout, disks(layout, operands.subList(3, operands.size())), file);
+        List<String> commands = commands(layout, disks(layout, expand(operands.subList(3, operands.size()))), file);
         Element after = BatchCommand.edit(session, before, "Generated command ", commands);
         List<String> problems = new ArrayList<>(layout.unsafeSettings());
         RetryBudget.findings(after, session.terminal()).stream()
@@ -110,7 +112,7 @@ record Pvfs2Setup(Session session) {
                         session.words().has("create-storage")));
             } else {
                 throw new UsageError("the server " + alias + " has no disk; add ALIAS=DEVICE for each of: "
-                        + String.join(" ", layout.aliases()));
+                        + NodeRanges.list(layout.aliases(), " "));
             }
         }
         boolean hasPolicy = session.cib()
@@ -137,6 +139,40 @@ record Pvfs2Setup(Session session) {
             }
         }
         return disks;
+    }
+
+    private ServerPlacement placement(Element cib) throws Refusal, UsageError {
+        List<String> all = nodes(cib);
+        List<String> workers = WorkerDeclarations.declared(Configuration.of(cib)).stream()
+                .map(NodeId::value)
+                .toList();
+        Optional<String> given = session.words().value("nodes");
+        List<String> nodes = given.isPresent() ? NodeRole.expand(given.get()) : workers.isEmpty() ? all : workers;
+        List<String> unknown =
+                nodes.stream().filter(node -> !all.contains(node)).toList();
+        if (!unknown.isEmpty()) {
+            throw new Refusal(
+                    ExitCode.CONFIGURATION,
+                    "These nodes cannot run resources in this cluster: " + NodeRanges.fold(unknown)
+                            + ". Correct --nodes, or add them with systole worker add.");
+        }
+        return ServerPlacement.of(
+                nodes,
+                nodes.size() == all.size(),
+                session.words().value("domain-size"),
+                session.words().value("spares"));
+    }
+
+    /** Turns {@code s[1-2]=/dev/%alias} into one assignment for each alias. */
+    private static List<String> expand(List<String> assignments) throws UsageError {
+        List<String> expanded = new ArrayList<>();
+        for (String assignment : assignments) {
+            String aliases = assignment.split("=|" + METADATA, 2)[0];
+            for (String alias : aliases.contains("[") ? NodeRole.expand(aliases) : List.of(aliases)) {
+                expanded.add(alias + assignment.substring(aliases.length()).replace("%alias", alias));
+            }
+        }
+        return expanded;
     }
 
     private List<String> nodes(Element cib) throws Refusal {

@@ -187,11 +187,23 @@ final class Subcommands {
                                 "create the groups of a PVFS2 file system",
                                 ADMINISTRATOR,
                                 ObjectCommand.FORCE,
+                                Option.value(
+                                        ' ',
+                                        "nodes",
+                                        "NODES",
+                                        "such as io[001-256]; default: the workers, or else all nodes"),
+                                Option.value(
+                                        ' ',
+                                        "domain-size",
+                                        "N",
+                                        "so many consecutive nodes share disks; 2 makes pairs"),
+                                Option.value(' ', "spares", "N", "so many nodes of each domain stay empty"),
                                 Option.flag(' ', "create-storage", "let the servers initialize empty disks"))
                         .withDetails(
                                 """
     Creates a group of an address, a disk and a server for each alias of FS_CONF that has none yet, and shows
     the plan. FS_CONF is the file's absolute path on all nodes. ALIAS:metadata=DEVICE adds a metadata disk.
+    ALIAS may be a range, and %alias in DEVICE stands for each alias.
     """),
                 s -> new Pvfs2Setup(s).run());
     }
@@ -223,6 +235,9 @@ final class Subcommands {
 
     private void nodes() {
         add(change("invite", "print a token with which a new machine can join", ADMINISTRATOR), Invitation::run);
+        add(
+                change("worker add NODES", "let nodes such as io[001-256] join without a vote", ADMINISTRATOR),
+                NodeRole::addWorkers);
         add(
                 change(
                         "remove NODE",

@@ -119,7 +119,7 @@ final class SupportReport {
                 .childOrEmpty("configuration")
                 .childOrEmpty("nodes")
                 .children("node")
-                .filter(n -> n.attribute("type", "member").equals("member"))
+                .filter(n -> n.attribute("type", "member").matches("member|remote"))
                 .map(n -> new NodeId(n.attribute("uname", n.id())))
                 .collect(Collectors.toCollection(TreeSet::new));
         all.addAll(snapshot.present());

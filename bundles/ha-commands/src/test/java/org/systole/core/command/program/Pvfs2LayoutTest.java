@@ -42,7 +42,7 @@ class Pvfs2LayoutTest {
         return new Pvfs2Layout(
                 "/fs.conf",
                 Pvfs2Parser.parse("/fs.conf", text, path -> ""),
-                List.of("node1", "node2"),
+                new ServerPlacement(List.of(List.of("node1", "node2")), 0, false),
                 host -> Optional.ofNullable(HOSTS.get(host)));
     }
 

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -135,7 +134,8 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
         if (!hasAlerts(before) && !hasAlerts(after)) {
             return;
         }
-        boolean keeps = after.level() >= LogLevel.ALERT_MARKS || leads(position.term());
+        boolean keeps = (after.level() >= LogLevel.ALERT_MARKS || leads(position.term()))
+                && !after.isWorker(now.get().self());
         AlertAgentEvents forAgents = new AlertAgentEvents(before, after, position, preciseTime(time));
         thread.execute(() -> {
             announceOperations(forAgents, after);
@@ -184,7 +184,7 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
 
     private Map<NodeId, Incarnation> others() {
         NodeSnapshot present = now.get();
-        Map<NodeId, Incarnation> others = new TreeMap<>(present.view().members());
+        Map<NodeId, Incarnation> others = present.fullMembers();
         others.remove(present.self());
         return others;
     }

@@ -29,7 +29,7 @@ record ClusterPeers(Supplier<NodeSnapshot> now, Dispatch dispatch) implements Al
     @Override
     public List<NodeId> others() {
         NodeSnapshot present = now.get();
-        return present.view().members().keySet().stream()
+        return present.fullMembers().keySet().stream()
                 .filter(node -> !node.equals(present.self()))
                 .filter(node -> !isOlder(present.state().node(node)))
                 .toList();

@@ -43,7 +43,12 @@ final class StandstillNews {
 
     /** There is no coordinator to tell it, so of the nodes that still see each other the first does. */
     private void quorum(NodeSnapshot now) {
-        boolean first = now.view().members().headMap(now.self()).isEmpty();
+        // If all voters are lost, one worker reports it.
+        boolean first = now.state().isWorker(now.self())
+                ? now.fullMembers().isEmpty()
+                        && now.state().roll().workers().headSet(now.self()).stream()
+                                .noneMatch(worker -> now.state().node(worker).online())
+                : now.fullMembers().headMap(now.self()).isEmpty();
         hadQuorum |= now.quorate();
         without = hadQuorum && first && now.votes().present() < now.votes().needed() ? without + 1 : 0;
         if (toldLoss ? now.quorate() : without >= LASTING) {
@@ -53,8 +58,8 @@ final class StandstillNews {
                     toldLoss ? Kind.QUORUM_LOST : Kind.QUORUM_GAINED,
                     "",
                     now.self() + (toldLoss ? " has no quorum" : " has quorum again"),
-                    "It sees " + now.view().members().keySet() + "; "
-                            + now.votes().needed() + " of " + now.votes().expected() + " votes are needed.");
+                    "It sees " + now.fullMembers().keySet() + "; " + now.votes().needed() + " of "
+                            + now.votes().expected() + " votes are needed.");
         }
     }
 

@@ -2,6 +2,7 @@ package org.systole.core.node.health;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -25,6 +27,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.controller.Event;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.node.health.RecentReports.Report;
@@ -70,6 +73,9 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
     private volatile int roundsWithoutStep;
     private int roundsWithoutAnswer;
     private boolean anyBehind;
+    private final Object sharedAnswerLock = new Object();
+    private byte[] sharedAnswer;
+    private long sharedAnswerNanos;
 
     /**
      * @param ownProblems those of this node that its controller does not know of
@@ -166,11 +172,13 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
             return List.of();
         }
         Set<NodeId> reported = reports.all(snapshot.view().members()).keySet();
-        return snapshot.view().members().keySet().stream()
-                .filter(node -> !node.equals(snapshot.self()) && !reported.contains(node) && !released.test(node))
-                .filter(node -> snapshot.state().node(node).life() == Life.ONLINE)
-                .map(NodeId::value)
-                .toList();
+        return (snapshot.leadership().self() ? snapshot.view().members() : snapshot.fullMembers())
+                .keySet().stream()
+                        .filter(node ->
+                                !node.equals(snapshot.self()) && !reported.contains(node) && !released.test(node))
+                        .filter(node -> snapshot.state().node(node).life() == Life.ONLINE)
+                        .map(NodeId::value)
+                        .toList();
     }
 
     /** Tells the controller of the members with which this round has not confirmed a contact. */
@@ -211,7 +219,9 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
         SortedMap<NodeId, Incarnation> expected = new TreeMap<>(snapshot.view().members());
         expected.remove(snapshot.self());
         expected.keySet().removeIf(node -> !exchangesStatus(snapshot.state().node(node)));
-        ages.nextRound(expected.keySet());
+        ages.nextRound(new TreeSet<>(expected.keySet().stream()
+                .filter(node -> !snapshot.state().isWorker(node))
+                .toList()));
         SortedSet<NodeId> behind = progress.nextRound(expected);
         boolean news = anyBehind || !behind.isEmpty();
         anyBehind = !behind.isEmpty();
@@ -280,21 +290,57 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
             return CompletableFuture.failedFuture(new IllegalStateException(snapshot.self() + " is not the leader"));
         }
         StatusReport report = StatusReport.decode(question);
-        SortedMap<NodeId, Report> all;
         long leaderIndex = appliedIndex.getAsLong();
         synchronized (this) {
-            ages.reported(member);
+            if (!snapshot.state().isWorker(member)) {
+                ages.reported(member);
+            }
             progress.reported(member, report.appliedIndex(), leaderIndex);
             Optional.ofNullable(report.nodes().get(member)).ifPresent(own -> store(snapshot, member, own));
-            all = reports.all(snapshot.view().members());
         }
         if (snapshot.state().node(member).life() == Life.UNCLEAN || !hearsMajority(snapshot)) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException(snapshot.self() + " cannot confirm that " + member + " is a member"));
         }
+        if (snapshot.state().isWorker(member)) {
+            return CompletableFuture.completedFuture(answerForWorkers(snapshot, leaderIndex));
+        }
+        SortedMap<NodeId, Report> all = summary(snapshot);
         all.remove(member);
-        all.put(snapshot.self(), ownReport(snapshot));
         return CompletableFuture.completedFuture(new StatusReport(leaderIndex, all).encode());
+    }
+
+    private byte[] answerForWorkers(NodeSnapshot snapshot, long leaderIndex) {
+        synchronized (sharedAnswerLock) {
+            if (sharedAnswer == null || nanoTime.getAsLong() - sharedAnswerNanos > RETRY_AFTER.toNanos()) {
+                sharedAnswer = new StatusReport(leaderIndex, summary(snapshot)).encode();
+                sharedAnswerNanos = nanoTime.getAsLong();
+            }
+            return sharedAnswer;
+        }
+    }
+
+    /** The leader passes on the workers' problems within its own report, so that an answer does not grow with them. */
+    private SortedMap<NodeId, Report> summary(NodeSnapshot snapshot) {
+        Set<Problem> own = new LinkedHashSet<>(ownReport(snapshot).problems());
+        SortedMap<NodeId, Report> all;
+        synchronized (this) {
+            all = reports.all(snapshot.view().members());
+        }
+        List<String> silent = new ArrayList<>();
+        for (NodeId worker : snapshot.state().roll().workers()) {
+            Report report = all.remove(worker);
+            if (report != null) {
+                report.problems().forEach(problem -> own.add(fromAnotherNode(worker, problem)));
+            } else if (snapshot.state().node(worker).online()) {
+                silent.add(worker.value());
+            }
+        }
+        if (!silent.isEmpty()) {
+            own.add(outdated(snapshot.self() + " has no recent status report of " + NodeRanges.list(silent, ", ")));
+        }
+        all.put(snapshot.self(), new Report(Duration.ZERO, List.copyOf(own)));
+        return all;
     }
 
     /** Otherwise the rest may have elected another leader, which this one has not learned of. */
@@ -317,7 +363,8 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
             }
             reports.all(snapshot.view().members()).entrySet().stream()
                     .flatMap(report -> report.getValue().problems().stream()
-                            .filter(problem -> !isAmong(own, problem))
+                            .filter(problem -> !isAmong(own, problem)
+                                    && !problem.cause().startsWith("reported by " + snapshot.self() + ": "))
                             .map(problem -> fromAnotherNode(report.getKey(), problem)))
                     .distinct()
                     .forEach(all::add);
@@ -326,7 +373,8 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
             List<String> missing = Stream.concat(withoutReport(snapshot).stream(), absentMembers(snapshot))
                     .toList();
             if (!missing.isEmpty()) {
-                all.add(outdated(snapshot.self() + " has no recent status report of " + String.join(", ", missing)));
+                all.add(outdated(
+                        snapshot.self() + " has no recent status report of " + NodeRanges.list(missing, ", ")));
             } else {
                 snapshot.view().members().keySet().stream()
                         .filter(node -> snapshot.state().node(node).online() && !hasJoined(snapshot, node))

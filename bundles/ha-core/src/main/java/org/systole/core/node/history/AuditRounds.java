@@ -82,6 +82,7 @@ public final class AuditRounds implements NodeServices.Service, AuditTrail, Auto
                 .filter(node -> !present.contains(node))
                 .filter(node -> first.isEmpty() || first.contains(node) || first.contains(files.self()) || hasOwn)
                 .forEach(waiting::add);
+        waiting.removeIf(node -> present.contains(node) && !now.contains(node));
         present = now;
         askNext();
     }
@@ -98,7 +99,7 @@ public final class AuditRounds implements NodeServices.Service, AuditTrail, Auto
     }
 
     private void askNext() {
-        waiting.retainAll(present);
+
         if (asking || waiting.isEmpty()) {
             return;
         }
@@ -222,7 +223,7 @@ public final class AuditRounds implements NodeServices.Service, AuditTrail, Auto
 
     @Override
     public void register(NodeServices services) {
-        services.onJoin(this::start);
+        services.onJoinWithoutWorkers(this::start);
         services.onRequest(Dispatch.AUDIT, this::answer);
         services.onClose(this::close);
     }

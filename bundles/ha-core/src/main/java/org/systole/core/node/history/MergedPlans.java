@@ -42,7 +42,7 @@ public final class MergedPlans implements PlanRecords {
     @Override
     public List<Made> all() {
         Map<NodeId, CompletableFuture<byte[]>> asked = new TreeMap<>();
-        now.get().view().members().keySet().forEach(node -> asked.put(node, ask(node, INDEX)));
+        now.get().fullMembers().keySet().forEach(node -> asked.put(node, ask(node, INDEX)));
         List<Made> all = new ArrayList<>();
         asked.forEach((node, index) -> content(index)
                 .ifPresent(text -> all.addAll(PlanFiles.read(node, new String(text, StandardCharsets.UTF_8)))));

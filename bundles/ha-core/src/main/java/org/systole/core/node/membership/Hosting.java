@@ -2,6 +2,7 @@ package org.systole.core.node.membership;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -27,19 +28,26 @@ public final class Hosting implements NodeServices.Service, Invitations, AutoClo
     private final NodeSettings settings;
     private final Supplier<NodeSnapshot> now;
     private final BiFunction<Verb, Duration, CompletableFuture<Answer>> submit;
+    private final Supplier<List<String>> voterAddresses;
     private Optional<Reception> open = Optional.empty();
 
     public Hosting(
             NodeSettings settings,
             Supplier<NodeSnapshot> now,
-            BiFunction<Verb, Duration, CompletableFuture<Answer>> submit) {
+            BiFunction<Verb, Duration, CompletableFuture<Answer>> submit,
+            Supplier<List<String>> voterAddresses) {
         this.settings = settings;
         this.now = now;
         this.submit = submit;
+        this.voterAddresses = voterAddresses;
     }
 
     @Override
     public synchronized String invite(Duration valid, Optional<Replace> place) throws Refused {
+        if (settings.isWorker()) {
+            throw new Refused("a joining machine connects to a voter; run this command on one of "
+                    + now.get().state().fullMembers());
+        }
         if (!now.get().quorate()) {
             throw new Refused("this node has no quorum, so the cluster cannot add a node");
         }
@@ -54,7 +62,7 @@ public final class Hosting implements NodeServices.Service, Invitations, AutoClo
         Transport transport = settings.transport();
         try {
             Reception reception = Reception.open(
-                    new Welcome(settings, now, submit, place),
+                    new Welcome(settings, now, submit, voterAddresses, place),
                     transport.bindAddress(),
                     transport.port() + Ports.JOINING,
                     valid);

@@ -89,7 +89,7 @@ public final class Outliving implements NodeServices.Service, LostMajority {
     // ---------------------------------------------------------------- whose votes count
 
     private SortedSet<NodeId> tellAll(SortedSet<NodeId> lost) throws Refused {
-        SortedSet<NodeId> left = new TreeSet<>(now.get().view().members().keySet());
+        SortedSet<NodeId> left = new TreeSet<>(now.get().fullMembers().keySet());
         Optional<String> objection = objection(lost);
         if (objection.isPresent()) {
             throw new Refused(objection.get());
@@ -151,7 +151,7 @@ public final class Outliving implements NodeServices.Service, LostMajority {
         NodeSnapshot seen = now.get();
         SortedSet<NodeId> here = new TreeSet<>(seen.view().members().keySet());
         SortedSet<NodeId> nodes = new TreeSet<>(seen.state().nodes().keySet());
-        Stream<NodeId> away = nodes.stream().filter(node -> !here.contains(node));
+        Stream<NodeId> away = seen.state().fullMembers().stream().filter(node -> !here.contains(node));
         SortedSet<NodeId> forgotten =
                 away.filter(node -> !lost.contains(node)).collect(Collectors.toCollection(TreeSet::new));
         Optional<NodeId> present = lost.stream().filter(here::contains).findFirst();

@@ -11,10 +11,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.api.text.FileText;
+import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.NodesChange.Replace;
 import org.systole.core.joining.Reception;
 import org.systole.core.node.snapshot.NodeSnapshot;
@@ -24,6 +26,7 @@ import org.systole.core.settings.NodeLines;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.transport.Ports;
 import org.systole.support.InputLimit;
@@ -38,6 +41,7 @@ final class Welcome implements Reception.Household {
     private final NodeSettings settings;
     private final Supplier<NodeSnapshot> now;
     private final BiFunction<Verb, Duration, CompletableFuture<Answer>> submit;
+    private final Supplier<List<String>> voterAddresses;
     private final Optional<Replace> place;
 
     /** @param place whose place the machine is to take */
@@ -45,10 +49,12 @@ final class Welcome implements Reception.Household {
             NodeSettings settings,
             Supplier<NodeSnapshot> now,
             BiFunction<Verb, Duration, CompletableFuture<Answer>> submit,
+            Supplier<List<String>> voterAddresses,
             Optional<Replace> place) {
         this.settings = settings;
         this.now = now;
         this.submit = submit;
+        this.voterAddresses = voterAddresses;
         this.place = place;
     }
 
@@ -62,7 +68,8 @@ final class Welcome implements Reception.Household {
                     + place.get().next());
         }
         boolean itself = place.filter(p -> p.old().equals(name)).isPresent();
-        if (record != null && !record.isAwaited() && !itself) {
+        boolean replacesWorker = state.isWorker(name) && (record.life() == Life.DOWN || record.life() == Life.UNSEEN);
+        if (record != null && !record.isAwaited() && !itself && !replacesWorker) {
             return Optional.of("the cluster already has a node " + name
                     + "; to replace it with this machine, run 'systole replace " + name
                     + "' on another node; otherwise choose another name with --node");
@@ -74,7 +81,7 @@ final class Welcome implements Reception.Household {
 
     @Override
     public List<String> haCf(NodeId name, List<String> addresses) throws IOException {
-        TreeSet<NodeId> all = new TreeSet<>(now.get().state().nodes().keySet());
+        TreeSet<NodeId> all = new TreeSet<>(now.get().state().fullMembers());
         place.map(Replace::old).ifPresent(all::remove);
         all.add(name);
         return NodeLines.of(lines("ha.cf"), all, Map.of(name, addresses));
@@ -106,6 +113,27 @@ final class Welcome implements Reception.Household {
         Verb verb = place.filter(p -> !taken || state.nodes().containsKey(p.old()))
                 .<Verb>map(p -> new Verb.ChangeNodes(new Replace(p.old(), name, addresses, false), USER, CLIENT))
                 .orElseGet(() -> new Verb.AddNode(name, addresses, USER, CLIENT));
+        return request(verb);
+    }
+
+    @Override
+    public Optional<String> addWorker(NodeId name) {
+        return request(new Verb.ChangeNodes(new NodesChange.AddWorkers(List.of(name), false), USER, CLIENT));
+    }
+
+    @Override
+    public List<String> workerHaCf() throws IOException {
+        return Stream.concat(
+                        Stream.of(
+                                "# The same file suits all workers.",
+                                "udpport " + settings.transport().port(),
+                                "voters " + String.join(" ", voterAddresses.get())),
+                        lines("ha.cf").stream()
+                                .filter(line -> line.matches("(?i)\\s*(keepalive|deadtime|initdead)\\s.*")))
+                .toList();
+    }
+
+    private Optional<String> request(Verb verb) {
         Answer answer = submit.apply(verb, PATIENCE).join();
         if (answer instanceof Answer.Done done) {
             log.info("{}", done.sentence());

@@ -109,7 +109,7 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
     private boolean maySpeakOf(NodeId node) {
         NodeSnapshot here = now.get();
         return node.equals(here.self())
-                || 2 * here.view().members().size() > here.state().nodes().size();
+                || 2 * here.fullMembers().size() > here.state().fullMembers().size();
     }
 
     private void send(Wanted one) {

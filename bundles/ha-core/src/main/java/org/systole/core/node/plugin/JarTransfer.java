@@ -10,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.PluginJars;
 import org.systole.core.node.rpc.Dispatch;
@@ -132,9 +132,9 @@ final class JarTransfer implements AutoCloseable {
     }
 
     private byte[] download(String sha256, NodeId preferred) throws IOException, InterruptedException {
-        List<NodeId> sources = members.get().stream()
+        List<NodeId> sources = Stream.concat(Stream.of(preferred), members.get().stream())
+                .distinct()
                 .filter(node -> !node.equals(self))
-                .sorted(Comparator.comparing(node -> !node.equals(preferred)))
                 .toList();
         List<String> failures = new ArrayList<>();
         for (NodeId source : sources) {

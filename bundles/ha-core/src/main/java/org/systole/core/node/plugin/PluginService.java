@@ -73,7 +73,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
         this.transfer = new JarTransfer(
                 self,
                 store,
-                () -> now.get().view().members().keySet(),
+                () -> now.get().fullMembers().keySet(),
                 (node, request, timeout) -> dispatch.ask(node, Dispatch.JARS, request, timeout));
         this.reconciler = new PluginReconciler(
                 self,

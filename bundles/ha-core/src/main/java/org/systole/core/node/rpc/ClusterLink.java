@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Position;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.replication.ReplicatedLog;
 import org.systole.core.state.ClusterState;
@@ -39,6 +40,14 @@ public interface ClusterLink extends NodeServices.Service, AutoCloseable {
 
     /** Takes in each state as it is applied, to know who goes with it; never waits. */
     default void applied(ClusterState state) {}
+
+    /** Takes each committed entry with the state after it; a restored snapshot has no entry. Does not block. */
+    default void committed(Position position, Optional<byte[]> entry, ClusterState state) {}
+
+    /** The addresses at which a worker reaches the voters. */
+    default List<String> voterAddresses() {
+        return List.of();
+    }
 
     /** Goes by these times from now on. */
     default void use(Duration keepalive, Duration deadtime) {}

@@ -26,6 +26,7 @@ import org.systole.support.PeriodicExecutor;
 /** Services register here before the node starts. They start in that order, and close in the reverse order. */
 public final class NodeServices implements AutoCloseable {
     private final NodeId self;
+    private volatile ClusterState state = ClusterState.empty();
     private final List<Consumer<Membership>> starts = new ArrayList<>();
     private final List<Consumer<ClusterState>> stateListeners = new ArrayList<>();
     private final List<Runnable> stepListeners = new ArrayList<>();
@@ -59,6 +60,12 @@ public final class NodeServices implements AutoCloseable {
     /** The same for a service that follows the view. */
     public void onJoin(Consumer<Membership> start) {
         starts.add(start);
+    }
+
+    /** The same for a service that exchanges messages only with voters, whose view leaves out the other workers. */
+    public void onJoinWithoutWorkers(Consumer<Membership> start) {
+        onJoin(membership ->
+                start.accept(new FilteredMembership(membership, node -> node.equals(self) || !state.isWorker(node))));
     }
 
     /** The listener is called for each applied entry, and must not block. */
@@ -110,6 +117,7 @@ public final class NodeServices implements AutoCloseable {
     }
 
     public void applied(ClusterState state) {
+        this.state = state;
         stateListeners.forEach(listener -> listener.accept(state));
     }
 

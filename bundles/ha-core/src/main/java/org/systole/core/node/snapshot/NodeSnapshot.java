@@ -3,6 +3,7 @@ package org.systole.core.node.snapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,6 +17,7 @@ import org.systole.core.command.Measures;
 import org.systole.core.console.PluginView;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.controller.NodeController;
+import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -80,6 +82,16 @@ public record NodeSnapshot(
                 controller.displayedState(),
                 controller.hasMissingMembers(),
                 controller.keepsResources());
+    }
+
+    /** The view without the workers. */
+    public SortedMap<NodeId, Incarnation> fullMembers() {
+        SortedMap<NodeId, Incarnation> members = new TreeMap<>();
+        (state.roll().workers().isEmpty() ? view.members().keySet() : state.fullMembers())
+                .stream()
+                        .filter(view.members()::containsKey)
+                        .forEach(node -> members.put(node, view.members().get(node)));
+        return members;
     }
 
     /** Whether an online node is running an operation other than a recurring monitor. */

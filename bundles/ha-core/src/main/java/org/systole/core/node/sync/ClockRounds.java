@@ -190,7 +190,7 @@ public final class ClockRounds implements NodeServices.Service, AutoCloseable {
 
     @Override
     public void register(NodeServices services) {
-        services.onJoin(this::start);
+        services.onJoinWithoutWorkers(this::start);
         services.onQuery(Dispatch.CLOCK, this::answer);
         services.onClose(this::close);
     }

@@ -151,7 +151,7 @@ public final class KeyRounds implements AutoCloseable {
         }
     }
 
-    private KeyRing used() {
+    public KeyRing used() {
         synchronized (rotation) {
             return rotation.used();
         }

@@ -77,13 +77,14 @@ public final class SettingsKeeper implements NodeServices.Service, AutoCloseable
     /** Takes in each state as it is applied; never waits. Called on the log's thread. */
     public void applied(ClusterState state) {
         Wanted before = newest;
-        boolean others = state.roll().called() && !state.nodes().keySet().equals(before.nodes());
+        boolean others = state.roll().called() && !state.fullMembers().equals(List.copyOf(before.nodes()));
         boolean inStep = state.roll().pace().isPresent() && NodesChanges.inStep(state);
         if (others
+                || state.isWorker(self) != before.roll().workers().contains(self)
                 || inStep != before.inStep()
                 || !state.roll().pace().equals(before.roll().pace())
                 || !state.roll().addresses().equals(before.roll().addresses())) {
-            newest = new Wanted(new TreeSet<>(state.nodes().keySet()), state.roll(), inStep, System.nanoTime());
+            newest = new Wanted(new TreeSet<>(state.fullMembers()), state.roll(), inStep, System.nanoTime());
             if (others) {
                 belonging.accept(newest.nodes());
             }
@@ -100,13 +101,15 @@ public final class SettingsKeeper implements NodeServices.Service, AutoCloseable
         }
     }
 
-    private static List<String> lines(List<String> before, SortedSet<NodeId> nodes, Roll roll) {
-        List<String> named = roll.called() ? NodeLines.of(before, nodes, roll.addresses()) : before;
+    private List<String> lines(List<String> before, SortedSet<NodeId> nodes, Roll roll) {
+        List<String> named = roll.called() && !roll.workers().contains(self)
+                ? NodeLines.of(before, nodes, roll.addresses())
+                : before;
         return roll.pace().map(pace -> TimeLines.of(named, pace)).orElse(named);
     }
 
     private void keep(SortedSet<NodeId> nodes, Roll roll) {
-        if (roll.called() && !nodes.contains(self)) {
+        if (roll.called() && !nodes.contains(self) && !roll.workers().contains(self)) {
             problem = Optional.of(
                     self + " was removed from the cluster; stop this node, or add the machine again: run systole invite"
                             + " on another node, then systole join here");

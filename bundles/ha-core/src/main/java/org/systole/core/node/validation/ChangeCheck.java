@@ -225,6 +225,9 @@ public final class ChangeCheck {
                 .flatMap(resource -> resource.primitives())
                 .filter(p -> !p.connection())
                 .forEach(p -> online.stream()
+                        .filter(node -> p.fencing()
+                                ? !now.state().isWorker(node.node())
+                                : after.scopes().includes(p.id(), node.node()))
                         .filter(node -> AgentTemplate.covers(node.agents(), p.agent()))
                         .forEach(node -> question(p, node, before, after, online, released.get(node.node()))
                                 .filter(q -> q.active() || !DELETING.contains(request.operation()))
@@ -289,10 +292,11 @@ public final class ChangeCheck {
         in.nodes().stream().filter(n -> n.id().equals(node.node())).forEach(n -> {
             attributes.putAll(n.attributes());
             attributes.put("#id", n.uuid());
+            attributes.put("#kind", n.kind());
         });
         attributes.putAll(node.attributes());
         attributes.put("#uname", node.node().value());
-        attributes.put("#kind", "cluster");
+        attributes.putIfAbsent("#kind", "cluster");
         return primitive.parameters(RuleContext.at(Instant.now()).onNode(attributes));
     }
 

@@ -27,6 +27,7 @@ public record DryRuns(ChangeCheck agents) {
             // One of two nodes accepts the requests that let it take over.
             String cause = "this node has no quorum, which a change needs";
             return now.state().nodes().size() == 2
+                            && now.state().roll().workers().isEmpty()
                     ? new Answer.Done("", List.of(cause))
                     : new Answer.Refused(ExitCode.NO_QUORUM.number(), cause);
         }

@@ -1,6 +1,9 @@
 package org.systole.core.node.validation;
 
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +21,10 @@ public record ReservedAddresses(List<String> clusterAddresses) {
             addresses.add(network.bindAddress());
             if (network instanceof NodeSettings.Transport.Unicast unicast) {
                 addresses.addAll(unicast.peers());
+                if (settings.isWorker()) {
+                    unicast.peers().forEach(voter -> sourceAddress(voter, unicast.port())
+                            .ifPresent(addresses::add));
+                }
             } else if (network instanceof NodeSettings.Transport.Multicast multicast
                     && network.bindAddress().isBlank()) {
                 LocalNetwork.system()
@@ -29,6 +36,16 @@ public record ReservedAddresses(List<String> clusterAddresses) {
             }
         }
         return new ReservedAddresses(addresses);
+    }
+
+    /** Connecting a UDP socket only looks up the route. */
+    private static Optional<String> sourceAddress(String destination, int port) {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(destination, port));
+            return Optional.of(socket.getLocalAddress().getHostAddress());
+        } catch (SocketException noRoute) {
+            return Optional.empty();
+        }
     }
 
     static boolean isAddressAgent(String agent) {

@@ -86,6 +86,7 @@ class WelcomeTest {
                     asked.add(verb);
                     return CompletableFuture.completedFuture(new Answer.Done("done"));
                 },
+                () -> List.of("10.0.0.1"),
                 place);
     }
 

@@ -67,6 +67,7 @@ public final class LocalSubcommands {
                     LOCAL,
                     BASE,
                     NAME,
+                    Option.flag(' ', "worker", "run resources without a vote"),
                     Option.flag(' ', "again", "the machine was a node before; move its ha.cf and Raft log to a backup"),
                     Option.value(
                             ' ',

@@ -44,7 +44,10 @@ final class AllowedNodes {
     }
 
     boolean allows(Primitive primitive, NodeRecord node) {
-        return primitive.targetRole() != TargetRole.STOPPED && allows(primitive, node, new HashSet<>());
+        return primitive.targetRole() != TargetRole.STOPPED
+                && !primitive.connection()
+                && configuration.scopes().includes(primitive.id(), node.node())
+                && allows(primitive, node, new HashSet<>());
     }
 
     private boolean allows(Resource resource, NodeRecord node, Set<ResourceId> visited) {
@@ -98,9 +101,10 @@ final class AllowedNodes {
         configuration.nodes().stream().filter(n -> n.id().equals(node.node())).forEach(configured -> {
             configured.attributes().forEach(all::putIfAbsent);
             all.put("#id", configured.uuid());
+            all.put("#kind", configured.kind());
         });
         all.put("#uname", node.node().value());
-        all.put("#kind", "cluster");
+        all.putIfAbsent("#kind", "cluster");
         return all;
     }
 }

@@ -1,0 +1,81 @@
+package org.systole.cib.view;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+
+/**
+ * Translates Pacemaker's remote nodes into workers. A worker connects by itself, so the scheduler sees an ordinary node
+ * and no {@code ocf:pacemaker:remote} resource.
+ */
+public final class WorkerDeclarations {
+    /** The attribute of {@code <status>} that lists the workers of a running cluster. */
+    public static final String STATUS_ATTRIBUTE = "workers";
+
+    private static final List<String> REFERENCES = List.of("rsc", "with-rsc", "first", "then");
+
+    private WorkerDeclarations() {}
+
+    /** The nodes that a configuration declares as workers. Guest nodes are not among them. */
+    public static List<NodeId> declared(Configuration configuration) {
+        return configuration.nodes().stream()
+                .filter(node -> node.type().equals("remote"))
+                .map(Node::id)
+                .toList();
+    }
+
+    /** The names of the workers that the cluster has registered. */
+    public static Set<String> registered(Element cib) {
+        String names = cib.childOrEmpty("status").attribute(STATUS_ATTRIBUTE, "");
+        return names.isEmpty() ? Set.of() : new LinkedHashSet<>(List.of(names.split(" ")));
+    }
+
+    /** The CIB for the scheduler. A worker whose connection resource is disabled is in standby. */
+    static Element translate(Element cib, Configuration whole) {
+        Set<String> workers = registered(cib);
+        Set<String> connections = new TreeSet<>();
+        Set<String> disabled = new TreeSet<>();
+        for (RemoteNode remote : whole.remotes()) {
+            String name = remote.node().value();
+            if (!remote.guest() && workers.contains(name)) {
+                connections.add(name);
+                if (whole.primitive(remote.connection())
+                        .orElseThrow()
+                        .meta("target-role", "")
+                        .equalsIgnoreCase("stopped")) {
+                    disabled.add(name);
+                }
+            }
+        }
+        return cib.replacing(cib.childOrEmpty("configuration").mapChildren(section -> switch (section.name()) {
+            case "nodes" -> section.mapChildren(node -> workers.contains(node.attribute("uname", ""))
+                    ? asWorker(node, disabled.contains(node.attribute("uname", "")))
+                    : node);
+            case "resources", "constraints", "tags" -> connections.isEmpty() ? section : without(section, connections);
+            default -> section;
+        }));
+    }
+
+    private static Element asWorker(Element node, boolean standby) {
+        Element worker = node.with("type", "worker");
+        return standby
+                ? worker.and(
+                        Element.of("instance_attributes", "id", node.id() + "-connection-disabled", "score", "INFINITY")
+                                .and(Element.of("nvpair", "name", "standby", "value", "on")))
+                : worker;
+    }
+
+    private static Element without(Element parent, Set<String> connections) {
+        return parent.mapChildren(child -> {
+            if (connections.contains(child.id())
+                    || REFERENCES.stream().anyMatch(name -> connections.contains(child.attribute(name, "")))) {
+                return null;
+            }
+            Element rest = without(child, connections);
+            return rest.name().equals("resource_set") && rest.children().isEmpty() ? null : rest;
+        });
+    }
+}

@@ -1,0 +1,119 @@
+package org.systole.core.transport;
+
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Frames between two parties that share a secret, with AES-256-GCM. Each direction has its own key, derived from the
+ * secret and a random number of each side, so no recorded frame is accepted again. One reader and one writer at a time.
+ */
+public final class EncryptedStream implements Closeable {
+    private static final int RANDOM_BYTES = 16;
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BYTES = 16;
+
+    private final Socket socket;
+    private final DataInputStream in;
+    private final Direction sending;
+    private final Direction receiving;
+
+    /** The other side has another secret, or does not speak this protocol. */
+    public static final class AuthenticationException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        AuthenticationException() {
+            super("the peer uses a different key");
+        }
+    }
+
+    private static final class Direction {
+        private final Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        private final SecretKeySpec key;
+        private long frames;
+
+        Direction(byte[] secret, String label, byte[] randoms) throws GeneralSecurityException {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(secret, "HmacSHA256"));
+            mac.update(label.getBytes(StandardCharsets.US_ASCII));
+            key = new SecretKeySpec(mac.doFinal(randoms), "AES");
+        }
+
+        byte[] apply(int mode, byte[] input) throws AuthenticationException {
+            byte[] nonce =
+                    ByteBuffer.allocate(NONCE_BYTES).putInt(0).putLong(frames++).array();
+            try {
+                cipher.init(mode, key, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce));
+                return cipher.doFinal(input);
+            } catch (AEADBadTagException e) {
+                throw new AuthenticationException();
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("cannot use AES-256-GCM", e);
+            }
+        }
+    }
+
+    /** Exchanges the random numbers. The purpose separates the keys of different protocols. */
+    public EncryptedStream(Socket socket, byte[] secret, String purpose, boolean client) throws IOException {
+        this.socket = socket;
+        this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+        byte[] own = new byte[RANDOM_BYTES];
+        new SecureRandom().nextBytes(own);
+        socket.getOutputStream().write(own);
+        byte[] other = new byte[RANDOM_BYTES];
+        in.readFully(other);
+        byte[] both = ByteBuffer.allocate(2 * RANDOM_BYTES)
+                .put(client ? own : other)
+                .put(client ? other : own)
+                .array();
+        try {
+            this.sending = new Direction(secret, purpose + (client ? " question" : " answer"), both);
+            this.receiving = new Direction(secret, purpose + (client ? " answer" : " question"), both);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime lacks HMAC-SHA256 or AES-GCM", e);
+        }
+    }
+
+    public void write(byte[] frame) throws IOException {
+        byte[] encrypted = sending.apply(Cipher.ENCRYPT_MODE, frame);
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(Integer.BYTES + encrypted.length)
+                        .putInt(encrypted.length)
+                        .put(encrypted)
+                        .array());
+    }
+
+    /** Waits for the next frame, and returns it only if it is authentic. */
+    public byte[] read(int maxBytes) throws IOException {
+        try {
+            int length = in.readInt();
+            if (length < TAG_BYTES || length - TAG_BYTES > maxBytes) {
+                throw new AuthenticationException();
+            }
+            byte[] encrypted = in.readNBytes(length);
+            if (encrypted.length < length) {
+                throw new EOFException();
+            }
+            return receiving.apply(Cipher.DECRYPT_MODE, encrypted);
+        } catch (EOFException e) {
+            throw new IOException("the peer closed the connection", e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

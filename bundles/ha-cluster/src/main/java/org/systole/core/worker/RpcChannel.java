@@ -1,0 +1,167 @@
+package org.systole.core.worker;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.api.model.NodeId;
+import org.systole.core.transport.EncryptedStream;
+import org.systole.core.transport.TimeLimit;
+import org.systole.support.DaemonThreads;
+
+/**
+ * Requests and responses in both directions of an authenticated connection. No caller blocks: if the peer does not
+ * read, the connection is closed when its queue is full. Thread-safe.
+ */
+final class RpcChannel implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RpcChannel.class);
+    private static final int MAX_BYTES = 64 << 20;
+    private static final int HEADER_BYTES = 1 + Long.BYTES;
+    private static final int MAX_QUEUED_FRAMES = 4096;
+    private static final byte RESPONSE = 0;
+    private static final byte FAILURE = 1;
+
+    private final NodeId peer;
+    private final EncryptedStream stream;
+    private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong queuedBytes = new AtomicLong();
+    private final Map<Long, CompletableFuture<byte[]>> pending = new ConcurrentHashMap<>();
+    private final ThreadPoolExecutor writer = new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(MAX_QUEUED_FRAMES),
+            DaemonThreads.factory("systole-worker-send"));
+
+    /** Is called on the reading thread, and must not block. */
+    interface Handler {
+        CompletableFuture<byte[]> handle(byte kind, byte[] body) throws IOException;
+    }
+
+    RpcChannel(NodeId peer, EncryptedStream stream) {
+        this.peer = peer;
+        this.stream = stream;
+    }
+
+    NodeId peer() {
+        return peer;
+    }
+
+    boolean isOpen() {
+        return !writer.isShutdown();
+    }
+
+    /** Fails with an {@link IOException}, after which the peer may or may not have acted. */
+    CompletableFuture<byte[]> ask(byte kind, byte[] body, Duration timeout) {
+        long number = numbers.incrementAndGet();
+        CompletableFuture<byte[]> response = new CompletableFuture<>();
+        pending.put(number, response);
+        TimeLimit.of(
+                response, timeout, () -> fail(number, peer + " did not respond within " + timeout.toMillis() + " ms"));
+        send(kind, number, body);
+        return response;
+    }
+
+    private void fail(long number, String reason) {
+        Optional.ofNullable(pending.remove(number))
+                .ifPresent(response -> response.completeExceptionally(new IOException(reason)));
+    }
+
+    private void send(byte kind, long number, byte[] body) {
+        byte[] frame = ByteBuffer.allocate(HEADER_BYTES + body.length)
+                .put(kind)
+                .putLong(number)
+                .put(body)
+                .array();
+        try {
+            if (queuedBytes.addAndGet(frame.length) > MAX_BYTES) {
+                close();
+            } else {
+                writer.execute(() -> write(frame));
+            }
+        } catch (RejectedExecutionException e) {
+            close();
+        }
+    }
+
+    private void write(byte[] frame) {
+        try {
+            stream.write(frame);
+            queuedBytes.addAndGet(-frame.length);
+        } catch (IOException e) {
+            LOG.debug("Cannot write to {}: {}", peer, e.getMessage());
+            close();
+        }
+    }
+
+    /** Reads on the caller's thread until the connection ends. */
+    void serve(Handler handler) {
+        try {
+            while (isOpen()) {
+                ByteBuffer frame = ByteBuffer.wrap(stream.read(MAX_BYTES));
+                byte kind = frame.get();
+                long number = frame.getLong();
+                byte[] body = Arrays.copyOfRange(frame.array(), HEADER_BYTES, frame.limit());
+                switch (kind) {
+                    case RESPONSE -> Optional.ofNullable(pending.remove(number))
+                            .ifPresent(response -> response.complete(body));
+                    case FAILURE -> fail(number, new String(body, StandardCharsets.UTF_8));
+                    default -> respond(handler, kind, number, body);
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("The connection to {} has ended: {}", peer, e.toString());
+        } finally {
+            close();
+        }
+    }
+
+    private void respond(Handler handler, byte kind, long number, byte[] request) {
+        CompletableFuture<byte[]> response;
+        try {
+            response = handler.handle(kind, request);
+        } catch (IOException | RuntimeException e) {
+            response = CompletableFuture.failedFuture(e);
+        }
+        var unused = response.whenComplete((body, failure) -> send(
+                failure == null ? RESPONSE : FAILURE,
+                number,
+                failure == null ? body : messageOf(failure).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    static String messageOf(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    }
+
+    static void closeQuietly(Closeable socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            LOG.debug("Cannot close a socket.", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        writer.shutdownNow();
+        closeQuietly(stream);
+        pending.keySet().forEach(number -> fail(number, "the connection to " + peer + " was closed"));
+    }
+}

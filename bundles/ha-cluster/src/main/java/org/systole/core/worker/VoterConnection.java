@@ -1,0 +1,168 @@
+package org.systole.core.worker;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.systole.core.model.Incarnation;
+import org.systole.core.settings.KeyRing;
+import org.systole.core.settings.NodeSettings;
+import org.systole.core.state.LogLevel;
+import org.systole.core.thread.EssentialThread;
+import org.systole.core.worker.WorkerProtocol.Heartbeat;
+import org.systole.core.worker.WorkerProtocol.Lease;
+import org.systole.support.DaemonThreads;
+
+/** A worker's connection to one address of a voter. It sends the heartbeats and reconnects. Thread-safe. */
+final class VoterConnection implements AutoCloseable {
+    private final InetSocketAddress address;
+    private final Owner owner;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile RpcChannel channel;
+    private volatile Grant grant;
+    private volatile String failure = "no response";
+    private volatile long respondedNanos = System.nanoTime();
+    private int failedHandshakes;
+
+    /** A lease counts from when the worker requested it. */
+    record Grant(RpcChannel channel, Lease lease, long requestedNanos) {}
+
+    interface Owner extends RpcChannel.Handler {
+        NodeSettings settings();
+
+        KeyRing keys();
+
+        /** Empty while the worker must not appear alive. */
+        Optional<Incarnation> announced();
+
+        void leasesChanged();
+    }
+
+    VoterConnection(InetSocketAddress address, Owner owner) {
+        this.address = address;
+        this.owner = owner;
+    }
+
+    void start() {
+        new EssentialThread(this::run, "systole-voter-heartbeat").start();
+    }
+
+    Optional<Grant> grant() {
+        return Optional.ofNullable(grant)
+                .filter(last -> System.nanoTime() - last.requestedNanos()
+                        < owner.settings().deadtime().toNanos());
+    }
+
+    String failure() {
+        return failure;
+    }
+
+    private void run() {
+        try {
+            long next;
+            do {
+                next = System.nanoTime() + owner.settings().keepalive().toNanos();
+                sendHeartbeat();
+                // After packet loss TCP backs off for longer than deadtime, so a new connection is quicker.
+                if (!isResponsive() && owner.announced().isPresent()) {
+                    reconnect();
+                }
+            } while (!closed.await(next - System.nanoTime(), TimeUnit.NANOSECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            close();
+        }
+    }
+
+    boolean isResponsive() {
+        return channel != null
+                && channel.isOpen()
+                && System.nanoTime() - respondedNanos
+                        < owner.settings().keepalive().toNanos() * 5 / 2;
+    }
+
+    private void sendHeartbeat() {
+        RpcChannel current = channel;
+        Optional<Incarnation> incarnation = owner.announced();
+        if (current != null && current.isOpen() && incarnation.isPresent()) {
+            long requested = System.nanoTime();
+            var unused = current.ask(
+                            WorkerProtocol.HEARTBEAT,
+                            new Heartbeat(incarnation.get(), LogLevel.NEWEST).encode(),
+                            owner.settings().deadtime())
+                    .thenAccept(response -> granted(current, response, requested))
+                    .exceptionally(error -> {
+                        failure = RpcChannel.messageOf(error);
+                        return null;
+                    });
+        }
+    }
+
+    private void granted(RpcChannel current, byte[] response, long requested) {
+        try {
+            Optional<Grant> before = grant();
+            grant = new Grant(current, Lease.decode(response), requested);
+            respondedNanos = System.nanoTime();
+            if (before.filter(last ->
+                            last.channel().equals(current) && last.lease().equals(grant.lease()))
+                    .isEmpty()) {
+                owner.leasesChanged();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void reconnect() {
+        Socket socket = new Socket();
+        try {
+            socket.connect(address, (int) owner.settings().keepalive().toMillis());
+            RpcChannel next = authenticate(socket);
+            if (isResponsive()) {
+                next.close();
+                return;
+            }
+            Optional.ofNullable(channel).ifPresent(RpcChannel::close);
+            channel = next;
+            respondedNanos = System.nanoTime();
+            DaemonThreads.create(() -> next.serve(owner), "systole-voter-receive")
+                    .start();
+            sendHeartbeat();
+        } catch (IOException e) {
+            failure = RpcChannel.messageOf(e);
+            RpcChannel.closeQuietly(socket);
+        }
+    }
+
+    /** Tries the keys in turn, because the voter may have only one of them during a rotation. */
+    private RpcChannel authenticate(Socket socket) throws IOException {
+        KeyRing ring = owner.keys();
+        List<Integer> numbers = List.copyOf(ring.keys().keySet());
+        int number = numbers.get(Math.floorMod(numbers.indexOf(ring.active()) + failedHandshakes, numbers.size()));
+        try {
+            socket.setSoTimeout((int) owner.settings().deadtime().dividedBy(3).toMillis());
+            socket.getOutputStream().write(number);
+            RpcChannel next = WorkerProtocol.handshake(
+                    socket, ring.keys().get(number), owner.settings().self(), true);
+            socket.setSoTimeout(0);
+            return next;
+        } catch (SocketTimeoutException e) {
+            throw new IOException("no response", e);
+        } catch (IOException e) {
+            failedHandshakes++;
+            throw new IOException("it did not accept this worker's key; copy authkeys from a voter", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+        Optional.ofNullable(channel).ifPresent(RpcChannel::close);
+    }
+}

@@ -1,0 +1,289 @@
+package org.systole.core.worker;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.api.model.NodeId;
+import org.systole.core.membership.Membership;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.Position;
+import org.systole.core.settings.KeyRing;
+import org.systole.core.settings.NodeSettings;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Life;
+import org.systole.core.thread.EssentialThread;
+import org.systole.core.transport.Messenger;
+import org.systole.core.worker.WorkerLeases.Holder;
+import org.systole.core.worker.WorkerProtocol.Heartbeat;
+import org.systole.core.worker.WorkerProtocol.Lease;
+import org.systole.core.worker.WorkerProtocol.Routed;
+import org.systole.support.PeriodicExecutor;
+
+/**
+ * A voter's side of the workers. It adds them to the view, routes their requests, and serves them the Raft log. It has
+ * no port and no thread until the cluster has a worker. Thread-safe.
+ */
+public final class WorkerGateway implements Messenger, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerGateway.class);
+
+    /** The first byte of a request between two gateways. */
+    private static final byte GATEWAY = 'W';
+
+    private static final long TICK_MILLIS = 100;
+    private static final int TICKS_PER_REFRESH = 20;
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private final NodeId self;
+    private final Membership members;
+    private final Messenger messenger;
+    private final Supplier<Leadership> leadership;
+    private final Supplier<KeyRing> keys;
+    private final CombinedMembership membership;
+    private final WorkerListener listener;
+    private final LogFeed feed = new LogFeed();
+    private final WorkerLeases leases = new WorkerLeases();
+    private final Map<Holder, RpcChannel> channels = new ConcurrentHashMap<>();
+    private final Map<NodeId, List<String>> addresses = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService timer =
+            new PeriodicExecutor(EssentialThread.factory("systole-workers"), new ThreadPoolExecutor.DiscardPolicy());
+    private final AtomicBoolean started = new AtomicBoolean();
+    private final AtomicBoolean changed = new AtomicBoolean();
+    private volatile BiFunction<NodeId, byte[], CompletableFuture<byte[]>> handler;
+    private volatile ClusterState state = ClusterState.empty();
+    private volatile SortedMap<NodeId, Incarnation> heard = new TreeMap<>();
+    private volatile Duration deadtime;
+    private volatile byte[] lease;
+    private long ticks;
+
+    /** The membership and the messenger are those among the voters. */
+    public WorkerGateway(
+            NodeSettings settings,
+            Membership members,
+            Messenger messenger,
+            Supplier<Leadership> leadership,
+            Supplier<KeyRing> keys) {
+        this.self = settings.self();
+        this.deadtime = settings.deadtime();
+        this.members = members;
+        this.messenger = messenger;
+        this.leadership = leadership;
+        this.keys = keys;
+        this.membership = new CombinedMembership(members, () -> state);
+        this.listener = new WorkerListener(
+                settings, keys, channel -> channel.serve((kind, body) -> fromWorker(channel, kind, body)));
+        members.listen(view -> changed.set(true));
+    }
+
+    public Membership membership() {
+        return membership;
+    }
+
+    public void setDeadtime(Duration next) {
+        deadtime = next;
+    }
+
+    public List<String> problems() {
+        return listener.problems();
+    }
+
+    /** Takes the state after each committed entry, or without an entry after a restored snapshot. Does not block. */
+    public void applied(Position position, Optional<byte[]> entry, ClusterState next) {
+        state = next;
+        if (!next.roll().workers().isEmpty() && !started.getAndSet(true)) {
+            var unused = timer.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+        if (started.get()) {
+            feed.applied(position, entry, next);
+        }
+    }
+
+    private void tick() {
+        boolean refresh = ticks++ % TICKS_PER_REFRESH == 0;
+        boolean ended;
+        synchronized (leases) {
+            ended = leases.tick(TICK_MILLIS, deadtime.toMillis());
+            ended |= leases.holders()
+                    .removeIf(holder -> !channels.get(holder).isOpen()
+                            && state.node(holder.node()).drained(holder.incarnation()));
+            if (ended) {
+                channels.keySet().retainAll(leases.holders());
+            }
+        }
+        if (changed.getAndSet(false) || ended || refresh) {
+            SortedMap<NodeId, Incarnation> workers = new TreeMap<>();
+            channels.keySet()
+                    .forEach(holder -> workers.merge(
+                            holder.node(),
+                            holder.incarnation(),
+                            (one, other) -> WorkerLeases.preferred(state.node(holder.node()), one, other)));
+            heard = workers;
+            membership.heardBy(self, workers);
+            var unused = exchangePresence();
+        }
+        lease = currentLease().encode();
+        if (refresh) {
+            listener.bind();
+        }
+    }
+
+    /** Tells the other voters which workers this one hears, and returns the addresses of all that have responded. */
+    public CompletableFuture<List<String>> exchangePresence() {
+        addresses.put(self, listener.addresses());
+        addresses.keySet().retainAll(state.nodes().keySet());
+        byte[] presence = WorkerProtocol.bytes(out -> WorkerProtocol.writeMembers(out, heard));
+        return CompletableFuture.allOf(members.view().members().keySet().stream()
+                        .filter(voter -> !voter.equals(self))
+                        .map(voter -> askGateway(voter, WorkerProtocol.PRESENCE, presence, TIMEOUT)
+                                .thenAccept(response -> learnAddresses(voter, response)))
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((done, failure) -> knownAddresses());
+    }
+
+    private void learnAddresses(NodeId voter, byte[] response) {
+        try {
+            addresses.put(voter, WorkerProtocol.readList(WorkerProtocol.reader(response)));
+        } catch (IOException e) {
+            LOG.debug("Cannot read the addresses of {}.", voter, e);
+        }
+    }
+
+    private List<String> knownAddresses() {
+        return addresses.values().stream().flatMap(List::stream).sorted().toList();
+    }
+
+    private Lease currentLease() {
+        ClusterState current = state;
+        SortedMap<NodeId, Incarnation> present = members.view().members();
+        Collection<NodeId> voters = current.roll().called() ? current.roll().voters() : current.fullMembers();
+        Leadership leader = leadership.get();
+        boolean quorate = 2 * voters.stream().filter(present::containsKey).count() > voters.size()
+                && leader.leader().filter(present::containsKey).isPresent();
+        List<String> absent = current.roll().workers().stream()
+                .filter(worker -> !membership.view().members().containsKey(worker)
+                        && current.node(worker).life() != Life.DOWN)
+                .map(NodeId::value)
+                .toList();
+        return new Lease(
+                leader,
+                quorate,
+                present,
+                absent,
+                knownAddresses(),
+                List.copyOf(keys.get().fingerprints().values()));
+    }
+
+    private CompletableFuture<byte[]> fromWorker(RpcChannel channel, byte kind, byte[] body) throws IOException {
+        NodeId worker = channel.peer();
+        if (!state.isWorker(worker)) {
+            throw new IOException(
+                    worker + " is not a worker of this cluster; on a voter, run: systole worker add " + worker);
+        }
+        return switch (kind) {
+            case WorkerProtocol.HEARTBEAT -> CompletableFuture.completedFuture(renew(channel, Heartbeat.decode(body)));
+            case WorkerProtocol.FETCH -> feed.fetch(worker, body);
+            case WorkerProtocol.SNAPSHOT_CHUNK -> feed.snapshotChunk(body);
+            case WorkerProtocol.ROUTED -> route(Routed.decode(body), true)
+                    .whenComplete((response, failure) -> feed.flush(worker));
+            default -> throw new IOException("request of unknown kind " + kind);
+        };
+    }
+
+    private byte[] renew(RpcChannel channel, Heartbeat heartbeat) throws IOException {
+        if (heartbeat.level() < state.level()) {
+            throw new IOException("this worker's version of Systole is older than the cluster's; update it");
+        }
+        Holder holder = new Holder(channel.peer(), heartbeat.incarnation());
+        synchronized (leases) {
+            channels.put(holder, channel);
+            if (leases.renew(holder)) {
+                changed.set(true);
+            }
+        }
+        return lease;
+    }
+
+    @Override
+    public CompletableFuture<byte[]> ask(NodeId node, byte[] question, Duration timeout) {
+        return state.isWorker(node)
+                ? route(new Routed(self, node, timeout, ByteBuffer.wrap(question)), true)
+                : messenger.ask(node, question, timeout);
+    }
+
+    private CompletableFuture<byte[]> route(Routed request, boolean mayForward) {
+        NodeId to = request.to();
+        if (to.equals(self)) {
+            return handler.apply(request.from(), request.body().array());
+        }
+        RpcChannel direct =
+                channels.get(new Holder(to, membership.view().members().get(to)));
+        if (direct != null && direct.isOpen()) {
+            return direct.ask(WorkerProtocol.ROUTED, request.encode(), request.timeout());
+        }
+        return (state.isWorker(to) ? membership.votersHearing(to) : Stream.of(to))
+                .filter(voter -> mayForward && !voter.equals(self))
+                .findFirst()
+                .map(voter -> askGateway(voter, WorkerProtocol.ROUTED, request.encode(), request.timeout()))
+                .orElseGet(() -> CompletableFuture.failedFuture(new Messenger.NotSent(to)));
+    }
+
+    private CompletableFuture<byte[]> askGateway(NodeId voter, byte kind, byte[] body, Duration timeout) {
+        return messenger.ask(
+                voter,
+                ByteBuffer.allocate(2 + body.length)
+                        .put(GATEWAY)
+                        .put(kind)
+                        .put(body)
+                        .array(),
+                timeout);
+    }
+
+    @Override
+    public void answerWith(BiFunction<NodeId, byte[], CompletableFuture<byte[]>> answerer) {
+        handler = answerer;
+        messenger.answerWith((from, message) -> message.length > 1 && message[0] == GATEWAY
+                ? fromGateway(from, message[1], Arrays.copyOfRange(message, 2, message.length))
+                : answerer.apply(from, message));
+    }
+
+    private CompletableFuture<byte[]> fromGateway(NodeId voter, byte kind, byte[] body) {
+        try {
+            if (kind == WorkerProtocol.ROUTED) {
+                return route(Routed.decode(body), false);
+            }
+            if (kind != WorkerProtocol.PRESENCE) {
+                throw new IOException("request of unknown kind " + kind);
+            }
+            membership.heardBy(voter, WorkerProtocol.readMembers(WorkerProtocol.reader(body)));
+            return CompletableFuture.completedFuture(
+                    WorkerProtocol.bytes(out -> WorkerProtocol.writeList(out, listener.addresses())));
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        listener.close();
+        feed.close();
+    }
+}

@@ -1,0 +1,55 @@
+package org.systole.core.worker;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.Incarnation;
+import org.systole.core.state.NodeRecord;
+
+/**
+ * The workers that one voter has heard within {@code deadtime}. Time advances only by ticks, so a pause of the voter
+ * counts against no worker. Not thread-safe.
+ */
+final class WorkerLeases {
+    private final Map<Holder, Long> silentMillis = new LinkedHashMap<>();
+
+    record Holder(NodeId node, Incarnation incarnation) {}
+
+    /** Returns whether the lease is new. */
+    boolean renew(Holder holder) {
+        return silentMillis.put(holder, 0L) == null;
+    }
+
+    /**
+     * Returns whether a lease has expired. Workers that fell silent at about the same time expire together, so that the
+     * coordinator sees a switch failure as one event. That delays an expiry by at most half of {@code deadtime}.
+     */
+    boolean tick(long millis, long deadtimeMillis) {
+        silentMillis.replaceAll((holder, silent) -> silent + millis);
+        long longest =
+                silentMillis.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        boolean othersFollow = silentMillis.values().stream()
+                .anyMatch(silent -> silent >= deadtimeMillis / 2 && silent < deadtimeMillis);
+        return longest >= (othersFollow ? deadtimeMillis * 3 / 2 : deadtimeMillis)
+                && silentMillis.values().removeIf(silent -> silent >= deadtimeMillis);
+    }
+
+    /** Removing a holder ends its lease. */
+    Set<Holder> holders() {
+        return silentMillis.keySet();
+    }
+
+    /** Of two processes with one name, the recorded machine counts, and on one machine the later process. */
+    static Incarnation preferred(NodeRecord record, Incarnation one, Incarnation other) {
+        String recorded = record.incarnation().map(Incarnation::uuid).orElse("");
+        return Collections.max(
+                List.of(one, other),
+                Comparator.comparing((Incarnation candidate) -> candidate.uuid().equals(recorded))
+                        .thenComparingLong(Incarnation::counter)
+                        .thenComparing(Incarnation::toString));
+    }
+}

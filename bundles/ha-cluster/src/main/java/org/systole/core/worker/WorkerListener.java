@@ -1,0 +1,146 @@
+package org.systole.core.worker;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.core.settings.KeyRing;
+import org.systole.core.settings.LocalNetwork;
+import org.systole.core.settings.NodeSettings;
+import org.systole.core.settings.NodeSettings.Transport;
+import org.systole.core.state.WorkerRecords;
+import org.systole.core.thread.EssentialThread;
+import org.systole.core.transport.Ports;
+import org.systole.core.transport.TimeLimit;
+import org.systole.support.DaemonThreads;
+
+/** Accepts and authenticates the connections of workers, on this voter's address in each cluster network. */
+final class WorkerListener implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerListener.class);
+
+    /** Each has a thread. The oldest is closed for a new one, so that idle connections cannot lock a worker out. */
+    private static final int MAX_UNAUTHENTICATED = 300;
+
+    /** A machine that loses power closes no connection. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
+
+    private final NodeSettings settings;
+    private final Supplier<KeyRing> keys;
+    private final Consumer<RpcChannel> server;
+    private final Map<String, ServerSocket> listening = new ConcurrentHashMap<>();
+    private final Map<String, String> failures = new ConcurrentHashMap<>();
+    private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
+    private final BlockingQueue<Socket> unauthenticated = new LinkedBlockingQueue<>(MAX_UNAUTHENTICATED);
+    private volatile boolean closed;
+
+    /** The server is called on a thread for each connection, and returns when that has ended. */
+    WorkerListener(NodeSettings settings, Supplier<KeyRing> keys, Consumer<RpcChannel> server) {
+        this.settings = settings;
+        this.keys = keys;
+        this.server = server;
+    }
+
+    /** Listens on the networks that have become available. */
+    synchronized void bind() {
+        if (closed || listening.size() >= settings.allNetworks().size()) {
+            return;
+        }
+        int port = settings.transport().port() + Ports.WORKERS;
+        for (String address : addresses()) {
+            try {
+                if (!listening.containsKey(address)) {
+                    ServerSocket socket =
+                            new ServerSocket(port, WorkerRecords.MAX_WORKERS, InetAddress.getAllByName(address)[0]);
+                    listening.put(address, socket);
+                    failures.remove(address);
+                    new EssentialThread(() -> accept(address, socket), "systole-worker-accept").start();
+                }
+            } catch (IOException | IllegalArgumentException e) {
+                failures.put(
+                        address,
+                        "workers cannot connect to TCP port " + port + " of " + address + ": " + e.getMessage());
+            }
+        }
+    }
+
+    List<String> addresses() {
+        return settings.allNetworks().stream()
+                .flatMap(network -> localAddress(network).stream())
+                .toList();
+    }
+
+    private static Optional<String> localAddress(Transport network) {
+        LocalNetwork local = LocalNetwork.system();
+        if (!network.bindAddress().isBlank()) {
+            return Optional.of(network.bindAddress());
+        }
+        return network instanceof Transport.Multicast multicast
+                ? local.addressesLike(multicast.group()).getOrDefault(multicast.device(), List.of()).stream()
+                        .findFirst()
+                : ((Transport.Unicast) network)
+                        .peers().stream()
+                                .filter(peer -> local.deviceOf(peer).isPresent())
+                                .findFirst();
+    }
+
+    List<String> problems() {
+        return List.copyOf(failures.values());
+    }
+
+    private void accept(String address, ServerSocket listener) {
+        try (listener) {
+            while (!closed) {
+                Socket socket = listener.accept();
+                while (!unauthenticated.offer(socket)) {
+                    Optional.ofNullable(unauthenticated.poll()).ifPresent(RpcChannel::closeQuietly);
+                }
+                DaemonThreads.create(() -> serve(socket), "systole-worker-receive")
+                        .start();
+            }
+        } catch (IOException e) {
+            LOG.debug("Stopped accepting workers on {}: {}", address, e.getMessage());
+        } finally {
+            listening.remove(address);
+        }
+    }
+
+    private void serve(Socket socket) {
+        connections.add(socket);
+        CompletableFuture<RpcChannel> authenticated = new CompletableFuture<>();
+        TimeLimit.of(authenticated, WorkerProtocol.HANDSHAKE_TIMEOUT, () -> RpcChannel.closeQuietly(socket));
+        try (socket) {
+            socket.setSoTimeout((int) IDLE_TIMEOUT.toMillis());
+            byte[] key = keys.get().keys().get(socket.getInputStream().read());
+            if (key != null && !closed) {
+                authenticated.complete(WorkerProtocol.handshake(socket, key, settings.self(), false));
+                unauthenticated.remove(socket);
+                server.accept(authenticated.join());
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.debug("Refused a connection from {}: {}", socket.getRemoteSocketAddress(), e.getMessage());
+        } finally {
+            unauthenticated.remove(socket);
+            connections.remove(socket);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        listening.values().forEach(RpcChannel::closeQuietly);
+        connections.forEach(RpcChannel::closeQuietly);
+    }
+}

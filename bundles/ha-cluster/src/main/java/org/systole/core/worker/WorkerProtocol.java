@@ -1,0 +1,200 @@
+package org.systole.core.worker;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Leadership;
+import org.systole.core.transport.EncryptedStream;
+
+/** The messages between workers and voters. A reader ignores trailing bytes, so a later version can add fields. */
+final class WorkerProtocol {
+    /** From a worker: a {@link Heartbeat}. The response is a {@link Lease}. */
+    static final byte HEARTBEAT = 'H';
+
+    /** From a worker: requests to the {@link LogFeed}. */
+    static final byte FETCH = 'F';
+
+    static final byte SNAPSHOT_CHUNK = 'S';
+
+    /** In all directions: a {@link Routed} request. */
+    static final byte ROUTED = 'R';
+
+    /** Between voters: the workers that the sender hears. The response lists the receiver's addresses. */
+    static final byte PRESENCE = 'P';
+
+    static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
+    private static final int MAX_NAME_BYTES = 256;
+
+    private WorkerProtocol() {}
+
+    interface Encoder {
+        void write(DataOutputStream out) throws IOException;
+    }
+
+    record Heartbeat(Incarnation incarnation, int level) {
+        byte[] encode() {
+            return bytes(out -> {
+                out.writeUTF(incarnation.toString());
+                out.writeInt(level);
+            });
+        }
+
+        static Heartbeat decode(byte[] bytes) throws IOException {
+            DataInputStream in = reader(bytes);
+            return new Heartbeat(Incarnation.parse(in.readUTF()), in.readInt());
+        }
+    }
+
+    /**
+     * The cluster as one voter sees it.
+     *
+     * @param members its view without the workers
+     * @param absent the workers that are neither down nor in its view
+     * @param addresses those of all voters
+     * @param keys the fingerprints of the keys that it accepts
+     */
+    record Lease(
+            Leadership leadership,
+            boolean quorate,
+            SortedMap<NodeId, Incarnation> members,
+            List<String> absent,
+            List<String> addresses,
+            List<String> keys) {
+        byte[] encode() {
+            return bytes(out -> {
+                out.writeLong(leadership.term());
+                out.writeUTF(leadership.leader().map(NodeId::value).orElse(""));
+                out.writeBoolean(quorate);
+                writeMembers(out, members);
+                for (List<String> list : List.of(absent, addresses, keys)) {
+                    writeList(out, list);
+                }
+            });
+        }
+
+        static Lease decode(byte[] bytes) throws IOException {
+            DataInputStream in = reader(bytes);
+            Leadership leadership = new Leadership(
+                    in.readLong(),
+                    Optional.of(in.readUTF()).filter(name -> !name.isEmpty()).map(NodeId::new),
+                    false);
+            return new Lease(leadership, in.readBoolean(), readMembers(in), readList(in), readList(in), readList(in));
+        }
+    }
+
+    /** A request of a {@link Messenger} that voters pass on. */
+    record Routed(NodeId from, NodeId to, Duration timeout, ByteBuffer body) {
+        byte[] encode() {
+            return bytes(out -> {
+                out.writeUTF(from.value());
+                out.writeUTF(to.value());
+                out.writeLong(timeout.toMillis());
+                out.writeInt(body.limit());
+                out.write(body.array());
+            });
+        }
+
+        static Routed decode(byte[] bytes) throws IOException {
+            DataInputStream in = reader(bytes);
+            return new Routed(
+                    new NodeId(in.readUTF()),
+                    new NodeId(in.readUTF()),
+                    Duration.ofMillis(in.readLong()),
+                    ByteBuffer.wrap(in.readNBytes(in.readInt())));
+        }
+    }
+
+    /** Both sides send their names. The worker goes first, so a voter encrypts nothing for a stranger. */
+    static RpcChannel handshake(Socket socket, byte[] key, NodeId self, boolean worker) throws IOException {
+        socket.setTcpNoDelay(true);
+        EncryptedStream stream = new EncryptedStream(socket, key, "systole worker 1", worker);
+        byte[] name = self.value().getBytes(StandardCharsets.UTF_8);
+        if (worker) {
+            stream.write(name);
+        }
+        NodeId peer = new NodeId(new String(stream.read(MAX_NAME_BYTES), StandardCharsets.UTF_8));
+        if (!worker) {
+            stream.write(name);
+        }
+        return new RpcChannel(peer, stream);
+    }
+
+    static byte[] bytes(Encoder encoder) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            encoder.write(new DataOutputStream(bytes));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    static DataInputStream reader(byte[] bytes) {
+        return new DataInputStream(new ByteArrayInputStream(bytes));
+    }
+
+    static void writeList(DataOutputStream out, Collection<String> list) throws IOException {
+        out.writeInt(list.size());
+        for (String text : list) {
+            out.writeUTF(text);
+        }
+    }
+
+    static List<String> readList(DataInputStream in) throws IOException {
+        List<String> list = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            list.add(in.readUTF());
+        }
+        return list;
+    }
+
+    static void writeMembers(DataOutputStream out, Map<NodeId, Incarnation> members) throws IOException {
+        out.writeInt(members.size());
+        for (Map.Entry<NodeId, Incarnation> member : members.entrySet()) {
+            out.writeUTF(member.getKey().value());
+            out.writeUTF(member.getValue().toString());
+        }
+    }
+
+    static SortedMap<NodeId, Incarnation> readMembers(DataInputStream in) throws IOException {
+        SortedMap<NodeId, Incarnation> members = new TreeMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            members.put(new NodeId(in.readUTF()), Incarnation.parse(in.readUTF()));
+        }
+        return members;
+    }
+
+    static byte[] compress(byte[] plain) {
+        return bytes(out -> {
+            try (OutputStream compressing = new DeflaterOutputStream(out)) {
+                compressing.write(plain);
+            }
+        });
+    }
+
+    static byte[] decompress(byte[] compressed) throws IOException {
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(compressed))) {
+            return in.readAllBytes();
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package org.systole.core.controller;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.NodeRanges;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.state.Demand;
+import org.systole.core.state.Life;
+import org.systole.policy.Action;
+import org.systole.policy.Plan;
+
+/**
+ * Delays the automatic fencing of unreachable workers where it would probably stop services that still run. A worker
+ * stays unclean meanwhile, so nothing that it may run starts elsewhere.
+ */
+final class WorkerFencingGuard {
+    /** Losses within this time have a common cause. After a repair, workers get this long to return. */
+    static final long WINDOW_SECONDS = 30;
+
+    private final Knowledge known;
+    private final SortedMap<NodeId, Long> lastHeldMillis = new TreeMap<>();
+    private final SortedMap<String, List<String>> heldByReason = new TreeMap<>();
+    private List<Object> evaluated = List.of();
+    private final SortedSet<NodeId> held = new TreeSet<>();
+
+    WorkerFencingGuard(Knowledge known) {
+        this.known = known;
+    }
+
+    /** The workers that must not be fenced now. The plan may be for an earlier state. */
+    Set<NodeId> held(Optional<Plan> plan) {
+        if (known.state.roll().workers().isEmpty()
+                || known.state.fencing().demands().isEmpty()) {
+            lastHeldMillis.clear();
+            heldByReason.clear();
+            return Set.of();
+        }
+        List<Object> inputs = List.of(known.position, known.view, known.nowMillis / 1000, plan.map(Plan::steps));
+        if (!inputs.equals(evaluated)) {
+            evaluated = inputs;
+            evaluate(plan.map(this::fencingsThatEnableNothing).orElse(Set.of()));
+        }
+        return held;
+    }
+
+    private void evaluate(Set<NodeId> enablesNothing) {
+        List<Demand> absent = known.state.fencing().demands().values().stream()
+                .filter(demand -> demand.how().isEmpty() && demand.byCluster() && known.state.isWorker(demand.target()))
+                .filter(demand -> !known.view.members().containsKey(demand.target()))
+                .filter(demand -> demand.since()
+                        > known.state.fencing().brake().released().at())
+                .toList();
+        List<Long> lossTimes =
+                new ArrayList<>(absent.stream().map(Demand::since).toList());
+        // The log records losses one by one, so those that it does not have yet count too.
+        known.state.roll().workers().stream()
+                .filter(worker -> !known.view.members().containsKey(worker))
+                .map(known.state::node)
+                .filter(node -> node.online() || node.life() == Life.UNSEEN)
+                .forEach(node -> lossTimes.add(known.at()));
+        lastHeldMillis
+                .keySet()
+                .retainAll(absent.stream().map(Demand::target).collect(Collectors.toCollection(TreeSet::new)));
+        heldByReason.clear();
+        held.clear();
+        int limit = known.state.options().workerFencingLimit();
+        for (Demand demand : absent) {
+            NodeId worker = demand.target();
+            if (lossTimes.stream()
+                            .filter(time -> Math.abs(time - demand.since()) <= WINDOW_SECONDS)
+                            .count()
+                    > limit) {
+                lastHeldMillis.put(worker, known.nowMillis);
+                hold(
+                        worker,
+                        "more than " + limit
+                                + " workers were lost together (worker-fencing-limit), which suggests a network failure");
+            } else if (enablesNothing.contains(worker) && runsServices(worker)) {
+                lastHeldMillis.put(worker, known.nowMillis);
+                hold(worker, "no reachable node could take over");
+            } else if (lastHeldMillis.containsKey(worker)
+                    && known.nowMillis - lastHeldMillis.get(worker) < WINDOW_SECONDS * 1000) {
+                hold(worker, "other nodes are just returning; fencing begins within " + WINDOW_SECONDS + " s");
+            }
+        }
+    }
+
+    private void hold(NodeId worker, String reason) {
+        held.add(worker);
+        heldByReason.computeIfAbsent(reason, key -> new ArrayList<>()).add(worker.value());
+    }
+
+    private boolean runsServices(NodeId worker) {
+        return known.state.node(worker).resources().entrySet().stream()
+                .anyMatch(
+                        entry -> entry.getValue().runs() && known.state.facts().exclusive(entry.getKey()));
+    }
+
+    /** The targets of the planned fencings for which no start or promotion on a reachable node waits. */
+    private Set<NodeId> fencingsThatEnableNothing(Plan plan) {
+        Deque<Plan.Step> open = new ArrayDeque<>(
+                plan.steps().stream().filter(this::activatesOnReachableNode).toList());
+        BitSet awaited = new BitSet();
+        while (!open.isEmpty()) {
+            for (int before : open.remove().after()) {
+                if (!awaited.get(before)) {
+                    awaited.set(before);
+                    open.add(plan.steps().get(before));
+                }
+            }
+        }
+        Set<NodeId> targets = new TreeSet<>();
+        for (Plan.Step step : plan.steps()) {
+            if (step.action() instanceof Action.Fence fence && !awaited.get(step.id())) {
+                targets.add(fence.node());
+            }
+        }
+        return targets;
+    }
+
+    private boolean activatesOnReachableNode(Plan.Step step) {
+        return step.action() instanceof Action.ResourceAction action
+                && List.of(Action.Operation.START, Action.Operation.PROMOTE, Action.Operation.MIGRATE_FROM)
+                        .contains(action.operation())
+                && known.view.members().containsKey(action.node());
+    }
+
+    List<Problem> problems() {
+        return heldByReason.entrySet().stream()
+                .map(
+                        entry -> ProblemCode.FENCING_BLOCKED
+                                .of(
+                                        "",
+                                        "the fencing of " + NodeRanges.fold(entry.getValue()) + " is suspended: "
+                                                + entry.getKey())
+                                .withRemedy(
+                                        "Their resources may still be running. Repair the network, or resume fencing: stonith_admin --release-brake --reason TEXT"))
+                .toList();
+    }
+}

@@ -1,0 +1,107 @@
+package org.systole.core.node;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.systole.core.membership.IncarnationSource;
+import org.systole.core.membership.Membership;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.node.rpc.ClusterLink;
+import org.systole.core.node.service.NodeServices;
+import org.systole.core.replication.ReplicatedLog;
+import org.systole.core.settings.AuthKeys;
+import org.systole.core.settings.BadSettings;
+import org.systole.core.settings.KeyRing;
+import org.systole.core.settings.NodeSettings;
+import org.systole.core.state.ClusterState;
+import org.systole.core.transport.Messenger;
+import org.systole.core.worker.WorkerSession;
+
+/** The link of a worker: a session with the voters, and no Raft log on disk. */
+final class WorkerLink implements ClusterLink {
+    private final NodeSettings settings;
+    private final IncarnationSource incarnations;
+    private final WorkerSession session;
+    private volatile KeyRing keys;
+    private volatile List<String> keyProblems = List.of();
+
+    /** The restart must leave the resources running. */
+    WorkerLink(NodeSettings settings, Consumer<String> restart) throws IOException {
+        this.settings = settings;
+        this.keys = settings.keys();
+        this.incarnations = new IncarnationSource(settings.base().resolve("var"));
+        incarnations.deriveFromMachine();
+        this.session = new WorkerSession(
+                settings,
+                incarnations.next(),
+                () -> keys,
+                () -> restart.accept(
+                        "the voters have another Raft log now; this worker must restart, and its resources keep running"));
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        ClusterLink.super.register(services);
+        services.repeat("systole-keys", Duration.ofSeconds(2), this::reloadKeys);
+        services.reportProblems(ProblemCode.NETWORK, session::problems);
+        services.reportProblems(ProblemCode.SETTINGS, () -> keyProblems);
+    }
+
+    private void reloadKeys() {
+        try {
+            keys = AuthKeys.read(settings.base().resolve("authkeys"));
+            keyProblems = List.of();
+        } catch (BadSettings e) {
+            keyProblems = e.problems();
+        }
+    }
+
+    @Override
+    public Messenger messenger() {
+        return session;
+    }
+
+    @Override
+    public Membership membership() {
+        return session;
+    }
+
+    @Override
+    public ReplicatedLog log() {
+        return session;
+    }
+
+    @Override
+    public Incarnation incarnation() {
+        return session.incarnation();
+    }
+
+    @Override
+    public void applied(ClusterState state) {
+        state.node(settings.self()).incarnation().ifPresent(recorded -> incarnations.recorded(recorded.counter()));
+        session.applied(state);
+    }
+
+    @Override
+    public void use(Duration keepalive, Duration deadtime) {
+        session.setTimings(keepalive, deadtime);
+    }
+
+    @Override
+    public void stayAway() {
+        session.suspend();
+    }
+
+    @Override
+    public Incarnation newLife() throws IOException {
+        session.rejoin(incarnations.next());
+        return session.incarnation();
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+}

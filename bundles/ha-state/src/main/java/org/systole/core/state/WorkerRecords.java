@@ -1,0 +1,84 @@
+package org.systole.core.state;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.cib.change.NodesChange.AddWorkers;
+
+/** How workers enter the replicated state. See decision 0044. */
+public final class WorkerRecords {
+    public static final int MAX_WORKERS = 1024;
+
+    private WorkerRecords() {}
+
+    static Optional<String> refusal(ClusterState state, AddWorkers change) {
+        if (state.level() < LogLevel.WORKERS_AND_SCOPES) {
+            return Optional.of("workers need version 0.2.0 on all nodes; update them, and start each at least once");
+        }
+        if (state.roll().workers().isEmpty() && state.nodes().size() == 2) {
+            return Optional.of(
+                    "two voters cannot lose one of them once there are workers; add a third voter first: systole invite");
+        }
+        if (state.roll().withWorkers(change.nodes()).workers().size() > MAX_WORKERS) {
+            return Optional.of("a cluster can have at most " + MAX_WORKERS + " workers");
+        }
+        return change.nodes().stream()
+                .filter(node -> state.nodes().containsKey(node) && !state.isWorker(node))
+                .findFirst()
+                .map(node -> node + " is a voter; remove it first: systole remove " + node);
+    }
+
+    static ClusterState added(ClusterState state, AddWorkers change, Entry.ChangeNodes entry) {
+        ClusterState next = registered(state, change.nodes(), change.mayBeActive());
+        Set<String> names =
+                change.nodes().stream().map(NodeId::value).collect(Collectors.toCollection(LinkedHashSet::new));
+        Set<String> ids = new TreeSet<>();
+        List<Element> elements = new ArrayList<>();
+        Element nodes = state.configuration().childOrEmpty("nodes");
+        for (Element node : nodes.children()) {
+            ids.add(node.id());
+            elements.add(names.remove(node.attribute("uname", "")) ? node.with("type", "remote") : node);
+        }
+        names.forEach(name -> elements.add(Element.of(
+                "node", "id", ids.contains(name) ? "worker-" + name : name, "uname", name, "type", "remote")));
+        if (elements.equals(nodes.children()) && next.roll().equals(state.roll())) {
+            return state;
+        }
+        return next.withConfiguration(
+                state.clusterId(),
+                state.configuration().replacing(nodes.withChildren(elements)),
+                state.version().nextConfiguration(),
+                entry.user() + "\t" + entry.client() + "\t" + entry.at() + "\t" + change.sentence());
+    }
+
+    static ClusterState registered(ClusterState state, Collection<NodeId> names, boolean mayBeActive) {
+        List<NodeId> added =
+                names.stream().filter(name -> !state.nodes().containsKey(name)).toList();
+        ClusterState next = state.withRoll(state.roll().withWorkers(added));
+        for (NodeId name : added) {
+            NodeRecord record = mayBeActive ? NodeRecord.unseen(name) : NodeRecord.awaited(name, "");
+            next = next.withNode(record.withLevel(Math.max(state.level(), LogLevel.WORKERS_AND_SCOPES)));
+        }
+        return next;
+    }
+
+    /** After {@code systole give-up}, the log may lack operations that workers have executed. */
+    static ClusterState afterVotersChanged(ClusterState state, Set<NodeId> voters) {
+        Collection<NodeId> before = state.roll().called() ? state.roll().voters() : state.fullMembers();
+        long lost = before.stream().filter(voter -> !voters.contains(voter)).count();
+        return lost < 2 ? state : state.mapNodes(node -> state.isWorker(node.node()) ? unprobed(node) : node);
+    }
+
+    private static NodeRecord unprobed(NodeRecord worker) {
+        return worker.life() == Life.DOWN
+                ? worker.withLife(Life.UNSEEN, "")
+                : worker.withResources(Membership.perhapsStillActive(worker));
+    }
+}

@@ -1,0 +1,216 @@
+package org.systole.itests.bench;
+
+import org.systole.itests.fixture.WorkerSetup;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.systole.cib.Element;
+import org.systole.cib.Xml;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.TestCluster;
+import org.systole.policy.ClusterSnapshot;
+import org.systole.policy.Scheduler;
+import org.systole.policy.SnapshotInput;
+import org.systole.testbed.Bed;
+
+/** {@code benchmarks/scale --workers}: a cluster of 256 workers, against five nodes and against a quarter of its size. */
+public final class WorkerScaleRun {
+    private static final int REAL_WORKERS = 8;
+    private static final int WORKERS = 256;
+    private static final String VOTER = "node9";
+    private static final int SAMPLES = 9;
+    private static final Duration SETTLING = Duration.ofMinutes(6);
+
+    private final TestCluster cluster;
+    private int workers = REAL_WORKERS;
+
+    private WorkerScaleRun(TestCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Takes the class path of the load generator. Exits with 1 if a ratio exceeds its limit. */
+    public static void main(String[] arguments) throws Exception {
+        double small;
+        try (TestCluster cluster = TestCluster.start("scale-5", ClusterSpec.ofNodes(5), SystoleStack::new)) {
+            cluster.require("node1", "systole constraint location service prefers node1=10");
+            small = new WorkerScaleRun(cluster).failover("node5");
+        }
+        ClusterSpec spec =
+                ClusterSpec.ofNodes(REAL_WORKERS + 3).withWorkers().withPlugsFor(names(REAL_WORKERS, WORKERS));
+        boolean passed;
+        try (TestCluster cluster = TestCluster.start("scale-workers", spec, SystoleStack::new)) {
+            passed = new WorkerScaleRun(cluster).measure(arguments[0], small);
+        }
+        System.exit(passed ? 0 : 1);
+    }
+
+    private boolean measure(String classPath, double smallFailover) throws Exception {
+        Bed bed = cluster.bed();
+        Process load = new ProcessBuilder(bed.onClient(List.of(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-XX:+UseSerialGC",
+                        "-Xmn400m",
+                        "-Xms2g",
+                        "-Xss256k",
+                        "-cp",
+                        classPath,
+                        "org.systole.core.node.InMemoryWorker",
+                        bed.inside("node1", "/var/lib/systole").toString())))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try (PrintStream toStart = new PrintStream(load.getOutputStream(), true, StandardCharsets.UTF_8)) {
+            grow(WORKERS / 4, toStart);
+            double[] quarter = {planning(), status()};
+            grow(WORKERS, toStart);
+            boolean passed = report("plan after a loss, against 64 workers", planning(), quarter[0], 6);
+            passed &= report("systole status, against 64 workers", status(), quarter[1], 6);
+            passed &= report("failover, against five nodes", failover(VOTER), smallFailover, 1.5);
+            for (String voter : List.of(VOTER, "node10", "node11")) {
+                String histogram =
+                        cluster.require(voter, "$JAVA_HOME/bin/jcmd $(pgrep -x java) GC.class_histogram | tail -n 1");
+                System.out.printf(
+                        "live heap of %s: %d MiB%n",
+                        voter, Long.parseLong(histogram.strip().replaceFirst(".* ", "")) >> 20);
+            }
+            assertThat(cluster.fencings()).hasSize(3);
+            return passed;
+        } finally {
+            load.destroyForcibly();
+        }
+    }
+
+    private static boolean report(String what, double seconds, double reference, double limit) {
+        System.out.printf(
+                Locale.ROOT,
+                "%s: %.3f s / %.3f s = %.2f (limit %.1f)%n",
+                what,
+                seconds,
+                reference,
+                seconds / reference,
+                limit);
+        return seconds <= limit * reference;
+    }
+
+    private static String name(int index) {
+        return index < REAL_WORKERS ? "node" + (index + 1) : "io%03d".formatted(index + 1);
+    }
+
+    private static List<String> names(int from, int to) {
+        return IntStream.range(from, to).mapToObj(WorkerScaleRun::name).toList();
+    }
+
+    /** Each worker gets two groups of two resources, which may also run on its partner. */
+    private void grow(int size, PrintStream toStart) throws IOException {
+        String added = String.join(",", names(workers, size));
+        cluster.require(VOTER, "systole worker add " + added);
+        toStart.println(added);
+        awaitHealthy(VOTER);
+        StringBuilder resources = new StringBuilder();
+        StringBuilder constraints = new StringBuilder();
+        for (int index = workers == REAL_WORKERS ? 0 : workers; index < size; index++) {
+            for (String group : List.of(name(index) + "-a", name(index) + "-b")) {
+                String agent =
+                        index < REAL_WORKERS ? "provider='heartbeat' type='Dummy'" : "provider='memory' type='Service'";
+                resources.append("<group id='" + group + "'>" + primitive(group + "1", agent)
+                        + primitive(group + "2", agent) + "</group>");
+                constraints.append(WorkerSetup.pair(group, name(index), name(index ^ 1)));
+            }
+        }
+        Files.writeString(
+                cluster.bed().inside(VOTER, "/var/tmp/added.xml"),
+                "<configuration><resources>" + resources + "</resources><constraints>" + constraints
+                        + "</constraints></configuration>");
+        long start = System.nanoTime();
+        cluster.require(VOTER, "cibadmin --modify --xml-file /var/tmp/added.xml");
+        awaitHealthy(VOTER);
+        System.out.printf(
+                "%d workers: HEALTHY %d s after the resources were added%n",
+                size, Duration.ofNanos(System.nanoTime() - start).toSeconds());
+        workers = size;
+    }
+
+    private static String primitive(String id, String agent) {
+        return "<primitive id='%1$s' class='ocf' %2$s><operations><op id='%1$s-m' name='monitor' interval='30s'/></operations></primitive>"
+                .formatted(id, agent);
+    }
+
+    private String command(String node, String line) {
+        return cluster.bed().command(SETTLING, node, List.of(line.split(" "))).text();
+    }
+
+    private void awaitHealthy(String node) {
+        await().atMost(SETTLING)
+                .pollInterval(Duration.ofSeconds(3))
+                .during(Duration.ofSeconds(5))
+                .untilAsserted(() -> assertThat(command(node, "systole status")).contains(" HEALTHY"));
+    }
+
+    /** A whole plan for the live CIB with node2 lost, in this JVM. */
+    private double planning() throws Exception {
+        Element cib = Xml.parse("the live CIB", command(VOTER, "cibadmin -Q"));
+        Element lost = cib.replacing(cib.childOrEmpty("status")
+                .mapChildren(node -> node.attribute("uname", "").equals("node2")
+                        ? node.with("in_ccm", "false").with("crmd", "offline").with("join", "down")
+                        : node));
+        ClusterSnapshot snapshot = ClusterSnapshot.of(new SnapshotInput(lost, true, Instant.now()));
+        return median(
+                5 * SAMPLES,
+                sample -> seconds(
+                        () -> assertThat(new Scheduler().plan(snapshot).steps()).isNotEmpty()));
+    }
+
+    /** Each sample follows a change, so that no cached status is used. */
+    private double status() throws Exception {
+        return median(SAMPLES, sample -> {
+            command(VOTER, "crm_attribute -l reboot -n sample -v " + sample);
+            return seconds(() -> assertThat(command(VOTER, "systole status")).contains("LOSS"));
+        });
+    }
+
+    /** The outage that a client sees after a power cut. */
+    private double failover(String observer) throws Exception {
+        return median(3, sample -> {
+            awaitHealthy(observer);
+            String victim = sample % 2 == 0 ? "node2" : "node1";
+            cluster.awaitService(victim);
+            long start = System.nanoTime();
+            cluster.cutPower(victim);
+            cluster.awaitService("(?!" + victim + ").*");
+            double outage = cluster.longestOutage(start).toMillis() / 1000.0;
+            cluster.restorePower(victim);
+            assertThat(cluster.ranTwice()).isFalse();
+            return outage;
+        });
+    }
+
+    private interface Sample {
+        double take(int number) throws Exception;
+    }
+
+    private static double median(int count, Sample sample) throws Exception {
+        double[] values = new double[count];
+        for (int number = 0; number < count; number++) {
+            values[number] = sample.take(number);
+        }
+        Arrays.sort(values);
+        return values[count / 2];
+    }
+
+    private static double seconds(Runnable work) {
+        long start = System.nanoTime();
+        work.run();
+        return (System.nanoTime() - start) / 1e9;
+    }
+}

@@ -1,0 +1,39 @@
+package org.systole.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.systole.core.controller.PolicyBrain;
+
+/** Workers and discovery scopes, for {@code -Dsimulation.workers=N} seeds from {@code -Dsimulation.first}. */
+@Timeout(value = 6, unit = TimeUnit.HOURS)
+class WorkersTest {
+    private static final long FIRST = Long.getLong("simulation.first", 1);
+    private static final long SEEDS = Long.getLong("simulation.workers", 20);
+
+    @Test
+    void nothingRunsTwice() {
+        simulate(seed -> new Simulation(Options.of(seed).withWorkers(), PolicyBrain::new).run());
+    }
+
+    @Test
+    void servicesStayUpOrReturnWithoutAnOperator() {
+        simulate(seed -> new WorkerSimulation(seed).run());
+    }
+
+    @Test
+    void aFailureHasTheResultThatTheStatusForecast() {
+        simulate(seed -> new ReadinessSimulation(Site.of(seed).withWorkers()).run());
+    }
+
+    private static void simulate(LongFunction<Simulation.Outcome> simulation) {
+        LongStream.range(FIRST, FIRST + SEEDS).parallel().mapToObj(simulation).forEach(outcome -> assertThat(
+                        outcome.violations())
+                .as(() -> outcome.options() + "\n" + String.join("\n", outcome.story()))
+                .isEmpty());
+    }
+}
