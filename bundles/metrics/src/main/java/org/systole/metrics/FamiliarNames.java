@@ -1,5 +1,6 @@
 package org.systole.metrics;
 
+import org.systole.api.model.NodeId;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
@@ -71,9 +72,7 @@ final class FamiliarNames {
                 "node",
                 "node_id");
         for (NodeLine node : reading.report().nodes()) {
-            boolean present = reading.snapshot().present().stream()
-                    .anyMatch(p -> p.value().equals(node.name()));
-            votes.with(present, String.valueOf(node.name().equals(reading.self())), node.name(), node.id());
+            boolean present = reading.snapshot().present().contains(new NodeId(node.name())) && !node.type().equals("remote");votes.with(present, String.valueOf(node.name().equals(reading.self())), node.name(), node.id());
         }
         return votes.gauge();
     }

@@ -1,5 +1,11 @@
 package org.systole.itests.bench;
 
+import java.util.stream.Stream;
+import java.nio.file.Path;
+import java.util.Map;
+import org.systole.itests.browser.ConsoleUser;
+import java.util.stream.Collectors;
+import org.systole.itests.browser.Browser;
 import org.systole.itests.fixture.WorkerSetup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -29,7 +35,7 @@ public final class WorkerScaleRun {
     private static final int REAL_WORKERS = 8;
     private static final int WORKERS = 256;
     private static final String VOTER = "node9";
-    private static final int SAMPLES = 9;
+    private static final List<String> VOTERS = List.of(VOTER, "node10", "node11"); private static final int SAMPLES = 9;
     private static final Duration SETTLING = Duration.ofMinutes(6);
 
     private final TestCluster cluster;
@@ -77,21 +83,52 @@ public final class WorkerScaleRun {
             boolean passed = report("plan after a loss, against 64 workers", planning(), quarter[0], 6);
             passed &= report("systole status, against 64 workers", status(), quarter[1], 6);
             passed &= report("failover, against five nodes", failover(VOTER), smallFailover, 1.5);
-            for (String voter : List.of(VOTER, "node10", "node11")) {
+            for (String voter : VOTERS) {
                 String histogram =
                         cluster.require(voter, "$JAVA_HOME/bin/jcmd $(pgrep -x java) GC.class_histogram | tail -n 1");
                 System.out.printf(
                         "live heap of %s: %d MiB%n",
                         voter, Long.parseLong(histogram.strip().replaceFirst(".* ", "")) >> 20);
             }
-            assertThat(cluster.fencings()).hasSize(3);
+            assertThat(cluster.fencings()).hasSize(3); loseVoters(); screenshot();
             return passed;
         } finally {
             load.destroyForcibly();
         }
     }
 
-    private static boolean report(String what, double seconds, double reference, double limit) {
+    /** Neither the loss of the leader nor that of all voters may restart a resource or fence a worker. */
+private void loseVoters() throws Exception {
+ awaitHealthy(VOTER);
+ String before = startsOnWorkers();
+ String leader = command(VOTER, "systole status").replaceFirst("(?s).*? coordinator (\\S+).*", "$1");
+ for (List<String> lost : List.of(List.of(leader), VOTERS)) {
+  lost.forEach(cluster::cutPower);
+  await().atMost(SETTLING).pollInterval(Duration.ofSeconds(1)).until(() -> !command("node3", "crm_node -p").contains(leader));
+  lost.forEach(cluster::restorePower);
+  awaitHealthy(leader);
+  assertThat(startsOnWorkers()).isEqualTo(before);
+  assertThat(cluster.fencings().stream().filter(node -> !VOTERS.contains(node))).hasSize(3);
+  System.out.println("loss of " + lost + ": no resource was restarted, and no worker was fenced");
+ } }
+
+private String startsOnWorkers() throws Xml.Malformed {
+ return Xml.parse("the live CIB", command(VOTER, "cibadmin -Q")).descendants()
+  .filter(line -> line.attribute("operation", "").equals("start") && !VOTERS.contains(line.attribute("on_node", "")))
+  .map(line -> line.attribute("call-id", "")).collect(Collectors.joining(" ")); }
+
+/** Saves the console of a worker, with one node in standby, in {@code target/console}. */
+private void screenshot() throws Exception {
+ cluster.require(VOTER, "systole standby io100 --wait");
+ System.out.print(command("node3", "systole status"));
+ Path profile = Files.createDirectory(cluster.bed().directory().resolve("browser"));
+ List<String> enter = List.of("nsenter", "--net", "--target=" + cluster.bed().pid1("node3").orElseThrow());
+ try (Browser browser = Browser.start(profile, command -> Stream.concat(enter.stream(), command.stream()).toList(), Map.of())) {
+  browser.look(1280, 1400, false);
+  browser.open("http://127.0.0.1:7630/");
+  new ConsoleUser(browser).sees("Show all 259 nodes").sees("prefers this node").inspect("workers", 1280); } }
+
+private static boolean report(String what, double seconds, double reference, double limit) {
         System.out.printf(
                 Locale.ROOT,
                 "%s: %.3f s / %.3f s = %.2f (limit %.1f)%n",

@@ -16,7 +16,7 @@ final class ClusterOptionRows {
             auto-tie-breaker | boolean | false | VoterSelectionTest#exactlyOneHalfOfEveryEvenSplitHasQuorum | Whether one of an even number of nodes, four or more, has no vote, so that one half of an even split has quorum.
             last-man-standing | boolean | false | VoterSelectionTest#nodesThatAreDownLoseTheirVotesUntilThreeVotersAreLeft | Whether nodes that have shut down or were fenced lose their votes until they return. At least three voters remain.
             priority-fencing-delay | duration | 0 | TakeoverTest#theNodeWithTheMoreImportantResourcesFencesFirst | With `two-node`, how long the node whose resources have the lower `priority` waits before it fences the other. With 0, standby, device delays and active resources choose a node that waits 10 s.
-            fence-remote-without-quorum | boolean | false | no effect | There are no remote nodes.
+            fence-remote-without-quorum | boolean | false | no effect | Workers are never fenced without quorum.
             no-quorum-policy | {stop freeze ignore demote fence suicide} | stop | AloneTest#fenceResetsTheMachineInAnySpelling | What a node without quorum does with its resources. `fence` (or `suicide`) resets the machine; `ignore` acts as `freeze`.
             no-quorum-grace | duration | 0 | QuorumGraceTest#thePolicyAppliesWhenTheGracePeriodEnds | How long a node without quorum keeps its resources before `no-quorum-policy` applies, where every takeover needs a confirmed power cut.
             worker-fencing-limit | integer | 3 | WorkerFencingGuardTest#manyWorkersLostTogetherAreNotFenced | If more workers than this are lost together, none of them is fenced without an operator.

@@ -24,7 +24,7 @@ public final class Verifier {
             new AddressRule(),
             new BuiltInAgentRule(),
             new NodeRule(),
-            new MembersRule(),
+            new MembersRule(), new ProbeCountRule(),
             new LoopRule(),
             new FencingRule(),
             new SafetyRule(),

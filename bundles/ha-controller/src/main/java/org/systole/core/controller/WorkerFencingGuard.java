@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import org.systole.core.state.Known;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -47,7 +48,7 @@ final class WorkerFencingGuard {
             heldByReason.clear();
             return Set.of();
         }
-        List<Object> inputs = List.of(known.position, known.view, known.nowMillis / 1000, plan.map(Plan::steps));
+        List<Object> inputs = List.of(known.state.version(), known.view, known.nowMillis / 1000, plan.map(Plan::steps));
         if (!inputs.equals(evaluated)) {
             evaluated = inputs;
             evaluate(plan.map(this::fencingsThatEnableNothing).orElse(Set.of()));
@@ -78,16 +79,16 @@ final class WorkerFencingGuard {
         int limit = known.state.options().workerFencingLimit();
         for (Demand demand : absent) {
             NodeId worker = demand.target();
-            if (lossTimes.stream()
+            long lostTogether = lossTimes.stream()
                             .filter(time -> Math.abs(time - demand.since()) <= WINDOW_SECONDS)
-                            .count()
-                    > limit) {
+                            .count();
+if (lostTogether > limit) {
                 lastHeldMillis.put(worker, known.nowMillis);
                 hold(
                         worker,
                         "more than " + limit
                                 + " workers were lost together (worker-fencing-limit), which suggests a network failure");
-            } else if (enablesNothing.contains(worker) && runsServices(worker)) {
+            } else if (enablesNothing.contains(worker) && (lostTogether > 1 || runsServices(worker))) {
                 lastHeldMillis.put(worker, known.nowMillis);
                 hold(worker, "no reachable node could take over");
             } else if (lastHeldMillis.containsKey(worker)
@@ -105,7 +106,7 @@ final class WorkerFencingGuard {
     private boolean runsServices(NodeId worker) {
         return known.state.node(worker).resources().entrySet().stream()
                 .anyMatch(
-                        entry -> entry.getValue().runs() && known.state.facts().exclusive(entry.getKey()));
+                        entry -> entry.getValue().known() == Known.PROMOTED || (entry.getValue().runs() && known.state.facts().exclusive(entry.getKey())));
     }
 
     /** The targets of the planned fencings for which no start or promotion on a reachable node waits. */

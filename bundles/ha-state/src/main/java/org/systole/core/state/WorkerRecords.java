@@ -14,7 +14,7 @@ import org.systole.cib.change.NodesChange.AddWorkers;
 
 /** How workers enter the replicated state. See decision 0044. */
 public final class WorkerRecords {
-    public static final int MAX_WORKERS = 1024;
+    public static final int MAX_WORKERS = 512;
 
     private WorkerRecords() {}
 

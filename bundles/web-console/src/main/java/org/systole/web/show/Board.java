@@ -1,5 +1,6 @@
 package org.systole.web.show;
 
+import org.systole.core.model.NodeRanges;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -114,7 +115,7 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
                 view.maintenance(),
                 "online",
                 view.nodes().stream().filter(NodeView::online).count(),
-                "tolerated",
+                "healthy", view.nodes().size() > NodeRanges.MAX_UNFOLDED ? NodeRanges.fold(view.nodes().stream().filter(node -> node.state().equals("online")).map(NodeView::name).toList()) : "", "voters", view.votes().expected(), "tolerated",
                 Math.max(0, view.votes().toleratedFailures()),
                 "needed",
                 view.votes().needed());

@@ -93,10 +93,21 @@ function nodeDetails(node) {
   });
 }
 
+let allNodes = false;
+
+/** One card for the healthy nodes of a large cluster. */
+function healthyCard(ranges, count) {
+  return el("li", {},
+    el("div", { class: "who" }, el("strong", { class: "words" }, ranges.replaceAll(",", ", ")), el("span", { class: "chip good" }, "online")),
+    el("div", { class: "buttons left" }, el("button", { type: "button", onclick: () => { allNodes = true; drawNodes(); } }, `Show all ${count} nodes`)));
+}
+
 /** The nodes, each with what can be done with it. */
 export function drawNodes() {
   const cluster = part("cluster");
-  fill(byId("nodes").querySelector("ul"), (part("nodes") ?? []).map((node) => {
+  const nodes = part("nodes") ?? [];
+  const folded = Boolean(cluster?.healthy) && !allNodes;
+  fill(byId("nodes").querySelector("ul"), nodes.filter((node) => !folded || node.state !== "online").map((node) => {
     const look = node.unclean ? "bad" : node.state === "online" ? "good" : node.online ? "off" : "bad";
     const verbs = node.unclean ? ["confirmDown", "fence"]
       : !node.online ? ["fence"]
@@ -106,7 +117,7 @@ export function drawNodes() {
         el("span", { class: `chip ${look}` }, node.state)),
       el("p", { class: "quiet" }, `${node.running} running`, cluster?.coordinator === node.name ? ", coordinator" : "", cluster?.node === node.name ? ", serves this page" : ""),
       el("div", { class: "buttons left" }, verbs.map((verb) => button(wish("NODE", node.name, verb)))));
-  }));
+  }), folded ? healthyCard(cluster.healthy, nodes.length) : "");
   if (cluster) {
     const verb = cluster.maintenance ? "resume" : "maintain";
     const all = button(wish("CLUSTER", "", verb), { id: "maintenance" });

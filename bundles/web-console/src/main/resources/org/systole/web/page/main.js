@@ -38,7 +38,7 @@ function verdict() {
   fill(byId("facts"),
     fact("Nodes online", `${cluster.online} of ${nodes}`),
     fact("Quorum", cluster.quorate ? `yes, needs ${cluster.needed}` : `no, needs ${cluster.needed}`),
-    fact("Can lose", cluster.quorate ? plural(cluster.tolerated, "more node") : "no nodes"),
+    fact("Can lose", cluster.quorate ? plural(cluster.tolerated, cluster.voters < nodes ? "more voter" : "more node") : "no nodes"),
     fact("Coordinator", cluster.coordinator || "none"),
     change?.by ? fact("Last change by", change.by) : "");
 }

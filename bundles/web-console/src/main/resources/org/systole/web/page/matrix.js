@@ -6,6 +6,7 @@ import { ago, because, clock, plural, presence, state } from "./words.js";
 
 const WIDE = 9; // with more nodes there is no column for each
 const ROWS = 150; // more than anybody reads at once
+const FOLDED_ROWS = 8; // keeps the nodes of a large cluster in sight
 const open = new Set();
 const rows = new Map(); // what was drawn, with what it was drawn from
 let all = false;
@@ -87,8 +88,9 @@ export function draw() {
   const ids = part("resources") ?? [];
   const words = byId("filter").value.toLowerCase().split(/\s+/).filter(Boolean);
   let found = ids.map(resource).filter((service) => service && matches(service, words));
-  if (found.length > ROWS) found = found.map((s) => [rank(s), s]).sort((a, b) => a[0] - b[0]).map(([, s]) => s);
-  const shown = all ? found : found.slice(0, ROWS);
+  const limit = part("cluster")?.healthy ? FOLDED_ROWS : ROWS;
+  if (found.length > limit) found = found.map((s) => [rank(s), s]).sort((a, b) => a[0] - b[0]).map(([, s]) => s);
+  const shown = all ? found : found.slice(0, limit);
   const head = el("tr", {},
     el("th", { scope: "col" }, "Service"), el("th", { scope: "col" }, "State"),
     nodes.length <= WIDE

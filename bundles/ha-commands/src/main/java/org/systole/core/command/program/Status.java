@@ -1,5 +1,9 @@
 package org.systole.core.command.program;
 
+import org.systole.core.model.NodeRanges;
+import java.util.function.Function;
+import java.util.Comparator;
+import java.util.Collection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,6 +34,8 @@ import org.systole.policy.Plan;
 
 /** The first screen: a verdict, what is wrong, where things are and why, and where they would go. */
 final class Status {
+private static final int MAX_FOLDED_LINES = 10;
+
     private final Session session;
     private final Snapshot snapshot;
     private final ClusterReport report;
@@ -37,15 +43,17 @@ final class Status {
     private final ClusterHealth health;
     private final Map<String, Forecast> forecasts = new LinkedHashMap<>();
 
-    private Status(Session session) {
+    private final boolean folded;
+
+private Status(Session session) { boolean full = session.words().has("full");
         this.session = session;
         this.snapshot = session.planned();
         this.report = snapshot.report();
-        this.health = snapshot.status().healthWithForecasts();
-        snapshot.status()
-                .onlineNodes()
-                .forEach(node -> forecasts.put(node, snapshot.status().ifLost(node)));
-        this.whereabouts =
+        this.folded = !full && report.nodes().size() > NodeRanges.MAX_UNFOLDED;
+boolean forecast = full || snapshot.status().areForecastsCheap();
+this.health = forecast ? snapshot.status().healthWithForecasts() : snapshot.status().health();
+if (forecast) { snapshot.status().onlineNodes().forEach(node -> forecasts.put(node, snapshot.status().ifLost(node))); }
+this.whereabouts =
                 new Whereabouts(report, snapshot.plan().map(Plan::reasons).orElse(List.of()));
     }
 
@@ -114,22 +122,37 @@ final class Status {
 
     private String text() {
         StringBuilder text = new StringBuilder(verdict()).append('\n');
-        health.problems().forEach(p -> text.append("  ! " + line(p) + "\n"));
-        health.acknowledged().forEach(p -> text.append("  acknowledged: " + line(p) + "\n"));
-        text.append(table())
-                .append("NODES  ")
-                .append(report.nodes().stream().map(this::node).collect(Collectors.joining("  ")))
-                .append('\n');
-        forecasts.keySet().stream()
-                .collect(Collectors.groupingBy(
-                        node -> forecasts.get(node).summary(), LinkedHashMap::new, Collectors.joining(" or ")))
-                .forEach((summary, nodes) -> text.append("LOSS   of " + nodes + " is " + summary + "\n"));
-        doing().forEach(l -> text.append("DOING  ").append(l).append('\n'));
-        snapshot.present().forEach(node -> text.append(restartNote(node)));
-        return text.append(upgradeNote()).toString();
+        problemLines(health.problems()).forEach(line -> text.append("  ! " + line + "\n"));
+problemLines(health.acknowledged()).forEach(line -> text.append("  acknowledged: " + line + "\n"));
+text.append(table()).append("NODES  ").append(nodes()).append('\n');
+// In a large cluster each node may have a fence device of its own.
+grouped(forecasts.keySet(), node -> folded && forecasts.get(node).survived() ? "survived" : forecasts.get(node).summary()).entrySet().stream()
+ .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
+ .forEach(loss -> text.append("LOSS   of " + NodeRanges.list(loss.getValue(), " or ") + " is " + loss.getKey() + "\n"));
+doing().stream().limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE).forEach(l -> text.append("DOING  ").append(l).append('\n'));
+snapshot.present().forEach(node -> text.append(restartNote(node)));
+text.append(folded ? "NOTE   this is a summary; for everything, run: systole status --full\n" : "");
+return text.append(upgradeNote()).toString();
     }
 
-    /** A note and not a problem, because a rolling upgrade waits for HEALTHY after each node. */
+    private static <T, K> Map<K, List<T>> grouped(Collection<T> values, Function<T, K> key) { return values.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())); }
+
+private List<String> problemLines(List<Problem> problems) {
+ List<String> lines = new ArrayList<>();
+ grouped(problems, Problem::code).forEach((code, alike) -> {
+  int shown = folded && alike.size() > MAX_FOLDED_LINES ? 2 : alike.size();
+  alike.subList(0, shown).forEach(problem -> lines.add(line(problem)));
+  if (shown < alike.size()) { lines.add("and " + (alike.size() - shown) + " more [" + code.severity() + " " + code.key() + "]"); }
+ });
+ return lines; }
+
+private String nodes() {
+ if (!folded) { return report.nodes().stream().map(this::node).collect(Collectors.joining("  ")); }
+ return grouped(report.nodes(), NodeLine::state).entrySet().stream().sorted(Comparator.comparing(group -> group.getKey().equals("online")))
+  .map(group -> NodeRanges.fold(group.getValue().stream().map(NodeLine::name).toList()) + " " + (group.getKey().equals("online") ? "ok" : group.getKey()))
+  .collect(Collectors.joining("  ")); }
+
+/** A note and not a problem, because a rolling upgrade waits for HEALTHY after each node. */
     private String upgradeNote() {
         List<String> outdated = snapshot.agents().entrySet().stream()
                 .filter(node -> LogLevel.said(node.getValue()) < LogLevel.ENCRYPTED_DATAGRAMS)
@@ -177,7 +200,10 @@ final class Status {
         if (rows.size() == 1) {
             return "No resources are configured.\n";
         }
-        return Columns.of(rows);
+        if (!folded) { return Columns.of(rows); }
+String counts = grouped(rows.subList(1, rows.size()), row -> row.get(1)).entrySet().stream().map(state -> state.getValue().size() + " " + state.getKey()).collect(Collectors.joining(", "));
+rows.removeIf(row -> row.get(1).equals("running"));
+return (rows.size() == 1 ? "" : Columns.of(rows.subList(0, Math.min(rows.size(), 1 + MAX_FOLDED_LINES)))) + "RESOURCES  " + counts + "\n";
     }
 
     private List<String> row(Item item) {
@@ -190,9 +216,7 @@ final class Status {
                 report.isUnknown(instances) ? "unknown" : state(item, instances),
                 on.isEmpty()
                         ? "-"
-                        : on.stream()
-                                .map(n -> primaries.contains(n) ? n + " (promoted)" : n)
-                                .collect(Collectors.joining(" ")),
+                        : NodeRanges.list(on.stream().map(n -> primaries.contains(n) ? n + " (promoted)" : n).toList(), " "),
                 single ? since(instances, on.get(0)) : "-",
                 single ? whyHere(item, on.get(0)) : "-",
                 single ? next(item, on.get(0)) : primaries.size() == 1 ? next(item, primaries.get(0)) : "-");

@@ -1,5 +1,7 @@
 package org.systole.core.command.program;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +35,10 @@ public final class Views {
     /** Over all nodes, of the resources that have failed. */
     private final Map<String, Long> failCounts = new TreeMap<>();
 
-    private Views(Snapshot snapshot, ClusterReport report) {
+    private final Map<String, Set<String>> running = new TreeMap<>();
+
+private Views(Snapshot snapshot, ClusterReport report) {
+report.instances().forEach(i -> i.places().forEach(p -> running.computeIfAbsent(p.node(), node -> new LinkedHashSet<>()).add(i.id())));
         this.snapshot = snapshot;
         this.report = report;
         report.nodes().stream()
@@ -91,11 +96,7 @@ public final class Views {
                 n.coordinator(),
                 snapshot.present().contains(id),
                 !n.online() && isDrained(n.name()),
-                report.instances().stream()
-                        .filter(i -> i.places().stream().anyMatch(p -> p.node().equals(n.name())))
-                        .map(Instance::id)
-                        .distinct()
-                        .toList(),
+                List.copyOf(running.getOrDefault(n.name(), Set.of())),
                 n.attributes(),
                 List.copyOf(agents));
     }

@@ -114,6 +114,7 @@ class SubcommandsTest {
     standby|online|drain = node2
     (un)?acknowledge = clock
     remove|replace|witness = node5
+    worker add = io[1-4]
     give-up = node5 --confirm
     timings = deadtime=9s
     plugin install = demo.jar
