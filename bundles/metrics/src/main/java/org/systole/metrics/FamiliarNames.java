@@ -1,6 +1,5 @@
 package org.systole.metrics;
 
-import org.systole.api.model.NodeId;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
@@ -8,6 +7,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.NodeLine;
@@ -72,7 +72,9 @@ final class FamiliarNames {
                 "node",
                 "node_id");
         for (NodeLine node : reading.report().nodes()) {
-            boolean present = reading.snapshot().present().contains(new NodeId(node.name())) && !node.type().equals("remote");votes.with(present, String.valueOf(node.name().equals(reading.self())), node.name(), node.id());
+            boolean present = reading.snapshot().present().contains(new NodeId(node.name()))
+                    && !node.type().equals("remote");
+            votes.with(present, String.valueOf(node.name().equals(reading.self())), node.name(), node.id());
         }
         return votes.gauge();
     }

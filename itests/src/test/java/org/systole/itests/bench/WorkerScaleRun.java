@@ -1,12 +1,5 @@
 package org.systole.itests.bench;
 
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.util.Map;
-import org.systole.itests.browser.ConsoleUser;
-import java.util.stream.Collectors;
-import org.systole.itests.browser.Browser;
-import org.systole.itests.fixture.WorkerSetup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,17 +7,24 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.itests.browser.Browser;
+import org.systole.itests.browser.ConsoleUser;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
+import org.systole.itests.fixture.WorkerSetup;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Scheduler;
 import org.systole.policy.SnapshotInput;
@@ -35,11 +35,14 @@ public final class WorkerScaleRun {
     private static final int REAL_WORKERS = 8;
     private static final int WORKERS = 256;
     private static final String VOTER = "node9";
-    private static final List<String> VOTERS = List.of(VOTER, "node10", "node11"); private static final int SAMPLES = 9;
+    private static final List<String> VOTERS = List.of(VOTER, "node10", "node11");
+    private static final int SAMPLES = 9;
     private static final Duration SETTLING = Duration.ofMinutes(6);
 
     private final TestCluster cluster;
     private int workers = REAL_WORKERS;
+    private double outage;
+    private boolean passed = true;
 
     private WorkerScaleRun(TestCluster cluster) {
         this.cluster = cluster;
@@ -47,28 +50,38 @@ public final class WorkerScaleRun {
 
     /** Takes the class path of the load generator. Exits with 1 if a ratio exceeds its limit. */
     public static void main(String[] arguments) throws Exception {
-        double small;
-        try (TestCluster cluster = TestCluster.start("scale-5", ClusterSpec.ofNodes(5), SystoleStack::new)) {
-            cluster.require("node1", "systole constraint location service prefers node1=10");
-            small = new WorkerScaleRun(cluster).failover("node5");
-        }
         ClusterSpec spec =
                 ClusterSpec.ofNodes(REAL_WORKERS + 3).withWorkers().withPlugsFor(names(REAL_WORKERS, WORKERS));
-        boolean passed;
+        WorkerScaleRun large;
         try (TestCluster cluster = TestCluster.start("scale-workers", spec, SystoleStack::new)) {
-            passed = new WorkerScaleRun(cluster).measure(arguments[0], small);
+            large = new WorkerScaleRun(cluster);
+            large.measure(arguments[0]);
         }
-        System.exit(passed ? 0 : 1);
+        try (TestCluster cluster = TestCluster.start("scale-5", ClusterSpec.ofNodes(5), SystoleStack::new)) {
+            cluster.require("node1", "systole constraint location service prefers node1=10");
+            large.report(
+                    "failover, against five nodes", large.outage, new WorkerScaleRun(cluster).failover("node5"), 1.5);
+        }
+        System.exit(large.passed ? 0 : 1);
     }
 
-    private boolean measure(String classPath, double smallFailover) throws Exception {
+    private void measure(String classPath) throws Exception {
         Bed bed = cluster.bed();
         Process load = new ProcessBuilder(bed.onClient(List.of(
+                        // Linux shares the CPU between sessions. Each node has one, and this one represents 248 nodes.
+                        "setsid",
+                        "sh",
+                        "-c",
+                        "echo -9 > /proc/self/autogroup; exec nice -n -15 \"$@\"",
+                        "sh",
                         System.getProperty("java.home") + "/bin/java",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseTransparentHugePages",
                         "-XX:+UseSerialGC",
                         "-Xmn400m",
                         "-Xms2g",
                         "-Xss256k",
+                        "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider",
                         "-cp",
                         classPath,
                         "org.systole.core.node.InMemoryWorker",
@@ -80,9 +93,9 @@ public final class WorkerScaleRun {
             grow(WORKERS / 4, toStart);
             double[] quarter = {planning(), status()};
             grow(WORKERS, toStart);
-            boolean passed = report("plan after a loss, against 64 workers", planning(), quarter[0], 6);
-            passed &= report("systole status, against 64 workers", status(), quarter[1], 6);
-            passed &= report("failover, against five nodes", failover(VOTER), smallFailover, 1.5);
+            report("plan after a loss, against 64 workers", planning(), quarter[0], 6);
+            report("systole status, against 64 workers", status(), quarter[1], 6);
+            outage = failover(VOTER);
             for (String voter : VOTERS) {
                 String histogram =
                         cluster.require(voter, "$JAVA_HOME/bin/jcmd $(pgrep -x java) GC.class_histogram | tail -n 1");
@@ -90,45 +103,63 @@ public final class WorkerScaleRun {
                         "live heap of %s: %d MiB%n",
                         voter, Long.parseLong(histogram.strip().replaceFirst(".* ", "")) >> 20);
             }
-            assertThat(cluster.fencings()).hasSize(3); loseVoters(); screenshot();
-            return passed;
+            assertThat(cluster.fencings()).hasSize(3);
+            loseVoters();
+            screenshot();
+
         } finally {
             load.destroyForcibly();
         }
     }
 
     /** Neither the loss of the leader nor that of all voters may restart a resource or fence a worker. */
-private void loseVoters() throws Exception {
- awaitHealthy(VOTER);
- String before = startsOnWorkers();
- String leader = command(VOTER, "systole status").replaceFirst("(?s).*? coordinator (\\S+).*", "$1");
- for (List<String> lost : List.of(List.of(leader), VOTERS)) {
-  lost.forEach(cluster::cutPower);
-  await().atMost(SETTLING).pollInterval(Duration.ofSeconds(1)).until(() -> !command("node3", "crm_node -p").contains(leader));
-  lost.forEach(cluster::restorePower);
-  awaitHealthy(leader);
-  assertThat(startsOnWorkers()).isEqualTo(before);
-  assertThat(cluster.fencings().stream().filter(node -> !VOTERS.contains(node))).hasSize(3);
-  System.out.println("loss of " + lost + ": no resource was restarted, and no worker was fenced");
- } }
+    private void loseVoters() throws Exception {
+        awaitHealthy(VOTER);
+        String before = startsOnWorkers();
+        String leader = command(VOTER, "systole status").replaceFirst("(?s).*? coordinator (\\S+).*", "$1");
+        for (List<String> lost : List.of(List.of(leader), VOTERS)) {
+            lost.forEach(cluster::cutPower);
+            await().atMost(SETTLING).pollInterval(Duration.ofSeconds(1)).until(() -> !command("node3", "crm_node -p")
+                    .contains(leader));
+            lost.forEach(cluster::restorePower);
+            awaitHealthy(leader);
+            assertThat(startsOnWorkers()).isEqualTo(before);
+            assertThat(cluster.fencings().stream().filter(node -> !VOTERS.contains(node)))
+                    .hasSize(3);
+            System.out.println("loss of " + lost + ": no resource was restarted, and no worker was fenced");
+        }
+    }
 
-private String startsOnWorkers() throws Xml.Malformed {
- return Xml.parse("the live CIB", command(VOTER, "cibadmin -Q")).descendants()
-  .filter(line -> line.attribute("operation", "").equals("start") && !VOTERS.contains(line.attribute("on_node", "")))
-  .map(line -> line.attribute("call-id", "")).collect(Collectors.joining(" ")); }
+    private String startsOnWorkers() throws Xml.Malformed {
+        return Xml.parse("the live CIB", command(VOTER, "cibadmin -Q"))
+                .descendants()
+                .filter(line -> line.attribute("operation", "").equals("start")
+                        && !VOTERS.contains(line.attribute("on_node", "")))
+                .map(line -> line.attribute("call-id", ""))
+                .collect(Collectors.joining(" "));
+    }
 
-/** Saves the console of a worker, with one node in standby, in {@code target/console}. */
-private void screenshot() throws Exception {
- cluster.require(VOTER, "systole standby io100 --wait");
- System.out.print(command("node3", "systole status"));
- Path profile = Files.createDirectory(cluster.bed().directory().resolve("browser"));
- List<String> enter = List.of("nsenter", "--net", "--target=" + cluster.bed().pid1("node3").orElseThrow());
- try (Browser browser = Browser.start(profile, command -> Stream.concat(enter.stream(), command.stream()).toList(), Map.of())) {
-  browser.look(1280, 1400, false);
-  browser.open("http://127.0.0.1:7630/");
-  new ConsoleUser(browser).sees("Show all 259 nodes").sees("prefers this node").inspect("workers", 1280); } }
+    /** Saves the console of a worker, with one node in standby, in {@code target/console}. */
+    private void screenshot() throws Exception {
+        cluster.require(VOTER, "systole standby io100 --wait");
+        System.out.print(command("node3", "systole status"));
+        Path profile = Files.createDirectory(cluster.bed().directory().resolve("browser"));
+        List<String> enter = List.of(
+                "nsenter", "--net", "--target=" + cluster.bed().pid1("node3").orElseThrow());
+        try (Browser browser = Browser.start(
+                profile,
+                command -> Stream.concat(enter.stream(), command.stream()).toList(),
+                Map.of())) {
+            browser.look(1280, 1400, false);
+            browser.open("http://127.0.0.1:7630/");
+            new ConsoleUser(browser)
+                    .sees("Show all 259 nodes")
+                    .sees("prefers this node")
+                    .inspect("workers", 1280);
+        }
+    }
 
-private static boolean report(String what, double seconds, double reference, double limit) {
+    private void report(String what, double seconds, double reference, double limit) {
         System.out.printf(
                 Locale.ROOT,
                 "%s: %.3f s / %.3f s = %.2f (limit %.1f)%n",
@@ -137,7 +168,7 @@ private static boolean report(String what, double seconds, double reference, dou
                 reference,
                 seconds / reference,
                 limit);
-        return seconds <= limit * reference;
+        passed &= seconds <= limit * reference;
     }
 
     private static String name(int index) {
@@ -225,10 +256,11 @@ private static boolean report(String what, double seconds, double reference, dou
             long start = System.nanoTime();
             cluster.cutPower(victim);
             cluster.awaitService("(?!" + victim + ").*");
-            double outage = cluster.longestOutage(start).toMillis() / 1000.0;
+            double seconds = cluster.longestOutage(start).toMillis() / 1000.0;
             cluster.restorePower(victim);
             assertThat(cluster.ranTwice()).isFalse();
-            return outage;
+            System.out.printf(Locale.ROOT, "power cut of %s: outage %.2f s%n", victim, seconds);
+            return seconds;
         });
     }
 

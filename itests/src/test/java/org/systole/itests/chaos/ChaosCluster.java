@@ -1,6 +1,5 @@
 package org.systole.itests.chaos;
 
-import org.systole.itests.fixture.WorkerSetup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +18,7 @@ import org.systole.itests.fixture.BackgroundTasks;
 import org.systole.itests.fixture.NodeMachine;
 import org.systole.itests.fixture.SbdDisks;
 import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.WorkerSetup;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.PowerUnit;

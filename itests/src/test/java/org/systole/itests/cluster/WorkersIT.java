@@ -64,7 +64,9 @@ class WorkersIT {
         return cluster.require("node2", "cat /run/daemon.pid");
     }
 
-    @Test @Tag("gate") void aServiceOutlivesTheVotersAndFailsOverWithThem() throws Exception {
+    @Test
+    @Tag("gate")
+    void aServiceOutlivesTheVotersAndFailsOverWithThem() throws Exception {
         String before = daemon();
         VOTERS.forEach(cluster::cutPower);
         awaitStatus("node2", "has no session with a voter");

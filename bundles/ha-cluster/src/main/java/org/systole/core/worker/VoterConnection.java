@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.systole.core.model.Incarnation;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
@@ -20,13 +21,15 @@ import org.systole.support.DaemonThreads;
 
 /** A worker's connection to one address of a voter. It sends the heartbeats and reconnects. Thread-safe. */
 final class VoterConnection implements AutoCloseable {
+    private static final int MAX_UNANSWERED = 2;
+
     private final InetSocketAddress address;
     private final Owner owner;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile RpcChannel channel;
     private volatile Grant grant;
     private volatile String failure = "no response";
-    private volatile long respondedNanos = System.nanoTime();
+    private final AtomicInteger unanswered = new AtomicInteger();
     private int failedHandshakes;
 
     /** A lease counts from when the worker requested it. */
@@ -81,10 +84,7 @@ final class VoterConnection implements AutoCloseable {
     }
 
     boolean isResponsive() {
-        return channel != null
-                && channel.isOpen()
-                && System.nanoTime() - respondedNanos
-                        < owner.settings().keepalive().toNanos() * 5 / 2;
+        return channel != null && channel.isOpen() && unanswered.get() <= MAX_UNANSWERED;
     }
 
     private void sendHeartbeat() {
@@ -92,6 +92,7 @@ final class VoterConnection implements AutoCloseable {
         Optional<Incarnation> incarnation = owner.announced();
         if (current != null && current.isOpen() && incarnation.isPresent()) {
             long requested = System.nanoTime();
+            unanswered.incrementAndGet();
             var unused = current.ask(
                             WorkerProtocol.HEARTBEAT,
                             new Heartbeat(incarnation.get(), LogLevel.NEWEST).encode(),
@@ -108,7 +109,7 @@ final class VoterConnection implements AutoCloseable {
         try {
             Optional<Grant> before = grant();
             grant = new Grant(current, Lease.decode(response), requested);
-            respondedNanos = System.nanoTime();
+            unanswered.set(0);
             if (before.filter(last ->
                             last.channel().equals(current) && last.lease().equals(grant.lease()))
                     .isEmpty()) {
@@ -130,7 +131,7 @@ final class VoterConnection implements AutoCloseable {
             }
             Optional.ofNullable(channel).ifPresent(RpcChannel::close);
             channel = next;
-            respondedNanos = System.nanoTime();
+            unanswered.set(0);
             DaemonThreads.create(() -> next.serve(owner), "systole-voter-receive")
                     .start();
             sendHeartbeat();
@@ -156,7 +157,7 @@ final class VoterConnection implements AutoCloseable {
             throw new IOException("no response", e);
         } catch (IOException e) {
             failedHandshakes++;
-            throw new IOException("it did not accept this worker's key; copy authkeys from a voter", e);
+            throw new IOException("it closed the connection; check that both have the same authkeys", e);
         }
     }
 

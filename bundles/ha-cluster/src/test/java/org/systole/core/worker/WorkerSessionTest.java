@@ -1,147 +1,224 @@
 package org.systole.core.worker;
 
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Timeout;
-import org.systole.core.TestPorts;
-import org.junit.jupiter.api.Test;
-import org.systole.core.state.StateCodec;
-import java.nio.charset.StandardCharsets;
-import java.net.Socket;
-import org.systole.core.replication.ReplicatedLog;
-import java.util.Random;
-import org.systole.core.model.Position;
-import org.systole.core.transport.Ports;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
-import org.systole.core.settings.NodeSettings;
-import org.systole.api.model.NodeId;
-import org.systole.core.transport.Messenger;
-import java.util.Map;
-import java.util.List;
-import org.systole.core.model.Leadership;
-import org.systole.core.settings.KeyRing;
-import java.util.stream.IntStream;
-import java.net.InetAddress;
-import org.systole.core.model.Incarnation;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
-import java.util.HexFormat;
-import org.systole.core.state.EntryCodec;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.function.Consumer;
-import java.util.concurrent.CompletableFuture;
-import org.systole.core.state.ClusterState;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.util.function.BiFunction;
-import org.systole.core.state.BackupState;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.systole.core.state.Applier;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.systole.core.membership.Membership;
-import org.systole.core.model.View;
-import org.systole.core.state.Entry;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.core.TestPorts;
+import org.systole.core.membership.Membership;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.Position;
+import org.systole.core.model.View;
+import org.systole.core.replication.ReplicatedLog;
+import org.systole.core.settings.KeyRing;
+import org.systole.core.settings.NodeSettings;
+import org.systole.core.state.Applier;
+import org.systole.core.state.BackupState;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.EntryCodec;
+import org.systole.core.state.StateCodec;
+import org.systole.core.transport.Messenger;
+import org.systole.core.transport.Ports;
 
 /** A session and a gateway over a real connection. The test commits the entries. */
 @Timeout(60)
 class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Listener, Membership, Messenger {
- private static final NodeId VOTER = new NodeId("voter");
- private static final NodeId WORKER = new NodeId("worker");
- private static final Incarnation INCARNATION = new Incarnation("uuid", "boot", 1);
- private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final NodeId VOTER = new NodeId("voter");
+    private static final NodeId WORKER = new NodeId("worker");
+    private static final Incarnation INCARNATION = new Incarnation("uuid", "boot", 1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
- private final int port = TestPorts.next();
- private final NodeSettings voter = settings(VOTER, "right");
- private final WorkerGateway gateway = new WorkerGateway(voter, this, this, () -> new Leadership(1, Optional.of(VOTER), true), voter::keys);
- private final AtomicBoolean diverged = new AtomicBoolean();
- private final AtomicInteger snapshots = new AtomicInteger();
- private WorkerSession session;
- private ClusterState committed = ClusterState.empty();
- private volatile ClusterState followed = ClusterState.empty();
- private long index;
+    private final int port = TestPorts.next();
+    private final NodeSettings voter = settings(VOTER, "right");
+    private final WorkerGateway gateway =
+            new WorkerGateway(voter, this, this, () -> new Leadership(1, Optional.of(VOTER), true), voter::keys);
+    private final AtomicBoolean diverged = new AtomicBoolean();
+    private final AtomicInteger snapshots = new AtomicInteger();
+    private WorkerSession session;
+    private ClusterState committed = ClusterState.empty();
+    private volatile ClusterState followed = ClusterState.empty();
+    private long index;
 
- private NodeSettings settings(NodeId self, String key) {
-  return new NodeSettings(self, List.of(), Path.of("unused"), Duration.ofMillis(200), Duration.ofSeconds(2), TIMEOUT,
-   new NodeSettings.Transport.Unicast("127.0.0.1", List.of("127.0.0.1"), port - Ports.WORKERS), new KeyRing(1, new TreeMap<>(Map.of(1, key.getBytes(StandardCharsets.UTF_8))))); }
+    private NodeSettings settings(NodeId self, String key) {
+        return new NodeSettings(
+                self,
+                List.of(),
+                Path.of("unused"),
+                Duration.ofMillis(200),
+                Duration.ofSeconds(2),
+                TIMEOUT,
+                new NodeSettings.Transport.Unicast("127.0.0.1", List.of("127.0.0.1"), port - Ports.WORKERS),
+                new KeyRing(1, new TreeMap<>(Map.of(1, key.getBytes(StandardCharsets.UTF_8)))));
+    }
 
- private void commit(Entry entry) {
-  Position position = new Position(1, ++index);
-  committed = Applier.apply(committed, position, entry).state();
-  gateway.applied(position, Optional.of(EntryCodec.encode(entry)), committed); }
+    private void commit(Entry entry) {
+        Position position = new Position(1, ++index);
+        committed = Applier.apply(committed, position, entry).state();
+        gateway.applied(position, Optional.of(EntryCodec.encode(entry)), committed);
+    }
 
- private void start(NodeId name, String key) {
-  gateway.answerWith((from, request) -> CompletableFuture.completedFuture(from.value().getBytes(StandardCharsets.UTF_8)));
-  commit(new Entry.Seed("cluster", Element.of("cib").and(Element.of(BackupState.ELEMENT, "workers", WORKER.value())), List.of(VOTER), 1));
-  NodeSettings settings = settings(name, key);
-  session = new WorkerSession(settings, INCARNATION, settings::keys, () -> diverged.set(true));
-  session.answerWith((from, request) -> CompletableFuture.completedFuture(request));
-  session.start(this, this); }
+    private void start(NodeId name, String key) {
+        gateway.answerWith((from, request) ->
+                CompletableFuture.completedFuture(from.value().getBytes(StandardCharsets.UTF_8)));
+        commit(new Entry.Seed(
+                "cluster",
+                Element.of("cib").and(Element.of(BackupState.ELEMENT, "workers", WORKER.value())),
+                List.of(VOTER),
+                1));
+        NodeSettings settings = settings(name, key);
+        session = new WorkerSession(settings, INCARNATION, settings::keys, () -> diverged.set(true));
+        session.answerWith((from, request) -> CompletableFuture.completedFuture(request));
+        session.start(this, this);
+    }
 
- private void awaitSameState() { await().atMost(Duration.ofSeconds(30)).until(() -> followed.version().equals(committed.version()));
-  assertThat(StateCodec.encode(followed)).isEqualTo(StateCodec.encode(committed)); }
+    private void awaitSameState() {
+        await().atMost(Duration.ofSeconds(30)).until(() -> followed.version().equals(committed.version()));
+        assertThat(StateCodec.encode(followed)).isEqualTo(StateCodec.encode(committed));
+    }
 
- @AfterEach void close() { session.close(); gateway.close(); }
+    @AfterEach
+    void close() {
+        session.close();
+        gateway.close();
+    }
 
- @Test void requestsGoBothWays() {
-  start(WORKER, "right");
-  await().ignoreExceptions().untilAsserted(() -> {
-   assertThat(gateway.ask(WORKER, new byte[] {7}, TIMEOUT).join()).containsExactly(7);
-   assertThat(session.ask(VOTER, new byte[1], TIMEOUT).join()).asString().isEqualTo("worker"); }); }
+    @Test
+    void requestsGoBothWays() {
+        start(WORKER, "right");
+        await().ignoreExceptions().untilAsserted(() -> {
+            assertThat(gateway.ask(WORKER, new byte[] {7}, TIMEOUT).join()).containsExactly(7);
+            assertThat(session.ask(VOTER, new byte[1], TIMEOUT).join())
+                    .asString()
+                    .isEqualTo("worker");
+        });
+    }
 
- @Test void aWorkerThatWasAwayForLongGetsASnapshotAndThenEntries() {
-  start(WORKER, "right"); awaitSameState();
-  session.suspend();
-  await().until(() -> session.view().members().size() == 1 && gateway.membership().view().members().size() == 1);
-  byte[] noise = new byte[LogFeed.KEPT_BYTES / 8];
-  new Random(1).nextBytes(noise);
-  IntStream.range(0, 10).forEach(count -> commit(new Entry.SetAttribute(VOTER, "large", Optional.of(HexFormat.of().formatHex(noise)), 1)));
-  session.rejoin(INCARNATION); awaitSameState();
-  commit(new Entry.SetAttribute(VOTER, "large", Optional.empty(), 1)); awaitSameState();
-  assertThat(snapshots).hasValue(2); }
+    @Test
+    void aWorkerThatWasAwayForLongGetsASnapshotAndThenEntries() {
+        start(WORKER, "right");
+        awaitSameState();
+        session.suspend();
+        await().until(() -> session.view().members().size() == 1
+                && gateway.membership().view().members().size() == 1);
+        byte[] noise = new byte[LogFeed.KEPT_BYTES / 8];
+        new Random(1).nextBytes(noise);
+        IntStream.range(0, 10)
+                .forEach(count -> commit(new Entry.SetAttribute(
+                        VOTER, "large", Optional.of(HexFormat.of().formatHex(noise)), 1)));
+        session.rejoin(INCARNATION);
+        awaitSameState();
+        commit(new Entry.SetAttribute(VOTER, "large", Optional.empty(), 1));
+        awaitSameState();
+        assertThat(snapshots).hasValue(2);
+    }
 
- @Test void aLogThatLacksAppliedEntriesIsDetected() {
-  start(WORKER, "right"); awaitSameState();
-  gateway.applied(new Position(2, index), Optional.empty(), committed);
-  await().untilTrue(diverged); }
+    @Test
+    void aLogThatLacksAppliedEntriesIsDetected() {
+        start(WORKER, "right");
+        awaitSameState();
+        gateway.applied(new Position(2, index), Optional.empty(), committed);
+        await().untilTrue(diverged);
+    }
 
- @ParameterizedTest @CsvSource({"worker, wrong, did not accept this worker's key", "stranger, right, systole worker add stranger"})
- void anUnknownKeyOrNameGetsNoState(String name, String key, String message) {
-  start(new NodeId(name), key);
-  await().untilAsserted(() -> assertThat(session.problems()).singleElement().asString().contains(message));
-  assertThat(gateway.membership().view().members()).containsOnlyKeys(VOTER);
-  assertThat(snapshots).hasValue(0); }
+    @ParameterizedTest
+    @CsvSource({"worker, wrong, the same authkeys", "stranger, right, systole worker add stranger"})
+    void anUnknownKeyOrNameGetsNoState(String name, String key, String message) {
+        start(new NodeId(name), key);
+        await().untilAsserted(() ->
+                assertThat(session.problems()).singleElement().asString().contains(message));
+        assertThat(gateway.membership().view().members()).containsOnlyKeys(VOTER);
+        assertThat(snapshots).hasValue(0);
+    }
 
- @Test void randomBytesDisturbNoSession() throws IOException {
-  start(WORKER, "right"); awaitSameState();
-  Random random = new Random(1);
-  for (int round = 0; round < 200; round++) {
-   byte[] bytes = new byte[21 + random.nextInt(300)];
-   random.nextBytes(bytes);
-   ByteBuffer.wrap(bytes).put((byte) 1).putInt(17, random.nextBoolean() ? random.nextInt() : random.nextInt(300));
-   try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) { socket.getOutputStream().write(bytes); } }
-  commit(new Entry.SetAttribute(WORKER, "after", Optional.of("1"), 1)); awaitSameState(); }
+    @Test
+    void randomBytesDisturbNoSession() throws IOException {
+        start(WORKER, "right");
+        awaitSameState();
+        Random random = new Random(1);
+        for (int round = 0; round < 200; round++) {
+            byte[] bytes = new byte[21 + random.nextInt(300)];
+            random.nextBytes(bytes);
+            ByteBuffer.wrap(bytes)
+                    .put((byte) 1)
+                    .putInt(17, random.nextBoolean() ? random.nextInt() : random.nextInt(300));
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                socket.getOutputStream().write(bytes);
+            }
+        }
+        commit(new Entry.SetAttribute(WORKER, "after", Optional.of("1"), 1));
+        awaitSameState();
+    }
 
- @Override public byte[] apply(Position position, byte[] entry) { followed = Applier.apply(followed, position, EntryCodec.decode(entry)).state(); session.applied(followed); return new byte[0]; }
+    @Override
+    public byte[] apply(Position position, byte[] entry) {
+        followed = Applier.apply(followed, position, EntryCodec.decode(entry)).state();
+        session.applied(followed);
+        return new byte[0];
+    }
 
- @Override public void restore(Position position, byte[] snapshot) { snapshots.incrementAndGet(); followed = StateCodec.decode(snapshot); session.applied(followed); }
+    @Override
+    public void restore(Position position, byte[] snapshot) {
+        snapshots.incrementAndGet();
+        followed = StateCodec.decode(snapshot);
+        session.applied(followed);
+    }
 
- @Override public byte[] snapshot() { return StateCodec.encode(followed); }
+    @Override
+    public byte[] snapshot() {
+        return StateCodec.encode(followed);
+    }
 
- @Override public View view() { return new View(1, new TreeMap<>(Map.of(VOTER, INCARNATION))); }
+    @Override
+    public View view() {
+        return new View(1, new TreeMap<>(Map.of(VOTER, INCARNATION)));
+    }
 
- @Override public void listen(Consumer<View> listener) { listener.accept(view()); }
+    @Override
+    public void listen(Consumer<View> listener) {
+        listener.accept(view());
+    }
 
- @Override public CompletableFuture<byte[]> ask(NodeId node, byte[] question, Duration timeout) { return CompletableFuture.failedFuture(new Messenger.NotSent(node)); }
+    @Override
+    public CompletableFuture<byte[]> ask(NodeId node, byte[] question, Duration timeout) {
+        return CompletableFuture.failedFuture(new Messenger.NotSent(node));
+    }
 
- @Override public void answerWith(BiFunction<NodeId, byte[], CompletableFuture<byte[]>> answerer) {}
+    @Override
+    public void answerWith(BiFunction<NodeId, byte[], CompletableFuture<byte[]>> answerer) {}
 
- @Override public void leadershipChanged(Leadership leadership) {}
+    @Override
+    public void leadershipChanged(Leadership leadership) {}
 
- @Override public void failed(String reason) {}
+    @Override
+    public void failed(String reason) {}
 
- @Override public void outOfSpace(boolean full) {}
+    @Override
+    public void outOfSpace(boolean full) {}
 }

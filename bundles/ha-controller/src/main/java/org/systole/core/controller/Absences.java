@@ -47,7 +47,7 @@ final class Absences {
      */
     boolean isWaitedFor(NodeRecord record) {
         boolean mayRunResources = record.life() == Life.ONLINE || record.life() == Life.UNSEEN;
-        return mayRunResources && !isPresent(record.node()) && known.inMaintenance();
+        return mayRunResources && known.inMaintenance() && !isPresent(record.node());
     }
 
     /** Whether it said that it leaves only to begin a new life, and has not taken too long yet. */

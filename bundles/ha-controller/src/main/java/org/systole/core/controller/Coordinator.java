@@ -271,6 +271,7 @@ final class Coordinator {
                 String why = "has started in a new boot, and its version cannot prove that it is the same machine";
                 membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
             } else if (record.isLiving(incarnation)
+                    && record.draining()
                     && record.idle()
                     && planning.leaving().isTurn(node)
                     && !RebootCompletion.mustStayMember(known, node)) {

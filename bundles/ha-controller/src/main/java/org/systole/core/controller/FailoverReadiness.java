@@ -203,7 +203,7 @@ public final class FailoverReadiness {
         }
         QuorumGrace grace = new QuorumGrace(without(state.roll().workers().first()));
         return state.roll().workers().stream()
-                .filter(grace::canBeReplacedWhileRunning)
+                .filter(worker -> grace.canBeReplacedWhileRunning(fencing.levels(worker)))
                 .findFirst()
                 .map(worker -> ProblemCode.SETTINGS
                         .of(

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -37,6 +38,8 @@ public final class FencingReadiness {
     private final ClusterState state;
     private final DeviceReports reports;
     private final FencingDevices devices;
+    private final Map<String, List<DeviceReport>> checks = new TreeMap<>();
+    private final Map<NodeId, Levels> levels = new TreeMap<>();
     private final List<SortedSet<NodeId>> sharedOutlets;
 
     /**
@@ -55,11 +58,18 @@ public final class FencingReadiness {
         this.state = state;
         this.reports = state.fencing().reports();
         this.devices = FencingDevices.of(state);
+        devices.all().forEach(device -> checks.putIfAbsent(device.id(), reports.on(device.id(), device.digest())));
+        state.nodes()
+                .keySet()
+                .forEach(node ->
+                        levels.put(node, FencingTopology.of(devices, reports).of(node)));
         this.sharedOutlets = SharedOutlets.find(devices, state.nodes().keySet());
     }
 
-    private Levels levels(NodeId target) {
-        return FencingTopology.of(devices, reports).of(target);
+    Levels levels(NodeId target) {
+        return levels.containsKey(target)
+                ? levels.get(target)
+                : FencingTopology.of(devices, reports).of(target);
     }
 
     List<DeviceUse> devices(NodeId target) {
@@ -179,8 +189,9 @@ public final class FencingReadiness {
 
     /** The parameters for a reboot have another digest than the configured ones. */
     private Optional<DeviceReport> check(Device device, NodeId executor) {
-        return devices.device(device.id())
-                .flatMap(configured -> reports.of(device.id(), configured.digest(), executor));
+        return checks.getOrDefault(device.id(), List.of()).stream()
+                .filter(report -> report.node().equals(executor))
+                .findFirst();
     }
 
     private boolean isVerified(Try attempt) {

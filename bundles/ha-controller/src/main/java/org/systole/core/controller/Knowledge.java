@@ -46,6 +46,8 @@ final class Knowledge {
     private long lastTicket;
     private View countedView;
     private Roll countedRoll;
+    private Roll votersRoll;
+    private List<NodeId> initialVoters;
     private List<NodeId> nonVoters = List.of();
 
     /** Told what came of a submission. */
@@ -116,7 +118,11 @@ final class Knowledge {
         if (state.roll().called()) {
             return state.roll().voters();
         }
-        return isWorker() ? state.fullMembers() : settings.voters();
+        if (votersRoll != state.roll()) {
+            votersRoll = state.roll();
+            initialVoters = isWorker() ? state.fullMembers() : settings.voters();
+        }
+        return initialVoters;
     }
 
     boolean isWorker() {

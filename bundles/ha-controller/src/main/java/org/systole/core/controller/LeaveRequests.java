@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 
@@ -28,12 +29,16 @@ final class LeaveRequests {
     /** Since when this node is the last to leave. */
     private long lastSince = -1;
 
+    private ClusterState seen;
+    private long seenAt;
+
     LeaveRequests(Knowledge known) {
         this.known = known;
     }
 
     /** Another leader may have acted since. */
     void forget() {
+        seen = null;
         asked.clear();
         due.clear();
         lastSince = -1;
@@ -78,12 +83,17 @@ final class LeaveRequests {
     }
 
     private void look() {
+        if (seen == known.state && (asked.isEmpty() || seenAt == known.nowMillis)) {
+            return;
+        }
+        seen = known.state;
+        seenAt = known.nowMillis;
         SortedSet<NodeId> leaving = new TreeSet<>();
         boolean all = true;
         for (NodeRecord node : known.state.nodes().values()) {
             if (node.online() && node.draining()) {
                 leaving.add(node.node());
-            } else if (node.online() && !node.witness()) {
+            } else if (all && node.online() && !node.witness()) {
                 all = false;
             }
         }

@@ -3,8 +3,10 @@ package org.systole.core.controller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -90,8 +92,12 @@ public final class NodeController {
         } else if (event instanceof Event.ViewChanged e) {
             known.view = e.view();
             selfFencing.viewChanged();
-            known.effect(Effect.Say.debug(
-                    "view " + e.view().number() + ": " + e.view().members().keySet()));
+            known.effect(Effect.Say.debug("view " + e.view().number() + ": "
+                    + NodeRanges.list(
+                            e.view().members().keySet().stream()
+                                    .map(NodeId::value)
+                                    .toList(),
+                            ", ")));
         } else if (event instanceof Event.OutOfTouch e) {
             selfFencing.outOfTouch(e.members());
         } else if (event instanceof Event.LeadershipChanged e) {
@@ -204,6 +210,10 @@ public final class NodeController {
         return twoNodes.votes();
     }
 
+    public boolean isWorker() {
+        return known.isWorker();
+    }
+
     public boolean coordinating() {
         return known.coordinating();
     }
@@ -236,6 +246,9 @@ public final class NodeController {
 
     /** That the safety brake holds is told on every node: it is for a human to release. */
     private List<String> held() {
+        if (known.state.fencing().demands().isEmpty()) {
+            return List.of();
+        }
         return known.state.nodes().values().stream()
                 .filter(n -> n.life() == Life.UNCLEAN)
                 .flatMap(n -> known.state.fencing().held(n.node(), known.state, known.at()).stream())

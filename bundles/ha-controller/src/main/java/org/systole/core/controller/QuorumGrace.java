@@ -65,14 +65,15 @@ final class QuorumGrace {
 
     /** Whether a worker's resources could start elsewhere while it runs: at another site, or after a fabric fencing. */
     boolean canBeReplacedWhileRunning(NodeId worker) {
+        return canBeReplacedWhileRunning(FencingTopology.of(
+                        devices.of(known.state), known.state.fencing().reports())
+                .of(worker));
+    }
+
+    boolean canBeReplacedWhileRunning(FencingTopology.Levels levels) {
         return !known.state.tickets().children().isEmpty()
-                || FencingTopology.of(
-                                devices.of(known.state), known.state.fencing().reports())
-                        .of(worker)
-                        .levels()
-                        .stream()
-                        .anyMatch(level -> level.devices().stream()
-                                .allMatch(device -> device.leavesPowerOn(traits.traits(device))));
+                || levels.levels().stream().anyMatch(level -> level.devices().stream()
+                        .allMatch(device -> device.leavesPowerOn(traits.traits(device))));
     }
 
     private boolean startsWithoutFencing(ResourceId instance, ResourceRecord record) {

@@ -36,6 +36,10 @@ final class Unfencing {
 
     /** Has nodes switched on that need it. */
     void decide() {
+        if (!devices.isAnyConfigured()
+                && known.state.fencing().demands().values().stream().allMatch(Demand::cuts)) {
+            return;
+        }
         for (NodeRecord node : known.state.nodes().values()) {
             Optional<Demand> demand = known.state.fencing().demand(node.node());
             if (needs(node) && demand.isEmpty() && !mayStillUseStorage(known.state, node)) {

@@ -3,6 +3,8 @@ package org.systole.core.controller;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
@@ -22,7 +24,10 @@ final class UnfencingDevices {
     private final Knowledge known;
     private final FencingDeviceCache cache = new FencingDeviceCache();
     private SortedMap<NodeId, NodeRecord> offering;
-    private List<String> types;
+    private List<SortedSet<String>> agents = List.of();
+    private final SortedMap<String, Set<Trait>> traitsByType = new TreeMap<>();
+    private FencingDevices checked;
+    private boolean anyUnfences;
 
     UnfencingDevices(Knowledge known) {
         this.known = known;
@@ -33,12 +38,12 @@ final class UnfencingDevices {
      * requires unfencing, the node's first fencing level does it.
      */
     List<Device> of(NodeRecord node) {
-        if (!known.state.fencingEnabled() || node.witness()) {
+        if (!isAnyConfigured() || node.witness()) {
             return List.of();
         }
         FencingDevices devices = cache.of(known.state);
         DeviceReports reports = known.state.fencing().reports();
-        List<Device> unfencing = devices.all().stream().anyMatch(this::unfences)
+        List<Device> unfencing = anyUnfences(devices)
                 ? devices.covering(node.node(), reports).stream()
                         .filter(this::unfences)
                         .toList()
@@ -52,18 +57,45 @@ final class UnfencingDevices {
                 .orElse(List.of());
     }
 
+    boolean isAnyConfigured() {
+        return known.state.fencingEnabled()
+                && (anyUnfences(cache.of(known.state))
+                        || cache.of(known.state).view().requiresUnfencing());
+    }
+
+    private boolean anyUnfences(FencingDevices devices) {
+        dropOutdatedTraits();
+        if (checked != devices) {
+            anyUnfences = devices.all().stream().anyMatch(this::unfences);
+            checked = devices;
+        }
+        return anyUnfences;
+    }
+
     private boolean unfences(Device device) {
+        return device.providesUnfencing() || traits(device).contains(Trait.UNFENCES);
+    }
+
+    private void dropOutdatedTraits() {
         if (offering != known.state.nodes()) {
             offering = known.state.nodes();
-            types = offering.values().stream()
-                    .flatMap(n -> n.offered(NodeRecord.UNFENCES).stream())
-                    .toList();
+            List<SortedSet<String>> current =
+                    offering.values().stream().map(NodeRecord::agents).toList();
+            if (!current.equals(agents)) {
+                traitsByType.clear();
+                checked = null;
+            }
+            agents = current;
         }
-        return device.providesUnfencing() || types.contains(device.type());
     }
 
     /** The traits that nodes have reported for the device's driver. */
     Set<Trait> traits(Device device) {
+        dropOutdatedTraits();
+        return traitsByType.computeIfAbsent(device.type(), type -> reportedTraits(device));
+    }
+
+    private Set<Trait> reportedTraits(Device device) {
         Set<Trait> traits = new TreeSet<>();
         for (NodeRecord node : known.state.nodes().values()) {
             if (node.agents().contains(NodeRecord.UNFENCES + device.type())) {

@@ -1,6 +1,5 @@
 package org.systole.core.controller;
 
-import org.systole.core.state.Known;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -18,6 +17,7 @@ import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.Demand;
+import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
@@ -80,9 +80,9 @@ final class WorkerFencingGuard {
         for (Demand demand : absent) {
             NodeId worker = demand.target();
             long lostTogether = lossTimes.stream()
-                            .filter(time -> Math.abs(time - demand.since()) <= WINDOW_SECONDS)
-                            .count();
-if (lostTogether > limit) {
+                    .filter(time -> Math.abs(time - demand.since()) <= WINDOW_SECONDS)
+                    .count();
+            if (lostTogether > limit) {
                 lastHeldMillis.put(worker, known.nowMillis);
                 hold(
                         worker,
@@ -105,8 +105,8 @@ if (lostTogether > limit) {
 
     private boolean runsServices(NodeId worker) {
         return known.state.node(worker).resources().entrySet().stream()
-                .anyMatch(
-                        entry -> entry.getValue().known() == Known.PROMOTED || (entry.getValue().runs() && known.state.facts().exclusive(entry.getKey())));
+                .anyMatch(entry -> entry.getValue().known() == Known.PROMOTED
+                        || (entry.getValue().runs() && known.state.facts().exclusive(entry.getKey())));
     }
 
     /** The targets of the planned fencings for which no start or promotion on a reachable node waits. */

@@ -1,63 +1,98 @@
 package org.systole.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.systole.api.model.ResourceId;
-import java.util.Optional;
-import org.systole.api.model.NodeId;
+
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
+
 /** Eight workers in pairs. Each odd one runs a service. */
 class WorkerFencingGuardTest {
- private static NodeId worker(int number) { return new NodeId("w" + number); }
+    private static NodeId worker(int number) {
+        return new NodeId("w" + number);
+    }
 
- private static CoordinatedCluster cluster(String... options) {
-  StringBuilder resources = new StringBuilder(CoordinatedCluster.DEVICE);
-  StringBuilder constraints = new StringBuilder();
-  for (int number = 1; number <= 8; number++) {
-   resources.append("<primitive id='w" + number + "' class='ocf' provider='pacemaker' type='remote'/>").append(number % 2 == 1 ? CoordinatedCluster.service("s" + number) : "");
-   constraints.append("<rsc_location id='l%1$d' rsc='s%2$d' node='w%1$d' score='%3$d' resource-discovery='exclusive'/>".formatted(number, (number - 1) | 1, number % 2)); }
-  CoordinatedCluster cluster = new CoordinatedCluster(CoordinatedCluster.options(options) + "<resources>" + resources + "</resources><constraints>" + constraints + "</constraints>").settle();
-  IntStream.rangeClosed(1, 8).forEach(number -> cluster.joins(worker(number)));
-  assertThat(cluster.runFor(10).running()).containsExactly("s1 on w1", "s3 on w3", "s5 on w5", "s7 on w7");
-  cluster.operations.clear();
-  return cluster; }
+    private static CoordinatedCluster cluster(String... options) {
+        StringBuilder resources = new StringBuilder(CoordinatedCluster.DEVICE);
+        StringBuilder constraints = new StringBuilder();
+        for (int number = 1; number <= 8; number++) {
+            resources
+                    .append("<primitive id='w" + number + "' class='ocf' provider='pacemaker' type='remote'/>")
+                    .append(number % 2 == 1 ? CoordinatedCluster.service("s" + number) : "");
+            constraints.append(
+                    "<rsc_location id='l%1$d' rsc='s%2$d' node='w%1$d' score='%3$d' resource-discovery='exclusive'/>"
+                            .formatted(number, (number - 1) | 1, number % 2));
+        }
+        CoordinatedCluster cluster = new CoordinatedCluster(CoordinatedCluster.options(options) + "<resources>"
+                        + resources + "</resources><constraints>" + constraints + "</constraints>")
+                .settle();
+        IntStream.rangeClosed(1, 8).forEach(number -> cluster.joins(worker(number)));
+        assertThat(cluster.runFor(10).running()).containsExactly("s1 on w1", "s3 on w3", "s5 on w5", "s7 on w7");
+        cluster.operations.clear();
+        return cluster;
+    }
 
- private static CoordinatedCluster unreachable(CoordinatedCluster cluster, int... numbers) {
-  List<NodeId> lost = IntStream.of(numbers).mapToObj(WorkerFencingGuardTest::worker).toList();
-  cluster.members.see(cluster.state().nodes().keySet().stream().filter(node -> !lost.contains(node)).toList());
-  return cluster.settle(); }
+    private static CoordinatedCluster unreachable(CoordinatedCluster cluster, int... numbers) {
+        List<NodeId> lost =
+                IntStream.of(numbers).mapToObj(WorkerFencingGuardTest::worker).toList();
+        cluster.members.see(cluster.state().nodes().keySet().stream()
+                .filter(node -> !lost.contains(node))
+                .toList());
+        return cluster.settle();
+    }
 
- @Test void servicesAreProbedInTheirPairAndTheDeviceOnTheVoters() { assertThat(cluster().probes()).isEqualTo(4 * 2 + 3); }
+    @Test
+    void servicesAreProbedInTheirPairAndTheDeviceOnTheVoters() {
+        assertThat(cluster().probes()).isEqualTo(4 * 2 + 3);
+    }
 
- @Test void manyWorkersLostTogetherAreNotFenced() {
-  CoordinatedCluster cluster = unreachable(cluster(), 1, 3, 5, 7).runFor(60);
-  assertThat(cluster.operations).isEmpty();
-  assertThat(cluster.problems()).anyMatch(problem -> problem.startsWith("the fencing of w[1,3,5,7] is suspended"));
+    @Test
+    void manyWorkersLostTogetherAreNotFenced() {
+        CoordinatedCluster cluster = unreachable(cluster(), 1, 3, 5, 7).runFor(60);
+        assertThat(cluster.operations).isEmpty();
+        assertThat(cluster.problems())
+                .anyMatch(problem -> problem.startsWith("the fencing of w[1,3,5,7] is suspended"));
 
-  cluster.members.apply(new Entry.ReleaseBrake("root", "the rack is off", cluster.members.known.wallSeconds));
-  assertThat(cluster.after(1).fencings()).hasSize(4);
-  assertThat(unreachable(cluster("worker-fencing-limit=4"), 1, 3, 5, 7).fencings()).hasSize(4); }
+        cluster.members.apply(new Entry.ReleaseBrake("root", "the rack is off", cluster.members.known.wallSeconds));
+        assertThat(cluster.after(1).fencings()).hasSize(4);
+        assertThat(unreachable(cluster("worker-fencing-limit=4"), 1, 3, 5, 7).fencings())
+                .hasSize(4);
+    }
 
- @Test void aPairIsFencedOnlyWhenOneOfItHasReturned() {
-  CoordinatedCluster cluster = unreachable(cluster(), 1, 2).runFor(40);
-  assertThat(unreachable(cluster, 1).runFor(25).operations).isEmpty();
-  assertThat(cluster.runFor(10).confirmFencings().operations).containsExactly("reboot w1", "start s1 on w2"); }
+    @Test
+    void aPairIsFencedOnlyWhenOneOfItHasReturned() {
+        CoordinatedCluster cluster = unreachable(cluster(), 1, 2).runFor(40);
+        assertThat(unreachable(cluster, 1).runFor(25).operations).isEmpty();
+        assertThat(cluster.runFor(10).confirmFencings().operations).containsExactly("reboot w1", "start s1 on w2");
+    }
 
- @Test void aWorkerIsNotFencedWhileNoNodeCouldTakeOver() {
-  assertThat(unreachable(cluster().attribute(worker(2), "standby", "on"), 1).runFor(60).operations).isEmpty(); }
+    @Test
+    void aWorkerIsNotFencedWhileNoNodeCouldTakeOver() {
+        assertThat(unreachable(cluster().attribute(worker(2), "standby", "on"), 1)
+                        .runFor(60)
+                        .operations)
+                .isEmpty();
+    }
 
- @Test void aLostWorkerIsNotAssumedDownWithoutFencing() {
-  CoordinatedCluster cluster = unreachable(cluster("stonith-enabled=false"), 1).runFor(60);
-  assertThat(cluster.operations).isEmpty();
-  cluster.members.apply(new Entry.ConfirmDown(worker(1), "root", cluster.members.known.wallSeconds));
-  assertThat(cluster.settle().operations).containsExactly("start s1 on w2"); }
+    @Test
+    void aLostWorkerIsNotAssumedDownWithoutFencing() {
+        CoordinatedCluster cluster =
+                unreachable(cluster("stonith-enabled=false"), 1).runFor(60);
+        assertThat(cluster.operations).isEmpty();
+        cluster.members.apply(new Entry.ConfirmDown(worker(1), "root", cluster.members.known.wallSeconds));
+        assertThat(cluster.settle().operations).containsExactly("start s1 on w2");
+    }
 
- @Test void aNarrowedScopeDoesNotReleaseWhatALostWorkerRuns() {
-  CoordinatedCluster cluster = unreachable(cluster(), 1);
-  cluster.replace("<rsc_location id='l1' rsc='s1' node='w4' score='10' resource-discovery='exclusive'/>");
-  cluster.members.apply(new Entry.CleanUp(new ResourceId("s1"), Optional.empty(), 200));
-  assertThat(cluster.restartCoordinator().runFor(5).operations).containsExactly("reboot w1");
-  assertThat(cluster.confirmFencings().operations).endsWith("start s1 on w4"); }
+    @Test
+    void aNarrowedScopeDoesNotReleaseWhatALostWorkerRuns() {
+        CoordinatedCluster cluster = unreachable(cluster(), 1);
+        cluster.replace("<rsc_location id='l1' rsc='s1' node='w4' score='10' resource-discovery='exclusive'/>");
+        cluster.members.apply(new Entry.CleanUp(new ResourceId("s1"), Optional.empty(), 200));
+        assertThat(cluster.restartCoordinator().runFor(5).operations).containsExactly("reboot w1");
+        assertThat(cluster.confirmFencings().operations).endsWith("start s1 on w4");
+    }
 }

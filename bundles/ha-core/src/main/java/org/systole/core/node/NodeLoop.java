@@ -178,7 +178,10 @@ final class NodeLoop implements AutoCloseable {
         progress.begin();
         try {
             List<Effect> effects = controller.handle(event, monotonicMillis.getAsLong(), wallSeconds.getAsLong());
-            interval.onStep(event, effects, controller.quorate(), known);
+            // On a worker, most changes concern other nodes.
+            boolean passive = controller.isWorker()
+                    && (event instanceof Event.StateAdvanced || event instanceof Event.ViewChanged);
+            interval.onStep(passive ? TICK : event, effects, controller.quorate(), known);
             // First, because the edge and its threads look into the snapshot for what they were just told to do.
             published.accept(controller);
             for (Effect effect : effects) {

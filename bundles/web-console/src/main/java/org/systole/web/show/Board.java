@@ -1,6 +1,5 @@
 package org.systole.web.show;
 
-import org.systole.core.model.NodeRanges;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -18,6 +17,7 @@ import org.systole.core.console.Insight.Cause;
 import org.systole.core.console.Insight.Overview;
 import org.systole.core.console.Insight.Presence;
 import org.systole.core.console.Order;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.support.Json;
@@ -115,7 +115,16 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
                 view.maintenance(),
                 "online",
                 view.nodes().stream().filter(NodeView::online).count(),
-                "healthy", view.nodes().size() > NodeRanges.MAX_UNFOLDED ? NodeRanges.fold(view.nodes().stream().filter(node -> node.state().equals("online")).map(NodeView::name).toList()) : "", "voters", view.votes().expected(), "tolerated",
+                "healthy",
+                view.nodes().size() > NodeRanges.MAX_UNFOLDED
+                        ? NodeRanges.fold(view.nodes().stream()
+                                .filter(node -> node.state().equals("online"))
+                                .map(NodeView::name)
+                                .toList())
+                        : "",
+                "voters",
+                view.votes().expected(),
+                "tolerated",
                 Math.max(0, view.votes().toleratedFailures()),
                 "needed",
                 view.votes().needed());

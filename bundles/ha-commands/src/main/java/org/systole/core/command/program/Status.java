@@ -1,18 +1,17 @@
 package org.systole.core.command.program;
 
-import org.systole.core.model.NodeRanges;
-import java.util.function.Function;
-import java.util.Comparator;
-import java.util.Collection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibVersion;
@@ -26,6 +25,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
 import org.systole.core.command.session.Session;
 import org.systole.core.model.ClusterHealth;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
@@ -34,7 +34,7 @@ import org.systole.policy.Plan;
 
 /** The first screen: a verdict, what is wrong, where things are and why, and where they would go. */
 final class Status {
-private static final int MAX_FOLDED_LINES = 10;
+    private static final int MAX_FOLDED_LINES = 10;
 
     private final Session session;
     private final Snapshot snapshot;
@@ -45,15 +45,22 @@ private static final int MAX_FOLDED_LINES = 10;
 
     private final boolean folded;
 
-private Status(Session session) { boolean full = session.words().has("full");
+    private Status(Session session) {
+        boolean full = session.words().has("full");
         this.session = session;
         this.snapshot = session.planned();
         this.report = snapshot.report();
         this.folded = !full && report.nodes().size() > NodeRanges.MAX_UNFOLDED;
-boolean forecast = full || snapshot.status().areForecastsCheap();
-this.health = forecast ? snapshot.status().healthWithForecasts() : snapshot.status().health();
-if (forecast) { snapshot.status().onlineNodes().forEach(node -> forecasts.put(node, snapshot.status().ifLost(node))); }
-this.whereabouts =
+        boolean forecast = full || snapshot.status().areForecastsCheap();
+        this.health = forecast
+                ? snapshot.status().healthWithForecasts()
+                : snapshot.status().health();
+        if (forecast) {
+            snapshot.status()
+                    .onlineNodes()
+                    .forEach(node -> forecasts.put(node, snapshot.status().ifLost(node)));
+        }
+        this.whereabouts =
                 new Whereabouts(report, snapshot.plan().map(Plan::reasons).orElse(List.of()));
     }
 
@@ -123,36 +130,56 @@ this.whereabouts =
     private String text() {
         StringBuilder text = new StringBuilder(verdict()).append('\n');
         problemLines(health.problems()).forEach(line -> text.append("  ! " + line + "\n"));
-problemLines(health.acknowledged()).forEach(line -> text.append("  acknowledged: " + line + "\n"));
-text.append(table()).append("NODES  ").append(nodes()).append('\n');
-// In a large cluster each node may have a fence device of its own.
-grouped(forecasts.keySet(), node -> folded && forecasts.get(node).survived() ? "survived" : forecasts.get(node).summary()).entrySet().stream()
- .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
- .forEach(loss -> text.append("LOSS   of " + NodeRanges.list(loss.getValue(), " or ") + " is " + loss.getKey() + "\n"));
-doing().stream().limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE).forEach(l -> text.append("DOING  ").append(l).append('\n'));
-snapshot.present().forEach(node -> text.append(restartNote(node)));
-text.append(folded ? "NOTE   this is a summary; for everything, run: systole status --full\n" : "");
-return text.append(upgradeNote()).toString();
+        problemLines(health.acknowledged()).forEach(line -> text.append("  acknowledged: " + line + "\n"));
+        text.append(table()).append("NODES  ").append(nodes()).append('\n');
+        // In a large cluster each node may have a fence device of its own.
+        grouped(
+                        forecasts.keySet(),
+                        node -> folded && forecasts.get(node).survived()
+                                ? "survived"
+                                : forecasts.get(node).summary())
+                .entrySet()
+                .stream()
+                .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
+                .forEach(loss -> text.append(
+                        "LOSS   of " + NodeRanges.list(loss.getValue(), " or ") + " is " + loss.getKey() + "\n"));
+        doing().stream()
+                .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
+                .forEach(l -> text.append("DOING  ").append(l).append('\n'));
+        snapshot.present().forEach(node -> text.append(restartNote(node)));
+        text.append(folded ? "NOTE   this is a summary; for everything, run: systole status --full\n" : "");
+        return text.append(upgradeNote()).toString();
     }
 
-    private static <T, K> Map<K, List<T>> grouped(Collection<T> values, Function<T, K> key) { return values.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())); }
+    private static <T, K> Map<K, List<T>> grouped(Collection<T> values, Function<T, K> key) {
+        return values.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+    }
 
-private List<String> problemLines(List<Problem> problems) {
- List<String> lines = new ArrayList<>();
- grouped(problems, Problem::code).forEach((code, alike) -> {
-  int shown = folded && alike.size() > MAX_FOLDED_LINES ? 2 : alike.size();
-  alike.subList(0, shown).forEach(problem -> lines.add(line(problem)));
-  if (shown < alike.size()) { lines.add("and " + (alike.size() - shown) + " more [" + code.severity() + " " + code.key() + "]"); }
- });
- return lines; }
+    private List<String> problemLines(List<Problem> problems) {
+        List<String> lines = new ArrayList<>();
+        grouped(problems, Problem::code).forEach((code, alike) -> {
+            int shown = folded && alike.size() > MAX_FOLDED_LINES ? 2 : alike.size();
+            alike.subList(0, shown).forEach(problem -> lines.add(line(problem)));
+            if (shown < alike.size()) {
+                lines.add("and " + (alike.size() - shown) + " more [" + code.severity() + " " + code.key() + "]");
+            }
+        });
+        return lines;
+    }
 
-private String nodes() {
- if (!folded) { return report.nodes().stream().map(this::node).collect(Collectors.joining("  ")); }
- return grouped(report.nodes(), NodeLine::state).entrySet().stream().sorted(Comparator.comparing(group -> group.getKey().equals("online")))
-  .map(group -> NodeRanges.fold(group.getValue().stream().map(NodeLine::name).toList()) + " " + (group.getKey().equals("online") ? "ok" : group.getKey()))
-  .collect(Collectors.joining("  ")); }
+    private String nodes() {
+        if (!folded) {
+            return report.nodes().stream().map(this::node).collect(Collectors.joining("  "));
+        }
+        return grouped(report.nodes(), NodeLine::state).entrySet().stream()
+                .sorted(Comparator.comparing(group -> group.getKey().equals("online")))
+                .map(group -> NodeRanges.fold(
+                                group.getValue().stream().map(NodeLine::name).toList()) + " "
+                        + (group.getKey().equals("online") ? "ok" : group.getKey()))
+                .collect(Collectors.joining("  "));
+    }
 
-/** A note and not a problem, because a rolling upgrade waits for HEALTHY after each node. */
+    /** A note and not a problem, because a rolling upgrade waits for HEALTHY after each node. */
     private String upgradeNote() {
         List<String> outdated = snapshot.agents().entrySet().stream()
                 .filter(node -> LogLevel.said(node.getValue()) < LogLevel.ENCRYPTED_DATAGRAMS)
@@ -200,10 +227,15 @@ private String nodes() {
         if (rows.size() == 1) {
             return "No resources are configured.\n";
         }
-        if (!folded) { return Columns.of(rows); }
-String counts = grouped(rows.subList(1, rows.size()), row -> row.get(1)).entrySet().stream().map(state -> state.getValue().size() + " " + state.getKey()).collect(Collectors.joining(", "));
-rows.removeIf(row -> row.get(1).equals("running"));
-return (rows.size() == 1 ? "" : Columns.of(rows.subList(0, Math.min(rows.size(), 1 + MAX_FOLDED_LINES)))) + "RESOURCES  " + counts + "\n";
+        if (!folded) {
+            return Columns.of(rows);
+        }
+        String counts = grouped(rows.subList(1, rows.size()), row -> row.get(1)).entrySet().stream()
+                .map(state -> state.getValue().size() + " " + state.getKey())
+                .collect(Collectors.joining(", "));
+        rows.removeIf(row -> row.get(1).equals("running"));
+        return (rows.size() == 1 ? "" : Columns.of(rows.subList(0, Math.min(rows.size(), 1 + MAX_FOLDED_LINES))))
+                + "RESOURCES  " + counts + "\n";
     }
 
     private List<String> row(Item item) {
@@ -216,7 +248,11 @@ return (rows.size() == 1 ? "" : Columns.of(rows.subList(0, Math.min(rows.size(),
                 report.isUnknown(instances) ? "unknown" : state(item, instances),
                 on.isEmpty()
                         ? "-"
-                        : NodeRanges.list(on.stream().map(n -> primaries.contains(n) ? n + " (promoted)" : n).toList(), " "),
+                        : NodeRanges.list(
+                                on.stream()
+                                        .map(n -> primaries.contains(n) ? n + " (promoted)" : n)
+                                        .toList(),
+                                " "),
                 single ? since(instances, on.get(0)) : "-",
                 single ? whyHere(item, on.get(0)) : "-",
                 single ? next(item, on.get(0)) : primaries.size() == 1 ? next(item, primaries.get(0)) : "-");

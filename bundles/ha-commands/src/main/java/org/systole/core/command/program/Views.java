@@ -1,12 +1,12 @@
 package org.systole.core.command.program;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,8 +37,10 @@ public final class Views {
 
     private final Map<String, Set<String>> running = new TreeMap<>();
 
-private Views(Snapshot snapshot, ClusterReport report) {
-report.instances().forEach(i -> i.places().forEach(p -> running.computeIfAbsent(p.node(), node -> new LinkedHashSet<>()).add(i.id())));
+    private Views(Snapshot snapshot, ClusterReport report) {
+        report.instances()
+                .forEach(i -> i.places().forEach(p -> running.computeIfAbsent(p.node(), node -> new LinkedHashSet<>())
+                        .add(i.id())));
         this.snapshot = snapshot;
         this.report = report;
         report.nodes().stream()

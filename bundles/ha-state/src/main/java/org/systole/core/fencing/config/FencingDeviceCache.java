@@ -1,6 +1,8 @@
 package org.systole.core.fencing.config;
 
+import java.util.Iterator;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeRecord;
 
 /** Gives the devices of a state, and reads the configuration again only when the result may differ. For one thread. */
 public final class FencingDeviceCache {
@@ -15,11 +17,20 @@ public final class FencingDeviceCache {
                     && (state.time() == last.time() || !devices.view().dependsOnTime());
             if (!current) {
                 devices = FencingDevices.of(state);
-            } else if (!FencingDevices.nodes(state).equals(FencingDevices.nodes(last))) {
+            } else if (!hasSameAttributes(state, last)) {
                 devices = FencingDevices.of(devices.view(), state);
             }
             last = state;
         }
         return devices;
+    }
+
+    private static boolean hasSameAttributes(ClusterState state, ClusterState before) {
+        Iterator<NodeRecord> earlier = before.nodes().values().iterator();
+        return state.nodes().size() == before.nodes().size()
+                && state.nodes().values().stream().allMatch(node -> {
+                    NodeRecord was = earlier.next();
+                    return was.node().equals(node.node()) && was.attributes().equals(node.attributes());
+                });
     }
 }

@@ -5,7 +5,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -68,7 +67,9 @@ public final class FencingDevices {
             boolean providesUnfencing) {
         public Device {
             parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
-            plugs = Collections.unmodifiableSortedMap(new TreeMap<>(plugs));
+            plugs = Collections.unmodifiableSortedMap(plugs) == plugs
+                    ? plugs
+                    : Collections.unmodifiableSortedMap(new TreeMap<>(plugs));
             banned = Collections.unmodifiableSortedSet(new TreeSet<>(banned));
         }
 
@@ -150,8 +151,9 @@ public final class FencingDevices {
 
         /** @param reports what nodes found there: a device that lists nodes covers those */
         public boolean covers(NodeId node, DeviceReports reports) {
-            if (names(node) || !anyNode()) {
-                return names(node);
+            boolean named = names(node);
+            if (named || !anyNode()) {
+                return named;
             }
             boolean asks = hostCheck() == HostCheck.DYNAMIC_LIST
                     || hostCheck() == HostCheck.STATUS
@@ -167,12 +169,15 @@ public final class FencingDevices {
 
         private Optional<List<String>> entry(NodeId node) {
             List<String> exactly = plugs.get(node.value());
-            return exactly != null
-                    ? Optional.of(exactly)
-                    : plugs.entrySet().stream()
-                            .filter(e -> e.getKey().equalsIgnoreCase(node.value()))
-                            .map(Map.Entry::getValue)
-                            .findFirst();
+            if (exactly != null) {
+                return Optional.of(exactly);
+            }
+            for (String name : plugs.keySet()) {
+                if (name.equalsIgnoreCase(node.value())) {
+                    return Optional.of(plugs.get(name));
+                }
+            }
+            return Optional.empty();
         }
 
         /** Says which device it is; never its parameters. */

@@ -45,7 +45,6 @@ final class AllowedNodes {
 
     boolean allows(Primitive primitive, NodeRecord node) {
         return primitive.targetRole() != TargetRole.STOPPED
-                && !primitive.connection()
                 && configuration.scopes().includes(primitive.id(), node.node())
                 && allows(primitive, node, new HashSet<>());
     }

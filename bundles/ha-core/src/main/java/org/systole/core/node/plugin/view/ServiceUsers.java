@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.systole.api.agent.AgentTemplate;
+import org.systole.api.model.NodeId;
 import org.systole.cib.verify.AlertFault;
 import org.systole.cib.view.Alert;
 import org.systole.cib.view.Bundle;
@@ -15,6 +16,7 @@ import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
 import org.systole.cib.view.RuleContext;
 import org.systole.core.console.PluginView;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.plugin.PluginFile;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
@@ -27,6 +29,7 @@ final class ServiceUsers {
     private final SortedMap<String, List<Primitive>> byAgent = new TreeMap<>();
     private final List<Alert> alerts;
     private final AllowedNodes allowed;
+    private final Set<NodeId> workers;
 
     ServiceUsers(ClusterState state) {
         RuleContext rules = RuleContext.at(
@@ -34,9 +37,11 @@ final class ServiceUsers {
         state.view().resources().stream()
                 .filter(resource -> !(resource instanceof Bundle)) // its agent is inside a container
                 .flatMap(Resource::primitives)
+                .filter(primitive -> !primitive.connection())
                 .forEach(primitive -> byAgent.computeIfAbsent(primitive.agent(), key -> new ArrayList<>())
                         .add(primitive));
         this.alerts = Alert.allOf(state.configuration(), rules);
+        this.workers = state.roll().workers();
         this.allowed = new AllowedNodes(state.view(), rules);
     }
 
@@ -86,7 +91,8 @@ final class ServiceUsers {
 
     private Optional<String> missingAgent(String agent, List<Primitive> users, List<NodeRecord> nodes) {
         List<NodeRecord> lacking = nodes.stream()
-                .filter(node -> !AgentTemplate.covers(node.agents(), agent))
+                .filter(node -> !AgentTemplate.covers(node.agents(), agent)
+                        && !(agent.startsWith(DRIVER) && workers.contains(node.node())))
                 .filter(node -> users.stream().anyMatch(user -> allowed.allows(user, node)))
                 .toList();
         if (lacking.isEmpty()) {
@@ -107,6 +113,6 @@ final class ServiceUsers {
     }
 
     private static String names(List<NodeRecord> nodes) {
-        return nodes.stream().map(node -> node.node().value()).collect(Collectors.joining(", "));
+        return NodeRanges.list(nodes.stream().map(node -> node.node().value()).toList(), ", ");
     }
 }
