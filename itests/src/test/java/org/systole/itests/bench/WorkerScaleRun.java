@@ -67,15 +67,19 @@ public final class WorkerScaleRun {
 
     private void measure(String classPath) throws Exception {
         Bed bed = cluster.bed();
+        // Hundreds of machines that boot and start resources would saturate the cores that they share here.
+        cluster.require(VOTER, "systole timings keepalive=5s deadtime=30s");
+
+        VOTERS.forEach(voter -> cluster.require(voter, "echo -7 > /proc/$(pgrep -x java)/autogroup"));
+
         Process load = new ProcessBuilder(bed.onClient(List.of(
                         // Linux shares the CPU between sessions. Each node has one, and this one represents 248 nodes.
                         "setsid",
                         "sh",
                         "-c",
-                        "echo -9 > /proc/self/autogroup; exec nice -n -15 \"$@\"",
+                        "echo -5 > /proc/self/autogroup; exec nice -n -15 \"$@\"",
                         "sh",
                         System.getProperty("java.home") + "/bin/java",
-                        "-XX:TieredStopAtLevel=1",
                         "-XX:+UseTransparentHugePages",
                         "-XX:+UseSerialGC",
                         "-Xmn400m",
@@ -95,6 +99,7 @@ public final class WorkerScaleRun {
             grow(WORKERS, toStart);
             report("plan after a loss, against 64 workers", planning(), quarter[0], 6);
             report("systole status, against 64 workers", status(), quarter[1], 6);
+            restoreTimings();
             outage = failover(VOTER);
             for (String voter : VOTERS) {
                 String histogram =
@@ -181,6 +186,7 @@ public final class WorkerScaleRun {
 
     /** Each worker gets two groups of two resources, which may also run on its partner. */
     private void grow(int size, PrintStream toStart) throws IOException {
+
         String added = String.join(",", names(workers, size));
         cluster.require(VOTER, "systole worker add " + added);
         toStart.println(added);
@@ -201,12 +207,19 @@ public final class WorkerScaleRun {
                 "<configuration><resources>" + resources + "</resources><constraints>" + constraints
                         + "</constraints></configuration>");
         long start = System.nanoTime();
-        cluster.require(VOTER, "cibadmin --modify --xml-file /var/tmp/added.xml");
+        command(VOTER, "cibadmin --modify --timeout 200 --xml-file /var/tmp/added.xml");
         awaitHealthy(VOTER);
+        assertThat(command(VOTER, "crm_resource --locate -r " + name(size - 1) + "-b2"))
+                .contains("is running on");
         System.out.printf(
                 "%d workers: HEALTHY %d s after the resources were added%n",
                 size, Duration.ofNanos(System.nanoTime() - start).toSeconds());
         workers = size;
+    }
+
+    private void restoreTimings() {
+        cluster.require(VOTER, "systole timings keepalive=500ms deadtime=3s");
+        awaitHealthy(VOTER);
     }
 
     private static String primitive(String id, String agent) {
@@ -220,7 +233,7 @@ public final class WorkerScaleRun {
 
     private void awaitHealthy(String node) {
         await().atMost(SETTLING)
-                .pollInterval(Duration.ofSeconds(3))
+                .pollInterval(Duration.ofSeconds(5))
                 .during(Duration.ofSeconds(5))
                 .untilAsserted(() -> assertThat(command(node, "systole status")).contains(" HEALTHY"));
     }

@@ -70,10 +70,21 @@ final class RpcChannel implements AutoCloseable {
     /** Fails with an {@link IOException}, after which the peer may or may not have acted. */
     CompletableFuture<byte[]> ask(byte kind, byte[] body, Duration timeout) {
         long number = numbers.incrementAndGet();
-        CompletableFuture<byte[]> response = new CompletableFuture<>();
-        pending.put(number, response);
+        CompletableFuture<byte[]> response = request(kind, number, body);
+
         TimeLimit.of(
                 response, timeout, () -> fail(number, peer + " did not respond within " + timeout.toMillis() + " ms"));
+        return response;
+    }
+
+    /** Has no timeout: the caller closes a connection that does not respond. */
+    CompletableFuture<byte[]> ask(byte kind, byte[] body) {
+        return request(kind, numbers.incrementAndGet(), body);
+    }
+
+    private CompletableFuture<byte[]> request(byte kind, long number, byte[] body) {
+        CompletableFuture<byte[]> response = new CompletableFuture<>();
+        pending.put(number, response);
         send(kind, number, body);
         return response;
     }

@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.systole.core.model.Incarnation;
@@ -22,10 +22,12 @@ import org.systole.support.DaemonThreads;
 /** A worker's connection to one address of a voter. It sends the heartbeats and reconnects. Thread-safe. */
 final class VoterConnection implements AutoCloseable {
     private static final int MAX_UNANSWERED = 2;
+    private static final int CLOSE_AFTER_UNANSWERED = 200;
 
     private final InetSocketAddress address;
     private final Owner owner;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Semaphore wakeUp = new Semaphore(0);
+    private volatile boolean closed;
     private volatile RpcChannel channel;
     private volatile Grant grant;
     private volatile String failure = "no response";
@@ -75,12 +77,23 @@ final class VoterConnection implements AutoCloseable {
                 if (!isResponsive() && owner.announced().isPresent()) {
                     reconnect();
                 }
-            } while (!closed.await(next - System.nanoTime(), TimeUnit.NANOSECONDS));
+                if (unanswered.get() > CLOSE_AFTER_UNANSWERED) {
+                    channel.close();
+                }
+                if (wakeUp.tryAcquire(next - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                    wakeUp.drainPermits();
+                }
+            } while (!closed);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             close();
         }
+    }
+
+    /** Ends the current interval, which may be longer than a new {@code deadtime}. */
+    void sendHeartbeatNow() {
+        wakeUp.release();
     }
 
     boolean isResponsive() {
@@ -94,9 +107,7 @@ final class VoterConnection implements AutoCloseable {
             long requested = System.nanoTime();
             unanswered.incrementAndGet();
             var unused = current.ask(
-                            WorkerProtocol.HEARTBEAT,
-                            new Heartbeat(incarnation.get(), LogLevel.NEWEST).encode(),
-                            owner.settings().deadtime())
+                            WorkerProtocol.HEARTBEAT, new Heartbeat(incarnation.get(), LogLevel.NEWEST).encode())
                     .thenAccept(response -> granted(current, response, requested))
                     .exceptionally(error -> {
                         failure = RpcChannel.messageOf(error);
@@ -108,7 +119,10 @@ final class VoterConnection implements AutoCloseable {
     private void granted(RpcChannel current, byte[] response, long requested) {
         try {
             Optional<Grant> before = grant();
-            grant = new Grant(current, Lease.decode(response), requested);
+            if (!current.equals(channel)) {
+                return;
+            }
+            grant = new Grant(current, response.length == 0 ? grant.lease() : Lease.decode(response), requested);
             unanswered.set(0);
             if (before.filter(last ->
                             last.channel().equals(current) && last.lease().equals(grant.lease()))
@@ -147,7 +161,11 @@ final class VoterConnection implements AutoCloseable {
         List<Integer> numbers = List.copyOf(ring.keys().keySet());
         int number = numbers.get(Math.floorMod(numbers.indexOf(ring.active()) + failedHandshakes, numbers.size()));
         try {
-            socket.setSoTimeout((int) owner.settings().deadtime().dividedBy(3).toMillis());
+            // Without a lease to save, giving up early would only add to the load of a busy voter.
+            socket.setSoTimeout((int) owner.settings()
+                    .deadtime()
+                    .dividedBy(grant().isPresent() ? 3 : 1)
+                    .toMillis());
             socket.getOutputStream().write(number);
             RpcChannel next = WorkerProtocol.handshake(
                     socket, ring.keys().get(number), owner.settings().self(), true);
@@ -163,7 +181,8 @@ final class VoterConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
+        closed = true;
+        wakeUp.release();
         Optional.ofNullable(channel).ifPresent(RpcChannel::close);
     }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -88,8 +89,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         this.leadership = leadership;
         this.keys = keys;
         this.membership = new CombinedMembership(members, () -> state);
-        this.listener = new WorkerListener(
-                settings, keys, channel -> channel.serve((kind, body) -> fromWorker(channel, kind, body)));
+        this.listener = new WorkerListener(settings, keys, this::serve);
         members.listen(view -> changed.set(true));
     }
 
@@ -189,6 +189,15 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                 absent,
                 knownAddresses(),
                 List.copyOf(keys.get().fingerprints().values()));
+    }
+
+    private void serve(RpcChannel channel) {
+        AtomicReference<byte[]> sentLease = new AtomicReference<>();
+        channel.serve((kind, body) -> fromWorker(channel, kind, body)
+                .thenApply(response ->
+                        kind == WorkerProtocol.HEARTBEAT && Arrays.equals(sentLease.getAndSet(response), response)
+                                ? new byte[0]
+                                : response));
     }
 
     private CompletableFuture<byte[]> fromWorker(RpcChannel channel, byte kind, byte[] body) throws IOException {

@@ -28,7 +28,7 @@ import org.systole.core.transport.EncryptedStream;
 
 /** The messages between workers and voters. A reader ignores trailing bytes, so a later version can add fields. */
 final class WorkerProtocol {
-    /** From a worker: a {@link Heartbeat}. The response is a {@link Lease}. */
+    /** From a worker: a {@link Heartbeat}. The response is a {@link Lease}, or empty if that is unchanged. */
     static final byte HEARTBEAT = 'H';
 
     /** From a worker: requests to the {@link LogFeed}. */

@@ -49,7 +49,6 @@ import org.systole.support.PeriodicExecutor;
  */
 public final class WorkerSession implements Membership, Messenger, ReplicatedLog {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerSession.class);
-    private static final long TICK_MILLIS = 250;
 
     private final Supplier<KeyRing> keys;
     private final LogFollower follower;
@@ -117,7 +116,8 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
         warnAtNanos = System.nanoTime() + settings.deadtime().toNanos();
         follower.start(machine);
         configured.forEach(this::connect);
-        var unused = thread.scheduleWithFixedDelay(this::update, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        long tickMillis = Math.min(1000, settings.keepalive().toMillis());
+        var unused = thread.scheduleWithFixedDelay(this::update, tickMillis, tickMillis, TimeUnit.MILLISECONDS);
     }
 
     private synchronized void connect(String address) {
@@ -231,6 +231,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
 
     public void setTimings(Duration keepalive, Duration deadtime) {
         settings = settings.with(keepalive, deadtime);
+        connections.values().forEach(VoterConnection::sendHeartbeatNow);
     }
 
     /** Stops the heartbeats until {@link #rejoin}. */

@@ -15,6 +15,7 @@ import org.systole.core.controller.Event;
 import org.systole.core.controller.NodeController;
 import org.systole.core.membership.PauseDetector;
 import org.systole.core.membership.StallWatchdog;
+import org.systole.core.model.View;
 import org.systole.core.thread.EssentialThread;
 
 /**
@@ -43,6 +44,7 @@ final class NodeLoop implements AutoCloseable {
     private final LongSupplier wallSeconds;
     private final BlockingQueue<Event> queue = new ArrayBlockingQueue<>(QUEUE_LIMIT);
     private final AtomicReference<Event.StateAdvanced> newest = new AtomicReference<>();
+    private volatile View newestView;
     private volatile long pauseNanos;
     private final Thread thread;
     private long ticked = System.nanoTime();
@@ -104,6 +106,10 @@ final class NodeLoop implements AutoCloseable {
 
     /** Queues an event; waits only if the controller is hopelessly behind. */
     void tell(Event event) {
+        if (event instanceof Event.ViewChanged changed) {
+            newestView = changed.view();
+        }
+
         try {
             while (!closed && !queue.offer(event, 1, TimeUnit.SECONDS)) {
                 log.warn("SY-1301 The controller is falling behind: {} events are queued.", queue.size());
@@ -131,7 +137,7 @@ final class NodeLoop implements AutoCloseable {
                 }
                 if (event == null || event == TICK) {
                     tick();
-                } else if (event != NEWS) {
+                } else if (event != NEWS && !isSuperseded(event)) {
                     step(event);
                 }
                 queueTick();
@@ -143,6 +149,14 @@ final class NodeLoop implements AutoCloseable {
                         e);
             }
         }
+    }
+
+    /** Views with one number differ only in their workers. When many join or leave, the newest view is enough. */
+    private boolean isSuperseded(Event event) {
+        return event instanceof Event.ViewChanged changed
+                && changed.view().number() == controller.view().number()
+                && !controller.state().roll().workers().isEmpty()
+                && !changed.view().equals(newestView);
     }
 
     /** Behind what waits already: whatever depends on the time must know all that came before. */

@@ -16,6 +16,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
@@ -25,7 +27,6 @@ import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
 import org.systole.core.controller.NodeController;
 import org.systole.core.controller.PolicyBrain;
-import org.systole.core.membership.StallWatchdog;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.NodeRanges;
@@ -45,20 +46,31 @@ import org.systole.core.settings.SettingsFiles;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.EntryCodec;
+import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord;
 import org.systole.core.state.StateCodec;
+import org.systole.core.thread.EssentialThread;
 import org.systole.core.worker.WorkerSession;
+import org.systole.support.PeriodicExecutor;
 
 /** A worker with a real session, controller and status exchange, whose resources exist only in memory. */
 final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
     private static final String AGENT = "ocf:memory:Service";
     private static final int NOT_RUNNING = 7;
+    private static final long ACTIVE_MILLIS = 5000;
+
+    /** One thread runs all controllers, and an idle one gets few ticks, so that the voters keep most of the CPU time. */
+    private static final ScheduledExecutorService LOOP = new PeriodicExecutor(EssentialThread.factory("controllers"));
 
     private final NodeId self;
     private final SharedStates states;
     private final WorkerSession session;
     private final Dispatch dispatch;
-    private final NodeLoop loop;
+    private final NodeController controller;
+    private final NodeSettings settings;
+    private volatile Event.StateAdvanced newest;
+    private long activeUntil;
+    private int idleTicks;
     private final Set<ResourceId> running = new HashSet<>();
     private volatile NodeSnapshot now;
     private volatile long appliedIndex;
@@ -82,17 +94,10 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
                 new Incarnation(UUID.randomUUID().toString(), UUID.randomUUID().toString(), 1);
         this.session = new WorkerSession(settings, incarnation, settings::keys, () -> failed("the log has diverged"));
         this.dispatch = new Dispatch(self, session, session);
-        NodeController controller = new NodeController(
+        this.settings = settings;
+        this.controller = new NodeController(
                 ControllerSettings.of(self, List.of(), settings.initdead()), new PolicyBrain(), incarnation);
         this.now = NodeSnapshot.of(self, controller);
-        this.loop = new NodeLoop(
-                controller,
-                this::execute,
-                stepped -> now = NodeSnapshot.of(self, stepped),
-                ClockRounds::monotonicMillis,
-                () -> Instant.now().getEpochSecond(),
-                new NodeLoop.Timing(settings.deadtime(), false),
-                new StallWatchdog(NodeLoop.STEP_LIMIT, System::nanoTime, this::failed, this::failed));
     }
 
     /** Takes a worker's directory, and starts the workers that each line of the standard input lists. */
@@ -119,22 +124,27 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
                 () -> appliedIndex,
                 () -> ProblemCode.NETWORK.each(self, session.problems()),
                 (leader, report) -> dispatch.ask(leader, Dispatch.STATUS, report, Duration.ofSeconds(5)),
-                loop::tell));
+                outOfTouch -> {}));
         session.answerWith(services::answer);
-        loop.start();
-        // As many agents as a machine with the usual packages offers, so that the state has a realistic size.
-        SortedSet<String> agents = new TreeSet<>(List.of(AGENT, ClockRounds.zone()));
-        IntStream.range(0, 250).forEach(number -> agents.add("ocf:memory:Unused" + number));
-        loop.tell(new Event.AgentsChanged(agents));
-        session.listen(view -> loop.tell(new Event.ViewChanged(view)));
+        setDeadtime(settings.deadtime());
+        offerAgents();
+        var unused = LOOP.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
         services.start(session);
         session.start(this, this);
+    }
+
+    /** As many agents as a machine with the usual packages offers, so that the state has a realistic size. */
+    private void offerAgents() {
+        SortedSet<String> agents = new TreeSet<>(List.of(AGENT, ClockRounds.zone()));
+        IntStream.range(0, 250).forEach(number -> agents.add("ocf:memory:Unused" + number));
+        state.roll().pace().map(NodeRecord::pace).ifPresent(agents::add);
+        tell(new Event.AgentsChanged(agents));
     }
 
     private void execute(Effect effect) {
         if (effect instanceof Effect.Submit submit) {
             var unused = dispatch.submit(submit.entry())
-                    .thenAccept(result -> loop.tell(new Event.Submitted(submit.ticket(), result)));
+                    .thenAccept(result -> tell(new Event.Submitted(submit.ticket(), result)));
         } else if (effect instanceof Effect.Operate operate) {
             ResourceId resource = operate.intent().resource();
             if (operate.intent().operation().equals("start")) {
@@ -142,10 +152,10 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
             } else if (operate.intent().operation().equals("stop")) {
                 running.remove(resource);
             }
-            loop.tell(new Event.OperationEnded(
+            tell(new Event.OperationEnded(
                     operate.id(), result(!operate.intent().isProbe() || running.contains(resource))));
         } else if (effect instanceof Effect.Watch watch) {
-            loop.tell(new Event.MonitorEnded(
+            tell(new Event.MonitorEnded(
                     watch.key(), result(running.contains(watch.key().resource()))));
         }
     }
@@ -155,10 +165,53 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
     }
 
     private void advance(Position position, Supplier<ClusterState> compute) {
+        ClusterState before = state;
         state = states.at(position, compute);
         appliedIndex = position.index();
         session.applied(state);
-        loop.tellState(new Event.StateAdvanced(position, state));
+        newest = new Event.StateAdvanced(position, state);
+        if (!before.node(self).equals(state.node(self)) || before.coordinatorTerm() != state.coordinatorTerm()) {
+            tell(new Event.Tick());
+        }
+        if (!before.roll().pace().equals(state.roll().pace())) {
+            state.roll().pace().ifPresent(pace -> setDeadtime(Duration.ofMillis(pace.deadtimeMillis())));
+            offerAgents();
+        }
+    }
+
+    /** Three heartbeats for each deadtime, which is half the default rate. */
+    private void setDeadtime(Duration deadtime) {
+        session.setTimings(deadtime.dividedBy(3), deadtime);
+    }
+
+    private void tell(Event event) {
+        LOOP.execute(() -> {
+            activeUntil = ClockRounds.monotonicMillis() + ACTIVE_MILLIS;
+            step(event);
+        });
+    }
+
+    private void tick() {
+        if (ClockRounds.monotonicMillis() < activeUntil || ++idleTicks % 5 == 0) {
+            step(new Event.Tick());
+        }
+    }
+
+    private void step(Event event) {
+        if (!session.view().equals(controller.view())) {
+            handle(new Event.ViewChanged(session.view()));
+        }
+        if (newest != null && !newest.position().equals(controller.position())) {
+            handle(newest);
+        }
+        handle(event);
+        now = NodeSnapshot.of(self, controller);
+    }
+
+    private void handle(Event event) {
+        controller
+                .handle(event, ClockRounds.monotonicMillis(), Instant.now().getEpochSecond())
+                .forEach(this::execute);
     }
 
     @Override
@@ -180,7 +233,7 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
 
     @Override
     public void leadershipChanged(Leadership leadership) {
-        loop.tell(new Event.LeadershipChanged(leadership));
+        tell(new Event.LeadershipChanged(leadership));
     }
 
     @Override

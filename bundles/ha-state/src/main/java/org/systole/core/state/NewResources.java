@@ -3,6 +3,7 @@ package org.systole.core.state;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -140,14 +141,20 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
     }
 
     private static Stream<ResourceRecord> records(ClusterState state, ResourceId id) {
-        return instances(state, id).stream().flatMap(instance -> state.nodes().values().stream()
-                .flatMap(node -> Stream.ofNullable(node.resources().get(instance))));
+        return (isNumbered(state, id) ? instances(state, id) : List.of(id))
+                .stream().flatMap(instance -> state.nodes().values().stream()
+                        .map(node -> node.resources().get(instance))
+                        .filter(Objects::nonNull));
+    }
+
+    private static boolean isNumbered(ClusterState state, ResourceId id) {
+        return state.facts().exclusive(id)
+                && state.facts().primitive(id).filter(Primitive::cloned).isPresent();
     }
 
     /** The ids of its histories. Only a clone can have several. */
     private static List<ResourceId> instances(ClusterState state, ResourceId id) {
-        boolean numbered = state.facts().exclusive(id)
-                && state.facts().primitive(id).filter(Primitive::cloned).isPresent();
+        boolean numbered = isNumbered(state, id);
         return state.nodes().values().stream()
                 .map(NodeRecord::resources)
                 .flatMap(records -> numbered

@@ -26,6 +26,9 @@ import org.systole.testbed.Bed;
 public final class Watcher implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofMillis(10);
 
+    /** A larger bed is sampled a tenth as often, or the samples would take a quarter of a core from its nodes. */
+    private static final int MANY_NODES = 10;
+
     /** Looking at sockets is dear, so those known to listen are looked at once a second. */
     private static final int SOCKETS_EVERY = 100;
 
@@ -98,7 +101,7 @@ public final class Watcher implements AutoCloseable {
             coverage = new Coverage(
                     coverage.samples() + 1, gap.compareTo(coverage.longestGap()) > 0 ? gap : coverage.longestGap());
             last = now;
-            next = Math.max(next + PERIOD.toNanos(), System.nanoTime());
+            next = Math.max(next + PERIOD.toNanos() * (bed.nodes().size() > MANY_NODES ? 10 : 1), System.nanoTime());
             LockSupport.parkNanos(next - System.nanoTime());
         }
     }

@@ -117,7 +117,8 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
     private void guardedRound() {
         try {
             timer.schedule(this::checkContact, CONFIRM_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
-            if (lacksReports(now.get())) {
+            // Retries by hundreds of workers would overload a leader that is already late.
+            if (!now.get().state().isWorker(now.get().self()) && lacksReports(now.get())) {
                 for (long retry = 1; retry < INTERVAL.dividedBy(RETRY_AFTER); retry++) {
                     timer.schedule(this::retry, retry * RETRY_AFTER.toMillis(), TimeUnit.MILLISECONDS);
                 }
