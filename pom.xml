@@ -317,6 +317,23 @@ Bundle-License: Apache-2.0
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.5.0</version>
+        <executions>
+          <execution>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.8.1,)</version></requireMavenVersion>
+                <banDuplicatePomDependencyVersions/>
+                <requireReleaseDeps/>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Writes the version into the poms that "mvn install" stores. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.6.0</version>
@@ -414,6 +431,33 @@ Bundle-License: Apache-2.0
                   <outputDirectory>${project.build.directory}/jacoco</outputDirectory>
                   <stripVersion>true</stripVersion>
                   <overWriteReleases>true</overWriteReleases>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Writes the SBOM. It includes the scope "provided", because bundles embed libraries of that scope. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals><goal>makeAggregateBom</goal></goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <outputFormat>json</outputFormat>
+                  <outputName>systole-${project.version}.cdx</outputName>
+                  <outputReactorProjects>false</outputReactorProjects>
+                  <excludeArtifactId>distribution,packaging,testkit,testbed,simulator,pdu-simulator,architecture-tests,itests</excludeArtifactId>
                 </configuration>
               </execution>
             </executions>

@@ -54,7 +54,7 @@
     <dependency><groupId>org.systole</groupId><artifactId>pdu-simulator</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- The example of docs/plugin-api.md is built from the local repository. -->
+    <!-- The example of docs/reference/plugin-api.md is built from the local repository. -->
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version><scope>test</scope></dependency>
   </dependencies>
 

@@ -11,7 +11,7 @@ from runner.selection import Form, Selection, TestClass
 COMMITTED = ".ci/test-times"
 MEASURED = "target/test-times"
 
-_HEADER = "# Seconds that each test class takes. See docs/testing.md.\n"
+_HEADER = "# Seconds that each test class takes. See docs/internals/testing.md.\n"
 
 
 def read(file: Path) -> dict[str, float]:

@@ -6,7 +6,7 @@ from runner.selection import Form, Selection
 
 REPORTS = "target/junit-reports"
 
-# JUnit tag expressions. docs/testing.md explains the tags.
+# JUnit tag expressions. docs/internals/testing.md explains the tags.
 EXCLUDED_TAGS = {
     Form.FAST: "soak | slow | cluster",
     Form.GATE: "soak | slow | (cluster & !gate)",

@@ -56,6 +56,7 @@
                 <simulation.pairs>8</simulation.pairs>
                 <simulation.sites>25</simulation.sites>
                 <simulation.forecasts>25</simulation.forecasts>
+                <simulation.workers>6</simulation.workers>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -11,7 +11,7 @@ tests:
         alertname: SystoleNodeSilent
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', job: 'systole', instance: 'node1:9664', severity: 'critical'}
-            exp_annotations: {summary: 'node1:9664 cannot be scraped', runbook: 'docs/monitoring.md#systolenodesilent'}
+            exp_annotations: {summary: 'node1:9664 cannot be scraped', runbook: 'docs/how-to/monitoring.md#systolenodesilent'}
   - name: SystoleStateOld
     interval: 1m
     input_series:
@@ -21,7 +21,7 @@ tests:
         alertname: SystoleStateOld
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', job: 'systole', instance: 'node1:9664', severity: 'critical'}
-            exp_annotations: {summary: 'node1:9664 cannot read its own state', runbook: 'docs/monitoring.md#systolestateold'}
+            exp_annotations: {summary: 'node1:9664 cannot read its own state', runbook: 'docs/how-to/monitoring.md#systolestateold'}
   - name: SystoleProblem
     interval: 1m
     input_series:
@@ -34,7 +34,7 @@ tests:
           - exp_labels: {cluster: c, code: no-primary, severity: critical}
             exp_annotations:
               summary: 'The status reports no-primary'
-              runbook: docs/monitoring.md#systoleproblem
+              runbook: docs/how-to/monitoring.md#systoleproblem
   - name: SystoleNoQuorum
     interval: 1m
     input_series:
@@ -44,7 +44,7 @@ tests:
         alertname: SystoleNoQuorum
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', job: 'systole', instance: 'node1:9664', severity: 'critical'}
-            exp_annotations: {summary: 'node1:9664 has no quorum', runbook: 'docs/monitoring.md#systolenoquorum'}
+            exp_annotations: {summary: 'node1:9664 has no quorum', runbook: 'docs/how-to/monitoring.md#systolenoquorum'}
   - name: SystoleNoSpareNode
     interval: 1m
     input_series:
@@ -56,7 +56,7 @@ tests:
         alertname: SystoleNoSpareNode
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', severity: 'warning'}
-            exp_annotations: {summary: 'A node is missing; one more node failure will cause quorum loss', runbook: 'docs/monitoring.md#systolenosparenode'}
+            exp_annotations: {summary: 'A node is missing; one more node failure will cause quorum loss', runbook: 'docs/how-to/monitoring.md#systolenosparenode'}
   - name: SystoleNodeOffline
     interval: 1m
     input_series:
@@ -66,7 +66,7 @@ tests:
         alertname: SystoleNodeOffline
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', node: 'node2', severity: 'critical'}
-            exp_annotations: {summary: 'node2 is offline', runbook: 'docs/monitoring.md#systolenodeoffline'}
+            exp_annotations: {summary: 'node2 is offline', runbook: 'docs/how-to/monitoring.md#systolenodeoffline'}
   - name: SystoleNodeUnclean
     interval: 1m
     input_series:
@@ -77,7 +77,7 @@ tests:
         alertname: SystoleNodeUnclean
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', node: 'node2', severity: 'critical'}
-            exp_annotations: {summary: 'node2 is unclean and may still be running resources', runbook: 'docs/monitoring.md#systolenodeunclean'}
+            exp_annotations: {summary: 'node2 is unclean and may still be running resources', runbook: 'docs/how-to/monitoring.md#systolenodeunclean'}
   - name: SystoleNodeStandby
     interval: 1m
     input_series:
@@ -87,7 +87,7 @@ tests:
         alertname: SystoleNodeStandby
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', node: 'node2', severity: 'warning'}
-            exp_annotations: {summary: 'node2 is in standby', runbook: 'docs/monitoring.md#systolenodestandby'}
+            exp_annotations: {summary: 'node2 is in standby', runbook: 'docs/how-to/monitoring.md#systolenodestandby'}
   - name: SystoleMaintenance
     interval: 1m
     input_series:
@@ -97,7 +97,7 @@ tests:
         alertname: SystoleMaintenance
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', severity: 'warning'}
-            exp_annotations: {summary: 'The cluster has been in maintenance for 5h 0m 0s', runbook: 'docs/monitoring.md#systolemaintenance'}
+            exp_annotations: {summary: 'The cluster has been in maintenance for 5h 0m 0s', runbook: 'docs/how-to/monitoring.md#systolemaintenance'}
   - name: SystoleNodeMaintenance
     interval: 1m
     input_series:
@@ -107,7 +107,7 @@ tests:
         alertname: SystoleNodeMaintenance
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', node: 'node2', severity: 'warning'}
-            exp_annotations: {summary: 'node2 has been in maintenance for 5h 0m 0s', runbook: 'docs/monitoring.md#systolenodemaintenance'}
+            exp_annotations: {summary: 'node2 has been in maintenance for 5h 0m 0s', runbook: 'docs/how-to/monitoring.md#systolenodemaintenance'}
   - name: SystoleServiceDown
     interval: 1m
     input_series:
@@ -118,7 +118,7 @@ tests:
         alertname: SystoleServiceDown
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', resource: 'web', severity: 'critical'}
-            exp_annotations: {summary: 'web is not running on any node', runbook: 'docs/monitoring.md#systoleservicedown'}
+            exp_annotations: {summary: 'web is not running on any node', runbook: 'docs/how-to/monitoring.md#systoleservicedown'}
   - name: SystoleServiceFailed
     interval: 1m
     input_series:
@@ -128,7 +128,7 @@ tests:
         alertname: SystoleServiceFailed
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', resource: 'web', severity: 'critical'}
-            exp_annotations: {summary: 'web has failed and has not been recovered', runbook: 'docs/monitoring.md#systoleservicefailed'}
+            exp_annotations: {summary: 'web has failed and has not been recovered', runbook: 'docs/how-to/monitoring.md#systoleservicefailed'}
   - name: SystoleServiceUnmanaged
     interval: 1m
     input_series:
@@ -138,7 +138,7 @@ tests:
         alertname: SystoleServiceUnmanaged
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', resource: 'web', severity: 'warning'}
-            exp_annotations: {summary: 'web is unmanaged', runbook: 'docs/monitoring.md#systoleserviceunmanaged'}
+            exp_annotations: {summary: 'web is unmanaged', runbook: 'docs/how-to/monitoring.md#systoleserviceunmanaged'}
   - name: SystoleFailuresRise
     interval: 1m
     input_series:
@@ -148,7 +148,7 @@ tests:
         alertname: SystoleFailuresRise
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', node: 'node2', resource: 'web', severity: 'warning'}
-            exp_annotations: {summary: 'web fails repeatedly on node2', runbook: 'docs/monitoring.md#systolefailuresrise'}
+            exp_annotations: {summary: 'web fails repeatedly on node2', runbook: 'docs/how-to/monitoring.md#systolefailuresrise'}
   - name: SystoleOperationSlow
     interval: 1m
     input_series:
@@ -159,7 +159,7 @@ tests:
         alertname: SystoleOperationSlow
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', job: 'systole', instance: 'node1:9664', interval: '10.0', operation: 'monitor', resource: 'web', severity: 'warning'}
-            exp_annotations: {summary: 'monitor of web takes 90% of its timeout', runbook: 'docs/monitoring.md#systoleoperationslow'}
+            exp_annotations: {summary: 'monitor of web takes 90% of its timeout', runbook: 'docs/how-to/monitoring.md#systoleoperationslow'}
   - name: SystoleFencingFails
     interval: 1m
     input_series:
@@ -169,7 +169,7 @@ tests:
         alertname: SystoleFencingFails
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', node: 'node2', severity: 'critical'}
-            exp_annotations: {summary: 'node2 could not be fenced', runbook: 'docs/monitoring.md#systolefencingfails'}
+            exp_annotations: {summary: 'node2 could not be fenced', runbook: 'docs/how-to/monitoring.md#systolefencingfails'}
   - name: SystoleFencingDisabled
     interval: 1m
     input_series:
@@ -179,7 +179,7 @@ tests:
         alertname: SystoleFencingDisabled
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', severity: 'warning'}
-            exp_annotations: {summary: 'Fencing is disabled', runbook: 'docs/monitoring.md#systolefencingdisabled'}
+            exp_annotations: {summary: 'Fencing is disabled', runbook: 'docs/how-to/monitoring.md#systolefencingdisabled'}
   - name: SystoleNetworkLost
     interval: 1m
     input_series:
@@ -189,7 +189,7 @@ tests:
         alertname: SystoleNetworkLost
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', node: 'node2', severity: 'warning'}
-            exp_annotations: {summary: 'node2 is unreachable on at least one network', runbook: 'docs/monitoring.md#systolenetworklost'}
+            exp_annotations: {summary: 'node2 is unreachable on at least one network', runbook: 'docs/how-to/monitoring.md#systolenetworklost'}
   - name: SystoleClockWrong
     interval: 1m
     input_series:
@@ -199,7 +199,7 @@ tests:
         alertname: SystoleClockWrong
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', job: 'systole', instance: 'node1:9664', severity: 'warning'}
-            exp_annotations: {summary: 'The clock of node1:9664 is 9 s off', runbook: 'docs/monitoring.md#systoleclockwrong'}
+            exp_annotations: {summary: 'The clock of node1:9664 is 9 s off', runbook: 'docs/how-to/monitoring.md#systoleclockwrong'}
   - name: SystolePauses
     interval: 1m
     input_series:
@@ -209,7 +209,7 @@ tests:
         alertname: SystolePauses
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', job: 'systole', instance: 'node1:9664', severity: 'warning'}
-            exp_annotations: {summary: 'node1:9664 has long or frequent process pauses', runbook: 'docs/monitoring.md#systolepauses'}
+            exp_annotations: {summary: 'node1:9664 has long or frequent process pauses', runbook: 'docs/how-to/monitoring.md#systolepauses'}
   - name: SystoleElections
     interval: 1m
     input_series:
@@ -219,7 +219,7 @@ tests:
         alertname: SystoleElections
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', severity: 'warning'}
-            exp_annotations: {summary: 'Leader elections are too frequent', runbook: 'docs/monitoring.md#systoleelections'}
+            exp_annotations: {summary: 'Leader elections are too frequent', runbook: 'docs/how-to/monitoring.md#systoleelections'}
   - name: SystoleLeftoverMove
     interval: 1m
     input_series:
@@ -229,7 +229,7 @@ tests:
         alertname: SystoleLeftoverMove
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', severity: 'info'}
-            exp_annotations: {summary: 'A move or ban has left a constraint behind', runbook: 'docs/monitoring.md#systoleleftovermove'}
+            exp_annotations: {summary: 'A move or ban has left a constraint behind', runbook: 'docs/how-to/monitoring.md#systoleleftovermove'}
   - name: SystoleFailover
     interval: 1m
     input_series:
@@ -239,7 +239,7 @@ tests:
         alertname: SystoleFailover
         exp_alerts:
           - exp_labels: {cluster: 'pvfs', cause: 'node', severity: 'info'}
-            exp_annotations: {summary: 'Services were recovered after the failure of a node', runbook: 'docs/monitoring.md#systolefailover'}
+            exp_annotations: {summary: 'Services were recovered after the failure of a node', runbook: 'docs/how-to/monitoring.md#systolefailover'}
   - name: a healthy cluster
     interval: 1m
     input_series:

@@ -48,8 +48,8 @@ class NfsTest(unittest.TestCase):
                 f" cipher=3 username=admin password=- pcmk_host_list={node.name}",
                 PASSWORD,
             )
-        guide.follow("drbd.md", self.places)
-        guide.follow("nfs.md", self.places)
+        guide.follow("how-to/drbd.md", self.places)
+        guide.follow("how-to/nfs.md", self.places)
         self.client.run(": >acknowledged; : >errors; setsid -f perl guest/nfs-writer </dev/null >acknowledged 2>errors")
         self.assert_client_continues()
 

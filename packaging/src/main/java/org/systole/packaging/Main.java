@@ -25,8 +25,8 @@ public final class Main {
         Path target = Path.of(arguments[3]);
         share(target.resolve("share"), version, date);
         system(target.resolve("system"), sources, version, date);
-        template(sources.resolve("docs/plugins.md"), target.resolve("share/plugin-template"));
-        template(sources.resolve("docs/plugin-api.md"), target.resolve("share/notifier-template"));
+        template(sources.resolve("docs/how-to/plugins.md"), target.resolve("share/plugin-template"));
+        template(sources.resolve("docs/reference/plugin-api.md"), target.resolve("share/notifier-template"));
         for (Map.Entry<String, String> pom : RelocationPoms.to(version).entrySet()) {
             write(target.resolve("maven").resolve(pom.getKey()), pom.getValue());
         }

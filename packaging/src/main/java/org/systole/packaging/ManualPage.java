@@ -37,7 +37,7 @@ final class ManualPage {
                 .line(text("the node's directory, unless --base is given (default: /var/lib/systole)"));
         made.section("EXIT STATUS")
                 .line(text("0 success, 64 invalid arguments, 77 permission denied, 102 no node is running, 105 no such"
-                        + " object, 106 no quorum, 124 timeout; see docs/commands.md for the full list."));
+                        + " object, 106 no quorum, 124 timeout; see docs/reference/commands.md for the full list."));
         if (!syntax.program().equals("systole")) {
             made.section("SEE ALSO").line(".BR systole (8)");
         }

@@ -69,7 +69,7 @@ class YamlConfigurationTest {
     }
 
     private static String example() throws IOException {
-        return Files.readString(Path.of("../../docs/automation.md"))
+        return Files.readString(Path.of("../../docs/how-to/automation.md"))
                 .split("```yaml\n", 2)[1]
                 .split("```", 2)[0];
     }

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Score;
 
-/** The example in {@code docs/policy.md} is true, and the classes it speaks of exist. */
+/** The example in {@code docs/internals/policy.md} is true, and the classes it speaks of exist. */
 class PolicyDocumentTest {
-    private static final Path DOCUMENT = Path.of("../../docs/policy.md");
+    private static final Path DOCUMENT = Path.of("../../docs/internals/policy.md");
 
     private static String text() throws IOException {
         return Files.readString(DOCUMENT);

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Prints what a scrape of a large cluster costs; the figures stand in docs/scale.md. */
+/** Prints what a scrape of a large cluster costs; the figures stand in docs/reference/performance.md. */
 @Tag("soak")
 class ScrapeCostTest {
     private static final int ROUNDS = 31;

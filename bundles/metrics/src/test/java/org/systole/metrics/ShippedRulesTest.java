@@ -52,7 +52,7 @@ class ShippedRulesTest {
         assertThat(alerts).hasSizeGreaterThan(15);
         assertThat(found(Files.readString(SHIPPED.resolve("alerts-test.yml")), "- name: (Systole\\w+)"))
                 .isEqualTo(alerts);
-        assertThat(found(Files.readString(ROOT.resolve("docs/monitoring.md")), "(?m)^### (\\w+)$"))
+        assertThat(found(Files.readString(ROOT.resolve("docs/how-to/monitoring.md")), "(?m)^### (\\w+)$"))
                 .isEqualTo(alerts);
     }
 
@@ -88,7 +88,7 @@ class ShippedRulesTest {
         }
         assertThat(told)
                 .containsAll(found(
-                        Files.readString(ROOT.resolve("docs/monitoring.md"))
+                        Files.readString(ROOT.resolve("docs/how-to/monitoring.md"))
                                 .replace("systole_failover_duration_seconds`", ""),
                         "`(systole_\\w+)`"));
     }

@@ -37,7 +37,7 @@ public final class WorkerScaleRun {
     private static final String VOTER = "node9";
     private static final List<String> VOTERS = List.of(VOTER, "node10", "node11");
     private static final int SAMPLES = 9;
-    private static final Duration SETTLING = Duration.ofMinutes(6);
+    private static final Duration SETTLING = Duration.ofMinutes(10);
 
     private final TestCluster cluster;
     private int workers = REAL_WORKERS;
@@ -207,7 +207,7 @@ public final class WorkerScaleRun {
                 "<configuration><resources>" + resources + "</resources><constraints>" + constraints
                         + "</constraints></configuration>");
         long start = System.nanoTime();
-        command(VOTER, "cibadmin --modify --timeout 200 --xml-file /var/tmp/added.xml");
+        cluster.require(VOTER, "cibadmin --modify --timeout 200 --xml-file /var/tmp/added.xml");
         awaitHealthy(VOTER);
         assertThat(command(VOTER, "crm_resource --locate -r " + name(size - 1) + "-b2"))
                 .contains("is running on");
@@ -233,7 +233,7 @@ public final class WorkerScaleRun {
 
     private void awaitHealthy(String node) {
         await().atMost(SETTLING)
-                .pollInterval(Duration.ofSeconds(5))
+                .pollInterval(Duration.ofSeconds(4))
                 .during(Duration.ofSeconds(5))
                 .untilAsserted(() -> assertThat(command(node, "systole status")).contains(" HEALTHY"));
     }

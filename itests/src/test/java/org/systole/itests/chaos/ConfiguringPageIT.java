@@ -15,7 +15,7 @@ import org.systole.itests.page.Page;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
-/** Types docs/configuring.md on real nodes with the real agents. The kernel says where the address is. */
+/** Types docs/how-to/configuring.md on real nodes with the real agents. The kernel says where the address is. */
 @Tag("cluster")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ConfiguringPageIT {
@@ -55,7 +55,7 @@ class ConfiguringPageIT {
                 "configuring", new ChaosSettings(3, ChaosSettings.Fencing.POWER, ChaosSettings.Network.MCAST));
         cluster.awaitHealthy();
         address = cluster.story().address(cluster.story().groups());
-        List<String> blocks = Page.of("configuring.md").commands();
+        List<String> blocks = Page.of("how-to/configuring.md").commands();
         blocks.subList(0, blocks.size() - 1).forEach(this::type);
         type("systole constraint update location-web-node2 score=INFINITY\ncrm_resource --wait");
         assertThat(holders()).containsExactly("node2");

@@ -152,7 +152,7 @@ class TwoNodesIT {
         cluster.succeed("node1", "crm_attribute -n two-node -D");
         cluster.awaitStatus("node1", "is not survived");
         assertThat(cluster.command("node1", "crm_verify -LV").text()).contains("two nodes lose quorum");
-        Page.of("two-nodes.md").commands().get(0).lines().forEach(line -> cluster.succeed("node1", line));
+        Page.of("how-to/two-nodes.md").commands().get(0).lines().forEach(line -> cluster.succeed("node1", line));
         cluster.succeed("node1", "crm_attribute -n priority-fencing-delay -v 20s");
         cluster.succeed("node1", "crm_resource -r server1 --meta -p priority -v 10");
         cluster.awaitHealthy();
@@ -222,7 +222,8 @@ class TwoNodesIT {
                 .untilAsserted(() -> assertThat(story.served()).isNotEmpty().containsOnlyKeys(own));
 
         assertThat(cluster.succeed(
-                        "node2", Page.of("two-nodes.md").commands().get(1).strip()))
+                        "node2",
+                        Page.of("how-to/two-nodes.md").commands().get(1).strip()))
                 .doesNotContain("var/raft");
 
         cluster.awaitServedBy("node2");

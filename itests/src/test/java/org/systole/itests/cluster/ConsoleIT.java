@@ -26,7 +26,7 @@ import org.systole.testbed.Bed;
 /**
  * An operator with a browser, on a host of his own: what the page says is what the commands say, a button does what it
  * promised, and when the node behind the page loses its power the page goes on elsewhere. Makes the pictures of
- * docs/console.md: {@code -Dconsole.pictures=../docs/images}.
+ * docs/how-to/console.md: {@code -Dconsole.pictures=../docs/images}.
  */
 @Tag("cluster")
 @Timeout(value = 9, unit = TimeUnit.MINUTES)

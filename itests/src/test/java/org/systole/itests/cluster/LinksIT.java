@@ -63,7 +63,7 @@ class LinksIT {
     }
 
     private void theKeyIsChangedAsTheManualSays() {
-        List<String> lines = Page.of("platform.md").commands().stream()
+        List<String> lines = Page.of("reference/security.md").commands().stream()
                 .filter(block -> block.contains("new-key"))
                 .findFirst()
                 .orElseThrow()

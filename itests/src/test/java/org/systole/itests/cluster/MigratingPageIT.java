@@ -20,12 +20,12 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.story.StoryCluster;
 
 /**
- * docs/migrating.md, every way typed off on three machines of namespaces and back again. The old cluster is a saved
+ * docs/getting-started/migrating.md, every way typed off on three machines of namespaces and back again. The old cluster is a saved
  * configuration; what would stop and start its daemons is a stand-in, all else is as Debian has it.
  */
 @Tag("cluster")
 class MigratingPageIT {
-    private static final Page PAGE = Page.of("migrating.md");
+    private static final Page PAGE = Page.of("getting-started/migrating.md");
 
     /** The old cluster's own programs and systemd: stand-ins in front of the real ones. */
     private static final String OLD_CLUSTER =
@@ -103,7 +103,7 @@ class MigratingPageIT {
                 hosts.append(
                         node,
                         "/etc/hosts",
-                        here(hosts, Page.of("pvfs2.md").files().get("/etc/hosts")));
+                        here(hosts, Page.of("getting-started/pvfs2.md").files().get("/etc/hosts")));
                 hosts.append(node, "/var/tmp/old.xml", PACEMAKERS);
                 hosts.append(node, "/var/lib/heartbeat/crm/cib.xml", HEARTBEATS);
             }

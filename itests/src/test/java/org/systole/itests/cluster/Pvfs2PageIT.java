@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,9 +23,14 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.Workspace;
 
-/** docs/pvfs2.md from its first command to its last, on five machines of namespaces. */
+/** docs/getting-started/pvfs2.md from its first command to its last, on five machines of namespaces. */
 class Pvfs2PageIT {
-    private static final Page PAGE = Page.of("pvfs2.md");
+    private static final Page PAGE = Page.of("getting-started/pvfs2.md");
+
+    /** The commands of the upgrade page continue on the same hosts. */
+    private static final List<Block> BLOCKS = Stream.of(PAGE, Page.of("how-to/upgrade.md"))
+            .flatMap(page -> page.blocks().stream())
+            .toList();
 
     /** Blocks, by their first command, that cannot be typed here, and why. */
     private static final Map<String, String> NOT_HERE = Map.of(
@@ -87,10 +93,10 @@ class Pvfs2PageIT {
 
     @Test
     void everyBlockSaysWhereItIsTypedAndNoListIsStale() {
-        assertThat(PAGE.blocks()).allSatisfy(block -> assertThat(block.where())
+        assertThat(BLOCKS).allSatisfy(block -> assertThat(block.where())
                 .as("first line of: %s", block.commands())
                 .matches("every host|node[1-5]|a client"));
-        List<String> known = PAGE.blocks().stream().map(Block::first).toList();
+        List<String> known = BLOCKS.stream().map(Block::first).toList();
         assertThat(known).containsAll(NOT_HERE.keySet()).containsAll(OTHERWISE.keySet());
         assertThat(known).containsAll(BEFORE.keySet()).containsAll(AFTER.keySet());
     }
@@ -114,7 +120,7 @@ class Pvfs2PageIT {
             String added = here(hosts, PAGE.files().get("/etc/hosts"));
             hosts.names().forEach(node -> hosts.append(node, "/etc/hosts", added));
             hosts.append("node1", "/var/tmp/mail.xml", PAGE.files().get("mail.xml"));
-            for (Block block : PAGE.blocks()) {
+            for (Block block : BLOCKS) {
                 carryOut(hosts, block);
             }
             awaitAllServers(hosts);

@@ -14,10 +14,10 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.StoryCluster;
 
-/** Two machines on a simulated power strip, on which docs/quickstart.md is typed. */
+/** Two machines on a simulated power strip, on which docs/getting-started/quickstart.md is typed. */
 final class QuickstartCluster implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(90);
-    static final List<Block> BLOCKS = Page.of("quickstart.md").blocks();
+    static final List<Block> BLOCKS = Page.of("getting-started/quickstart.md").blocks();
 
     /** The test bed has the packages already, and neither systemd nor SSH. */
     private static final String STAND_INS = "apt-get() { :; }; systemctl() { :; }; scp() { :; }; cd /var/tmp\n";

@@ -91,7 +91,8 @@ class QuickstartPageIT {
         try (QuickstartCluster cluster = new QuickstartCluster("pvfs2-setup")) {
             cluster.start();
             cluster.type(3);
-            String setup = Page.of("pvfs2-setup.md").commands().get(0).strip();
+            String setup =
+                    Page.of("getting-started/pvfs2-setup.md").commands().get(0).strip();
             cluster.run(
                     "node1",
                     "sed 's/Data yes/Data no/; s/RetryLimit .*/RetryLimit 5/' /etc/pvfs2/pvfs2-fs.conf > /etc/pvfs2/unsafe.conf");

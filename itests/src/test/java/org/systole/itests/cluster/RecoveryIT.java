@@ -22,7 +22,7 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.NodeProcess;
 import org.systole.testbed.Programs;
 
-/** One disaster after the other befalls a cluster of three, and docs/recovery.md has the way back from each. */
+/** One disaster after the other befalls a cluster of three, and docs/how-to/recovery.md has the way back from each. */
 @Tag("cluster")
 @Tag("gate")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
@@ -31,7 +31,7 @@ class RecoveryIT {
     private static final String ARRAY = "/var/array";
     private static final Pattern TOKEN = Pattern.compile("systole join (\\S+)");
     private static final Pattern ERASED = Pattern.compile("(?m)^(\\d+\\.\\d+) .*\\n.*\\z");
-    private static final List<String> PAGE = Page.of("recovery.md").commands();
+    private static final List<String> PAGE = Page.of("how-to/recovery.md").commands();
 
     private static final String SERVICE =
             "<primitive id='r0' class='ocf' provider='heartbeat' type='Filesystem'><instance_attributes id='r0-a'>"

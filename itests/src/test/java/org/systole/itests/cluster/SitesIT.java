@@ -19,12 +19,12 @@ import org.systole.testbed.PowerEvent;
 import org.systole.testbed.story.PowerUnit;
 import org.systole.testbed.story.Workspace;
 
-/** docs/sites.md typed off: two clusters and an arbitrator with the real booth. The kernels say where the shop is. */
+/** docs/how-to/sites.md typed off: two clusters and an arbitrator with the real booth. The kernels say where the shop is. */
 @Tag("cluster")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class SitesIT {
     private static final Duration SOON = Duration.ofSeconds(90);
-    private static final Page PAGE = Page.of("sites.md");
+    private static final Page PAGE = Page.of("how-to/sites.md");
     private static final List<String> NORTH = List.of("node1", "node2", "node3");
     private static final List<String> SOUTH = List.of("node4", "node5");
     private static final String ARBITRATOR = "node6";

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.itests.page.Page;
 import org.systole.testbed.Bed;
 
-/** Debian's Zabbix Java gateway, on another machine, reads the items of docs/monitoring.md over TLS. */
+/** Debian's Zabbix Java gateway, on another machine, reads the items of docs/how-to/monitoring.md over TLS. */
 @Tag("cluster")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ZabbixGatewayIT {
@@ -34,7 +34,7 @@ class ZabbixGatewayIT {
     private static final Path ROOT = Path.of(System.getProperty("zabbix.root", "/"));
 
     private static final Path GATEWAY = ROOT.resolve("usr/sbin/zabbix-java-gateway.jar");
-    private static final String MANUAL = Page.of("monitoring.md").text();
+    private static final String MANUAL = Page.of("how-to/monitoring.md").text();
 
     @TempDir
     private Path work;

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /**
  * A line of accepted-differences.txt.
  *
- * @param name the row of docs/conformance.md that gives the reason
+ * @param name the row of docs/reference/conformance.md that gives the reason
  * @param pattern matches a whole line of the comparison
  */
 record AcceptedDifference(String name, Pattern pattern) {

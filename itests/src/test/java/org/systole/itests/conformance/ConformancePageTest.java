@@ -16,7 +16,7 @@ import org.systole.testbed.story.Workspace;
 class ConformancePageTest {
     /** The names in the first column of the table under a heading, of the rows that have a reason. */
     private static List<String> listedUnder(String heading) throws IOException {
-        String page = Files.readString(Workspace.find().root().resolve("docs/conformance.md"));
+        String page = Files.readString(Workspace.find().root().resolve("docs/reference/conformance.md"));
         return page.split("## " + heading + "\n", 2)[1]
                 .lines()
                 .takeWhile(line -> !line.startsWith("#"))
@@ -38,7 +38,7 @@ class ConformancePageTest {
                 .map(setting -> setting.scope().name().toLowerCase(Locale.ROOT) + ":" + setting.name());
 
         assertThat(uncovered)
-                .as("add a conformance scenario, or a row in docs/conformance.md")
+                .as("add a conformance scenario, or a row in docs/reference/conformance.md")
                 .containsExactlyInAnyOrderElementsOf(listedUnder("Settings without a scenario"));
     }
 

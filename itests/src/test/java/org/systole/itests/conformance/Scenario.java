@@ -11,7 +11,7 @@ import org.systole.cib.settings.Setting;
 import org.systole.testbed.story.Workspace;
 
 /**
- * A script of configurations and events; docs/conformance.md describes the syntax.
+ * A script of configurations and events; docs/internals/testing.md describes the syntax.
  *
  * @param nodes the nodes that run at the beginning
  * @param settings the rows of the table of settings that it configures

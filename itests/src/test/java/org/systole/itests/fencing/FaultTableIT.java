@@ -25,7 +25,7 @@ import org.systole.testbed.story.Workspace;
 
 /**
  * Each driver is told to switch an outlet off while something is wrong. What came of it stands in {@code
- * docs/fencing.md}; run with {@code -Dfaults.rewrite=true} to write it there, and read the difference.
+ * docs/how-to/fencing.md}; run with {@code -Dfaults.rewrite=true} to write it there, and read the difference.
  */
 @Tag("slow")
 class FaultTableIT {
@@ -107,7 +107,7 @@ class FaultTableIT {
                 .append(" | ")
                 .append(cells.stream().map(Cell::text).collect(Collectors.joining(" | ")))
                 .append(" |\n"));
-        Path page = Workspace.find().root().resolve("docs/fencing.md");
+        Path page = Workspace.find().root().resolve("docs/how-to/fencing.md");
         String before = Files.readString(page);
         int begin = before.indexOf(BEGIN) + BEGIN.length();
         int end = before.indexOf(END);
@@ -115,6 +115,8 @@ class FaultTableIT {
             Files.writeString(page, before.substring(0, begin) + text + before.substring(end));
             return;
         }
-        assertThat(text.toString()).as("docs/fencing.md; in detail: %s", table).isEqualTo(before.substring(begin, end));
+        assertThat(text.toString())
+                .as("docs/how-to/fencing.md; in detail: %s", table)
+                .isEqualTo(before.substring(begin, end));
     }
 }

@@ -16,7 +16,7 @@ import org.systole.itests.page.Block;
 import org.systole.itests.page.Page;
 import org.systole.itests.page.Shell;
 
-/** docs/jmx.md, typed off against a node of its own. */
+/** docs/how-to/jmx.md, typed off against a node of its own. */
 class JmxPageIT {
     private static final String RESOURCE =
             "<primitive id=\"server1_address\" class=\"ocf\" provider=\"external\" type=\"PVFS2-notify\"/>";
@@ -56,7 +56,7 @@ class JmxPageIT {
     void everyCommandAnswersAsThePageSays() throws Exception {
         node.awaitPrinted("Jolokia is listening at");
         await().atMost(NodeUnderTest.SOON).until(() -> crmMonShows("Started n1"));
-        Page page = Page.of("jmx.md");
+        Page page = Page.of("how-to/jmx.md");
         Shell shell = node.shell(
                 work, Map.of("8778", port, "/var/lib/systole", node.base().toString()));
         String function = page.blocks().get(0).commands().lines().findFirst().orElseThrow();

@@ -26,9 +26,9 @@ import org.systole.itests.page.Block;
 import org.systole.itests.page.Page;
 import org.systole.itests.page.Shell;
 
-/** The example of docs/plugin-api.md, built by plain Maven and used in a running node. */
+/** The example of docs/reference/plugin-api.md, built by plain Maven and used in a running node. */
 class PluginApiPageIT {
-    private static final Page PAGE = Page.of("plugin-api.md");
+    private static final Page PAGE = Page.of("reference/plugin-api.md");
     private static final String KEY = "replace-me";
 
     @TempDir

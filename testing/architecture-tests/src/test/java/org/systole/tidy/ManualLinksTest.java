@@ -53,7 +53,7 @@ class ManualLinksTest {
                 .results()
                 .map(link -> link.group(1))
                 .toList();
-        assertThat(files("docs/(?!README)(checklists/)?[^/]+\\.md"))
+        assertThat(files("docs/(?!README|internals/decisions/).+\\.md"))
                 .map(page -> docs.relativize(page).toString())
                 .isNotEmpty()
                 .isSubsetOf(listed);

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Warnings and errors of a node have codes, and {@code docs/messages.md} explains each code there is. */
+/** Warnings and errors of a node have codes, and {@code docs/reference/messages.md} explains each code there is. */
 class MessagesTest {
-    private static final String PAGE = "docs/messages.md";
+    private static final String PAGE = "docs/reference/messages.md";
     private static final Pattern CODE = Pattern.compile("\"SY-(\\d{4}) ");
     private static final Pattern ROW = Pattern.compile("^\\| SY-\\d{4}(, SY-\\d{4})* \\|", Pattern.MULTILINE);
 

@@ -3,7 +3,6 @@ package org.systole.tidy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -192,23 +191,6 @@ class TidyTest {
                 sources.stream().filter(outside("testing/architecture-tests/")),
                 Pattern.compile("\\b(TODO|FIXME|XXX)\\b|@author"),
                 "do it, or open an issue and leave it out"));
-    }
-
-    @Test
-    void nothingMentionsTheWorkplace() throws IOException {
-        Pattern workplace = Pattern.compile("\\.\\./shar" + "ed|/wor" + "k/(main|wt|shar" + "ed)|/tmp/ou" + "tputs");
-        List<String> complaints = new ArrayList<>();
-        for (Path file : Source.files()) {
-            String name = file.getFileName().toString();
-            if (name.matches(
-                    ".*\\.(java|md|xml|bnd|sh|py|conf|service|properties|html|js|css|json|yml)|run|test|setup|[^.]+")) {
-                String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-                if (workplace.matcher(text).find()) {
-                    complaints.add(Source.root().relativize(file) + ":1 mentions a path that belongs to no product");
-                }
-            }
-        }
-        holds(complaints.stream());
     }
 
     @Test

@@ -98,7 +98,7 @@ final class AvailabilitySimulation {
         agenda.after(20, this::replicate);
     }
 
-    /** Leaves out the exceptions that docs/failure-model.md lists. */
+    /** Leaves out the exceptions that docs/reference/failure-model.md lists. */
     private boolean isPossible(Incident incident, NodeId node) {
         int nodes = simulation.names().size();
         boolean active = check.active().equals(Optional.of(node));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class DocumentationTest {
     @Test
     void everyParameterIsInTheReference() throws Exception {
-        String reference = Files.readString(Path.of("../../docs/agents.md"));
+        String reference = Files.readString(Path.of("../../docs/reference/agents.md"));
 
         assertThat(new Pvfs2Agent().metadata().parameters())
                 .allSatisfy(parameter -> assertThat(reference).contains("`" + parameter.name() + "`"));

@@ -52,7 +52,7 @@ public interface Console {
     /**
      * What came of it.
      *
-     * @param exitCode 0 when it was done; the numbers of {@code docs/commands.md}
+     * @param exitCode 0 when it was done; the numbers of {@code docs/reference/commands.md}
      * @param output what it printed
      * @param errors what it printed to the standard error
      */

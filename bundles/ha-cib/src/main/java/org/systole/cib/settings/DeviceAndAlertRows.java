@@ -21,19 +21,19 @@ final class DeviceAndAlertRows {
             pcmk_reboot_timeout | duration |  | FenceDeviceSettingsTest#theDriverGetsTheTimeoutOfTheAction | The timeout of the `off` of a reboot; by default `pcmk_off_timeout`.
             pcmk_reboot_retries | count |  | FenceDeviceSettingsTest#aFailingCommandIsTriedAsOftenAsConfigured | The maximum number of attempts for the `off` of a reboot; by default `pcmk_off_retries`.
             pcmk_off_action | text | off | FenceAgentSettingsTest#configuredActionsReplaceTheStandardOnes | The action that is passed to the agent instead of `off`.
-            pcmk_off_timeout | duration |  | FenceDeviceSettingsTest#theDriverGetsTheTimeoutOfTheAction | The timeout of `off`; [fencing.md](fencing.md) explains the default.
+            pcmk_off_timeout | duration |  | FenceDeviceSettingsTest#theDriverGetsTheTimeoutOfTheAction | The timeout of `off`; [Fencing](../how-to/fencing.md) explains the default.
             pcmk_off_retries | count | 2 | FenceDeviceSettingsTest#aFailingCommandIsTriedAsOftenAsConfigured | The maximum number of attempts for `off`.
             pcmk_on_action | text | on | FenceAgentSettingsTest#configuredActionsReplaceTheStandardOnes | The action that is passed to the agent instead of `on`.
-            pcmk_on_timeout | duration |  | FenceDeviceSettingsTest#providesOrRequiresHasTheNodeUnfencedBeforeAnythingStarts | The timeout of `on`; [fencing.md](fencing.md) explains the default.
+            pcmk_on_timeout | duration |  | FenceDeviceSettingsTest#providesOrRequiresHasTheNodeUnfencedBeforeAnythingStarts | The timeout of `on`; [Fencing](../how-to/fencing.md) explains the default.
             pcmk_on_retries | count | 2 | FenceDeviceSettingsTest#unfencingIsTriedAsOftenAsConfigured | The maximum number of attempts for `on`.
             pcmk_list_action | text | list | FenceAgentSettingsTest#configuredActionsReplaceTheStandardOnes | The action that is passed to the agent instead of `list`.
-            pcmk_list_timeout | duration |  | FenceDeviceSettingsTest#queriesHaveTheirOwnTimeoutAndRetries | The timeout of `list`; [fencing.md](fencing.md) explains the default.
+            pcmk_list_timeout | duration |  | FenceDeviceSettingsTest#queriesHaveTheirOwnTimeoutAndRetries | The timeout of `list`; [Fencing](../how-to/fencing.md) explains the default.
             pcmk_list_retries | count | 2 | FenceDeviceSettingsTest#queriesHaveTheirOwnTimeoutAndRetries | The maximum number of attempts for `list`.
             pcmk_monitor_action | text | monitor | FenceAgentSettingsTest#configuredActionsReplaceTheStandardOnes | The action that is passed to the agent instead of `monitor`.
-            pcmk_monitor_timeout | duration |  | FenceDeviceSettingsTest#queriesHaveTheirOwnTimeoutAndRetries | The timeout of `monitor`; [fencing.md](fencing.md) explains the default.
+            pcmk_monitor_timeout | duration |  | FenceDeviceSettingsTest#queriesHaveTheirOwnTimeoutAndRetries | The timeout of `monitor`; [Fencing](../how-to/fencing.md) explains the default.
             pcmk_monitor_retries | count | 2 | FenceDeviceSettingsTest#queriesHaveTheirOwnTimeoutAndRetries | The maximum number of attempts for `monitor`.
             pcmk_status_action | text | status | FenceAgentSettingsTest#configuredActionsReplaceTheStandardOnes | The action that is passed to the agent instead of `status`.
-            pcmk_status_timeout | duration |  | FenceAgentSettingsTest#theCommandGetsTheWholeTimeoutAndEachReadingItsOwn | The timeout of `status`; [fencing.md](fencing.md) explains the default.
+            pcmk_status_timeout | duration |  | FenceAgentSettingsTest#theCommandGetsTheWholeTimeoutAndEachReadingItsOwn | The timeout of `status`; [Fencing](../how-to/fencing.md) explains the default.
             pcmk_status_retries | count | 2 | FenceDeviceSettingsTest#queriesHaveTheirOwnTimeoutAndRetries | The maximum number of attempts for `status`.
             """;
 

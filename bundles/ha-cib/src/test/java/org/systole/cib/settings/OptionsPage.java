@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Generates the tables of {@code docs/options.md}, which follow its introduction. */
+/** Generates the tables of {@code docs/reference/options.md}, which follow its introduction. */
 final class OptionsPage {
     static final String MARKER =
             "<!-- Generated from the table of settings: ./test SettingsTableTest -Dpage.rewrite=true -->\n";
@@ -22,14 +22,13 @@ final class OptionsPage {
         StringBuilder page = new StringBuilder(MARKER);
         for (Scope scope : Scope.values()) {
             page.append("\n## ").append(HEADINGS.get(scope)).append("\n\n");
-            page.append("| Name | Values | Default | Effect | Test |\n|---|---|---|---|---|\n");
+            page.append("| Name | Values | Default | Effect | \n|---|---|---|---|\n");
             for (Setting setting : rows(scope, Setting.Effect.APPLIED)) {
                 page.append(row(
                         names(setting),
                         setting.type().name(),
                         setting.defaultValue().isEmpty() ? "" : code(setting.defaultValue()),
-                        setting.description(),
-                        code(setting.test())));
+                        setting.description()));
             }
             unused(
                     page,

@@ -77,7 +77,7 @@ class SettingsTableTest {
 
     @Test
     void theManualShowsTheTable() throws IOException {
-        Path page = ROOT.resolve("docs/options.md");
+        Path page = ROOT.resolve("docs/reference/options.md");
         String text = Files.readString(page);
         String expected = text.substring(0, text.indexOf(OptionsPage.MARKER)) + OptionsPage.tables();
         if (Boolean.getBoolean("page.rewrite")) {

@@ -1,5 +1,6 @@
 package org.systole.cib.verify;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.cib.verify.Verified.dummy;
 import static org.systole.cib.verify.Verified.only;
 import static org.systole.cib.verify.Verified.resources;
@@ -9,14 +10,10 @@ import org.systole.cib.verify.Finding.Severity;
 
 class VerifyMembersTest {
     @Test
-    void remoteNodesAreLeftAlone() {
-        only(
-                resources("<primitive id='far' class='ocf' provider='pacemaker' type='remote'>"
-                        + Verified.MONITOR.formatted("far") + "</primitive>"),
-                Severity.WARNING,
-                "left-alone",
-                "far",
-                "does not manage remote nodes");
+    void aRemoteNodeIsAWorker() {
+        assertThat(resources("<primitive id='far' class='ocf' provider='pacemaker' type='remote'>"
+                        + Verified.MONITOR.formatted("far") + "</primitive>"))
+                .noneMatch(finding -> finding.code().equals("left-alone"));
     }
 
     @Test

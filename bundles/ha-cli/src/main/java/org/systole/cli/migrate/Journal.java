@@ -80,7 +80,8 @@ record Journal(
                             .map(Element::id)
                             .toList());
         } catch (IllegalArgumentException | DateTimeException e) {
-            throw new MigrationException(file + " is damaged; see docs/migrating.md for the manual procedure", e);
+            throw new MigrationException(
+                    file + " is damaged; see docs/getting-started/migrating.md for the manual procedure", e);
         }
     }
 

@@ -151,8 +151,9 @@ final class MigrationCheck {
             if (!available) {
                 changes.add("Systole has no agent " + agent + " on this node");
             } else if (listed.stream().anyMatch(line -> line.startsWith(agent + "\tnative"))) {
-                notes.add(agent
-                        + " is replaced by a built-in agent; see docs/agents.md#differences-from-debians-scripts");
+                notes.add(
+                        agent
+                                + " is replaced by a built-in agent; see docs/reference/agents.md#differences-from-debians-scripts");
             }
         }
     }

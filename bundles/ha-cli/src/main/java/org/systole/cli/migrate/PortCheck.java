@@ -73,7 +73,7 @@ record PortCheck(Installation installation, Consumer<String> obstacles, Consumer
                     .out()
                     .lines()
                     .forEach(line -> obstacles.accept(
-                            node + ": " + line + "; allow it in the firewall, see docs/platform.md#ports")));
+                            node + ": " + line + "; allow it in the firewall, see docs/reference/security.md#ports")));
         }
     }
 }

@@ -48,8 +48,8 @@ final class CorosyncImport {
         if (devices.isEmpty()) {
             throw CorosyncConf.error(conf.childOrEmpty("nodelist"), "the nodes have no addresses; add ring0_addr");
         }
-        notes.add(
-                "the nodes use port " + port + " and others that the firewall must allow; see docs/platform.md#ports");
+        notes.add("the nodes use port " + port
+                + " and others that the firewall must allow; see docs/reference/security.md#ports");
         return lines.toString();
     }
 

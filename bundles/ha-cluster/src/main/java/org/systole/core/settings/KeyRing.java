@@ -61,7 +61,7 @@ public final class KeyRing {
                 .filter(key -> key.getValue().length < MIN_KEY_LENGTH)
                 .findFirst()
                 .map(key -> "key " + key.getKey() + " in authkeys has fewer than " + MIN_KEY_LENGTH
-                        + " characters and could be guessed; rotate the cluster key, see docs/platform.md");
+                        + " characters and could be guessed; rotate the cluster key, see docs/reference/security.md");
     }
 
     /** These keys and those of another ring, sending with the active one of the other; of equal numbers these count. */

@@ -76,6 +76,15 @@ class HaCfTest {
     }
 
     @Test
+    void aWorkerListsVotersInsteadOfNodes() throws BadSettings {
+        assertThat(parse("udpport 3335\nvoters 10.0.0.1\t10.0.0.2\n").medium())
+                .isEqualTo(new Medium.Unicast("", List.of("10.0.0.1", "10.0.0.2"), 3335));
+        assertThat(problems("node a\nvoters 10.0.0.1\n"))
+                .anyMatch(problem -> problem.contains("makes this node a worker"));
+        assertThat(problems("voters\n")).anyMatch(problem -> problem.contains("ha.cf:1"));
+    }
+
+    @Test
     void usesHeartbeatsPortWhereNoneIsGiven() throws BadSettings {
         assertThat(parse("node a b\nucast eth1 10.0.0.1\nucast eth1 10.0.0.2\n").medium())
                 .isEqualTo(new Medium.Unicast("eth1", List.of("10.0.0.1", "10.0.0.2"), 694));

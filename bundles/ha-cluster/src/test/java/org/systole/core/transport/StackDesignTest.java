@@ -80,7 +80,7 @@ class StackDesignTest {
         assertThat(find(stack(false), TCPPING.class).getInitialHosts()).hasSize(2);
     }
 
-    /** Ports that a firewall can be told: docs/platform.md names them. */
+    /** Ports that a firewall can be told: docs/reference/security.md names them. */
     @Test
     void usesThePortOfTheMediumAndTheOneAHundredAboveIt() throws IOException {
         assertThat(((TP) stack(true).get(0)).getBindPort()).isEqualTo(3335);

@@ -140,6 +140,16 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
     }
 
     @Test
+    void shorterTimingsTakeEffectBeforeTheNextHeartbeatIsDue() {
+        start(WORKER, "right");
+        awaitSameState();
+        session.setTimings(Duration.ofHours(1), Duration.ofHours(6));
+        await().until(() -> !gateway.membership().view().members().containsKey(WORKER));
+        session.setTimings(voter.keepalive(), voter.deadtime());
+        await().until(() -> gateway.membership().view().members().containsKey(WORKER));
+    }
+
+    @Test
     void aLogThatLacksAppliedEntriesIsDetected() {
         start(WORKER, "right");
         awaitSameState();

@@ -43,6 +43,7 @@ final class Participant {
     private final StartDelays delays;
     private final WatchdogPromise promise;
     private final ResultSubmitter submitter;
+    private final ResendDelay agentsResend;
     private final SortedMap<IntentId, ResourceId> begun = new TreeMap<>();
     private final SortedSet<IntentId> executing = new TreeSet<>();
     private final SortedMap<IntentId, Entry.Result> unsettled = new TreeMap<>();
@@ -67,6 +68,7 @@ final class Participant {
 
     Participant(Knowledge known) {
         this.known = known;
+        this.agentsResend = new ResendDelay(known);
         this.proofs = new Proofs(known);
         this.reboots = new RebootCompletion(known);
         this.watching = new Watching(known);
@@ -293,12 +295,15 @@ final class Participant {
     private void speak() {
         withdrawWatchdog();
         boolean calm = known.nowMillis >= quietUntil && known.quorate();
-        if (calm && !agentsUnderWay && !offered.isEmpty() && (!agreed() || promise.isTakenBackBy(offered))) {
+        if (calm
+                && !agentsUnderWay
+                && !offered.isEmpty()
+                && ((!agreed() && !agentsResend.delays(offered)) || promise.isTakenBackBy(offered))) {
             agentsUnderWay = true;
-            offer(s -> {
+            offer(agentsResend.sending(new TreeSet<>(offered), s -> {
                 agentsUnderWay = false;
                 pauseUnlessAccepted(s);
-            });
+            }));
         }
         if (calm && draining && !drainUnderWay && !known.me().draining() && !known.inMaintenance()) {
             drainUnderWay = true;

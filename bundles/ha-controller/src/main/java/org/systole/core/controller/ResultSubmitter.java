@@ -14,12 +14,14 @@ final class ResultSubmitter {
     private final Knowledge.TicketHolder onAnswer;
     private List<String> rejected = new ArrayList<>();
     private List<String> problems = List.of();
+    private final ResendDelay resend;
     private boolean separately;
     private int unanswered;
 
     /** @param onAnswer called with the answer to each entry */
     ResultSubmitter(Knowledge known, Knowledge.TicketHolder onAnswer) {
         this.known = known;
+        this.resend = new ResendDelay(known);
         this.onAnswer = onAnswer;
     }
 
@@ -28,6 +30,9 @@ final class ResultSubmitter {
     }
 
     void submit(List<Entry.Result> results) {
+        if (resend.delays(results)) {
+            return;
+        }
         List<List<Entry.Result>> batches =
                 separately ? results.stream().map(List::of).toList() : List.of(results);
         separately = false;
@@ -36,7 +41,7 @@ final class ResultSubmitter {
         for (List<Entry.Result> batch : batches) {
             known.submit(
                     new Entry.Results(known.self(), known.incarnation, batch, known.at()),
-                    answer -> answered(batch, answer));
+                    resend.sending(batch, answer -> answered(batch, answer)));
         }
     }
 

@@ -55,6 +55,14 @@ class ResultSubmitterTest {
     }
 
     @Test
+    void anAcceptedResultIsNotRepeatedWhileTheOwnStateLags() {
+        assertThat(submit(GOOD)).isOne();
+        assertThat(submit(GOOD)).isZero();
+        known.nowMillis += 1000;
+        assertThat(submit(GOOD)).isOne();
+    }
+
+    @Test
     void resultsShareAnEntryAgainWhenTheBadOneIsGone() {
         submit(BAD);
         submit(GOOD);

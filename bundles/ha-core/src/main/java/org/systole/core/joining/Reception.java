@@ -201,8 +201,9 @@ public final class Reception implements AutoCloseable {
             try (Socket probe = new Socket()) {
                 probe.connect(new InetSocketAddress(address, port), REACHED_MILLIS);
             } catch (IOException e) {
-                return Optional.of("TCP port " + port + " of " + address + " cannot be reached from here ("
-                        + e.getMessage() + "); allow connections between the nodes on that port, see docs/platform.md");
+                return Optional.of(
+                        "TCP port " + port + " of " + address + " cannot be reached from here (" + e.getMessage()
+                                + "); allow connections between the nodes on that port, see docs/reference/security.md");
             }
         }
         return Optional.empty();

@@ -59,6 +59,6 @@ final class UdpCheck {
             }
         }
         return Optional.of("UDP port " + port + " of " + address + " cannot be reached from here (" + failure
-                + "); allow it between the nodes, see docs/platform.md");
+                + "); allow it between the nodes, see docs/reference/security.md");
     }
 }

@@ -19,7 +19,6 @@ import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.controller.ControllerSettings;
@@ -133,10 +132,13 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
         session.start(this, this);
     }
 
-    /** As many agents as a machine with the usual packages offers, so that the state has a realistic size. */
+    /** It also lists the voters' agents, so that the state has a realistic size. */
     private void offerAgents() {
         SortedSet<String> agents = new TreeSet<>(List.of(AGENT, ClockRounds.zone()));
-        IntStream.range(0, 250).forEach(number -> agents.add("ocf:memory:Unused" + number));
+        state.fullMembers().stream()
+                .flatMap(voter -> state.node(voter).agents().stream())
+                .filter(name -> !name.startsWith("systole:"))
+                .forEach(agents::add);
         state.roll().pace().map(NodeRecord::pace).ifPresent(agents::add);
         tell(new Event.AgentsChanged(agents));
     }

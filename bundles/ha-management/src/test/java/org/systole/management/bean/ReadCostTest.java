@@ -19,7 +19,7 @@ import org.systole.core.console.ClusterView.ResourceView;
 import org.systole.management.event.ClusterWatch;
 import org.systole.management.event.FakeConsole;
 
-/** Prints what reading the beans of a large cluster costs; the figures stand in docs/scale.md. */
+/** Prints what reading the beans of a large cluster costs; the figures stand in docs/reference/performance.md. */
 @Tag("soak")
 class ReadCostTest {
     private static final int ROUNDS = 31;

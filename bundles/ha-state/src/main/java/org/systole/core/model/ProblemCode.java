@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
-/** The kinds of problem, in the order of display. Their names are stable, and docs/problems.md explains each. */
+/** The kinds of problem, in the order of display. Their names are stable, and docs/reference/problems.md explains each. */
 public enum ProblemCode {
     NO_QUORUM(true, "Start the nodes that are down, or repair the network."),
     NODE_UNCLEAN(true, "It may still be running its resources. Start it, or repair the network to it."),
@@ -28,11 +28,11 @@ public enum ProblemCode {
     FAILOVER_NO_QUORUM(false, "Start the nodes that are down, or add a witness."),
     FAILOVER_NO_FENCING(false, "To check the devices: systole fencing drill"),
     FAILOVER_NO_TARGET(false, "Check its constraints, fail counts and agents with: systole why RESOURCE"),
-    TWO_NODE(false, "See docs/two-nodes.md."),
+    TWO_NODE(false, "See docs/how-to/two-nodes.md."),
     CIRCUIT_BREAKER(false, "Fix the common cause, and run: stonith_admin --release-brake --reason TEXT"),
     FENCE_DEVICE(false, "To see the fencing levels: systole fencing check"),
     ALERT_FAILING(false, "Fix the alert or its recipient, and run: systole notify test"),
-    NETWORK(false, "Check cables, switches and firewalls; docs/platform.md lists the ports."),
+    NETWORK(false, "Check cables, switches and firewalls; docs/reference/security.md lists the ports."),
     DISK(false, "Check the free space and the state of the node's file system."),
     CLOCK(false, "Synchronize the clocks of the nodes."),
     SETTINGS(false, "Correct the option or the file."),

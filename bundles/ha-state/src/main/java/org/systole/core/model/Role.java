@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a user of the cluster is there for. {@code docs/access.md} says what each may do. */
+/** What a user of the cluster is there for. {@code docs/how-to/access.md} says what each may do. */
 public enum Role {
     /** Sees everything but secrets, and changes nothing. */
     VIEWER,

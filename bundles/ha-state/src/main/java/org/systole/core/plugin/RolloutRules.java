@@ -12,7 +12,7 @@ import org.systole.api.model.NodeId;
 
 /**
  * The state machine of a rollout. The log alone decides whose turn it is, so a rollout needs no particular
- * coordinator. See {@code docs/decisions/0035-the-log-passes-the-turn-of-a-rollout.md}.
+ * coordinator. See {@code docs/internals/decisions/0035-plug-in-rollouts.md}.
  */
 public final class RolloutRules {
     private static final int KEPT_RESULTS = 10;

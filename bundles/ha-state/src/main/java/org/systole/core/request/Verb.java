@@ -23,7 +23,7 @@ public sealed interface Verb {
 
     /**
      * One method per request type. There are no default methods, so a new type does not compile until it has a handler,
-     * an encoding and an authorization rule. See {@code docs/checklists/new-request.md}.
+     * an encoding and an authorization rule. See {@code docs/internals/checklists/new-request.md}.
      */
     interface Visitor<R> {
         R changeConfiguration(ChangeConfiguration request);

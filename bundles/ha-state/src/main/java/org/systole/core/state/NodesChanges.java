@@ -50,9 +50,9 @@ public final class NodesChanges {
 
     /** A node that may run and has not taken up the cluster's times yet: only one change is reckoned with. */
     private static Optional<NodeId> underWay(ClusterState state) {
-        return state.roll().pace().flatMap(pace -> state.nodes().values().stream()
+        return state.roll().pace().map(NodeRecord::pace).flatMap(pace -> state.nodes().values().stream()
                 .filter(n -> n.life() == Life.ONLINE || n.life() == Life.UNCLEAN)
-                .filter(n -> !NodeRecord.pace(n.agents()).equals(Optional.of(pace)))
+                .filter(n -> !n.agents().contains(pace))
                 .map(NodeRecord::node)
                 .findFirst());
     }

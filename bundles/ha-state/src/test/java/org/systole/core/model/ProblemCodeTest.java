@@ -12,7 +12,8 @@ class ProblemCodeTest {
     @ParameterizedTest
     @EnumSource(ProblemCode.class)
     void theManualListsItUnderItsSeverity(ProblemCode code) throws IOException {
-        String[] sections = Files.readString(Path.of("../../docs/problems.md")).split("## Warnings", 2);
+        String[] sections =
+                Files.readString(Path.of("../../docs/reference/problems.md")).split("## Warnings", 2);
 
         assertThat(sections[code.critical() ? 0 : 1]).contains("| `" + code.key() + "` |");
         assertThat(ProblemCode.parse(code.key())).contains(code);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.core.command.service.NodeInsight;
 import org.systole.support.Json;
 
-/** Prints what a page of a large cluster costs its node; the figures stand in docs/scale.md. */
+/** Prints what a page of a large cluster costs its node; the figures stand in docs/reference/performance.md. */
 @Tag("soak")
 class PageCostTest {
     private static final int ROUNDS = 21;

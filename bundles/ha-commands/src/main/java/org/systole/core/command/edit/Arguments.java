@@ -165,7 +165,7 @@ public final class Arguments {
         for (Map.Entry<String, String> setting : all.entrySet()) {
             if (!known.contains(setting.getKey()) && !setting.getValue().isEmpty()) {
                 refuseUnlessForced("There is no " + scope.noun() + " '" + setting.getKey() + "'; "
-                        + Nearest.hint(setting.getKey(), known, "see docs/options.md."));
+                        + Nearest.hint(setting.getKey(), known, "see docs/reference/options.md."));
             }
         }
         return all;

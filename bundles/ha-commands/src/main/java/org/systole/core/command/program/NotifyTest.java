@@ -28,7 +28,7 @@ final class NotifyTest {
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,
                     recipient.isEmpty()
-                            ? "No alerts are configured; see docs/notifying.md for examples."
+                            ? "No alerts are configured; see docs/how-to/notifying.md for examples."
                             : "No alert has the recipient or the id '" + recipient + "'.");
         }
         told.forEach(t ->

@@ -113,7 +113,7 @@ final class ReportStory {
                 .filter(line -> TOLD.matcher(line).matches())
                 .forEach(line -> lines.add(line.substring(0, 23) + "  " + node + line.substring(23))));
         lines.sort(Comparator.comparing(line -> line.substring(0, 23)));
-        head("LOG MESSAGES (docs/messages.md explains the codes)");
+        head("LOG MESSAGES (docs/reference/messages.md explains the codes)");
         int first = Math.max(0, lines.size() - MOST_LINES);
         page.append(first == 0 ? "" : "  " + first + " earlier lines are in the nodes' log files\n");
         page.append(lines.isEmpty() ? "  none in this period\n" : "");

@@ -46,7 +46,9 @@ final class SimulateOptions {
             Option.value(' ', "output-as", "FORMAT", "text (default), xml or json"),
             Option.value(' ', "output-to", "FILE", "write the output to a file"),
             Option.flag(
-                    ' ', "batch", "a simulation for each line NAME<TAB>FILE<TAB>OPTIONS of LIST, see docs/commands.md"),
+                    ' ',
+                    "batch",
+                    "a simulation for each line NAME<TAB>FILE<TAB>OPTIONS of LIST, see docs/reference/commands.md"),
             Option.ignored('j', "pending", ""),
             Common.VERBOSE,
             Common.QUIET);

@@ -165,7 +165,7 @@ public final class Session {
                 && program().equals("systole");
     }
 
-    /** Sets a member of {@code data} in the JSON output. docs/automation.md lists them. */
+    /** Sets a member of {@code data} in the JSON output. docs/how-to/automation.md lists them. */
     public void data(String name, Object value) {
         if (wantsData()) {
             ((Printout) terminal).data(name, value);

@@ -320,7 +320,7 @@ class SubcommandsTest {
     }
 
     private static List<String> documented(Subcommand declaration) throws IOException {
-        List<String[]> rows = Files.readString(Path.of("../../docs/automation.md"))
+        List<String[]> rows = Files.readString(Path.of("../../docs/how-to/automation.md"))
                 .split("Further fields of", 2)[1]
                 .lines()
                 .filter(row -> row.startsWith("| "))

@@ -184,7 +184,7 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
         out.append("\nThe node's directory is --base DIR, $SYSTOLE_BASE or /var/lib/systole, in that order.\n");
         out.append("Exit codes: 0 success, 64 invalid arguments, 4 or 77 not permitted, 102 no local node, 105 no such"
                 + " object,\n");
-        out.append("106 no quorum, 124 timed out; see docs/commands.md for all codes.\n");
+        out.append("106 no quorum, 124 timed out; see docs/reference/commands.md for all codes.\n");
         return out.toString();
     }
 
