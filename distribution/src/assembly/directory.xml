@@ -128,6 +128,8 @@
         <include>NOTICE</include>
         <include>README.md</include>
         <include>CHANGELOG.md</include>
+        <include>CONTRIBUTING.md</include>
+        <include>SECURITY.md</include>
       </includes>
     </fileSet>
   </fileSets>

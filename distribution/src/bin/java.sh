@@ -201,6 +201,7 @@ if [ "$name" = systole ]; then
             -XX:-UseDynamicNumberOfCompilerThreads -XX:+ExitOnOutOfMemoryError $ipv4 -Djava.awt.headless=true \
             -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true -Dsun.net.httpserver.maxReqTime=60 \
             -Dsun.net.httpserver.timerMillis=10000 -Dsun.net.httpserver.maxReqHeaderSize=65536 \
+            --add-opens=java.base/sun.nio.ch=ALL-UNNAMED \
             $SYSTOLE_JAVA_OPTS -cp "$platform" org.systole.launcher.Main "$home" "$@"
         ;;
     agent | configure | join | migrate)

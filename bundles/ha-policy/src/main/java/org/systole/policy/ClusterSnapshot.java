@@ -170,13 +170,14 @@ public final class ClusterSnapshot {
 
     /** The names of nodes, in the order of their states in the document. */
     public List<NodeId> statusOrder() {
-        List<String> ids = input.cib()
+        Map<String, Integer> positions = new LinkedHashMap<>();
+        input.cib()
                 .childOrEmpty("status")
                 .children("node_state")
-                .map(Element::id)
-                .toList();
+                .forEach(state -> positions.putIfAbsent(state.id(), positions.size()));
         return reports.stream()
-                .sorted(Comparator.comparing(r -> ids.indexOf(r.node().uuid())))
+                .sorted(Comparator.comparing(
+                        r -> positions.getOrDefault(r.node().uuid(), -1)))
                 .map(r -> r.node().id())
                 .toList();
     }

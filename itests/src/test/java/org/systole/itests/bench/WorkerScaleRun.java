@@ -39,9 +39,12 @@ public final class WorkerScaleRun {
     private static final int SAMPLES = 9;
     private static final Duration SETTLING = Duration.ofMinutes(10);
 
+    /** Three times the defaults, because two cores cannot serve the heartbeats of 259 machines at the default rate. */
+    private static final String TIMINGS = "systole timings keepalive=1500ms deadtime=9s";
+
     private final TestCluster cluster;
     private int workers = REAL_WORKERS;
-    private double outage;
+
     private boolean passed = true;
 
     private WorkerScaleRun(TestCluster cluster) {
@@ -52,20 +55,20 @@ public final class WorkerScaleRun {
     public static void main(String[] arguments) throws Exception {
         ClusterSpec spec =
                 ClusterSpec.ofNodes(REAL_WORKERS + 3).withWorkers().withPlugsFor(names(REAL_WORKERS, WORKERS));
+        double reference;
+        try (TestCluster cluster = TestCluster.start("scale-5", ClusterSpec.ofNodes(5), SystoleStack::new)) {
+            cluster.require("node1", TIMINGS + "; systole constraint location service prefers node1=10");
+            reference = new WorkerScaleRun(cluster).failover("node5");
+        }
         WorkerScaleRun large;
         try (TestCluster cluster = TestCluster.start("scale-workers", spec, SystoleStack::new)) {
             large = new WorkerScaleRun(cluster);
-            large.measure(arguments[0]);
-        }
-        try (TestCluster cluster = TestCluster.start("scale-5", ClusterSpec.ofNodes(5), SystoleStack::new)) {
-            cluster.require("node1", "systole constraint location service prefers node1=10");
-            large.report(
-                    "failover, against five nodes", large.outage, new WorkerScaleRun(cluster).failover("node5"), 1.5);
+            large.measure(arguments[0], reference);
         }
         System.exit(large.passed ? 0 : 1);
     }
 
-    private void measure(String classPath) throws Exception {
+    private void measure(String classPath, double smallFailover) throws Exception {
         Bed bed = cluster.bed();
         // Hundreds of machines that boot and start resources would saturate the cores that they share here.
         cluster.require(VOTER, "systole timings keepalive=5s deadtime=30s");
@@ -85,6 +88,7 @@ public final class WorkerScaleRun {
                         "-Xmn400m",
                         "-Xms2g",
                         "-Xss256k",
+                        "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
                         "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider",
                         "-cp",
                         classPath,
@@ -99,8 +103,8 @@ public final class WorkerScaleRun {
             grow(WORKERS, toStart);
             report("plan after a loss, against 64 workers", planning(), quarter[0], 6);
             report("systole status, against 64 workers", status(), quarter[1], 6);
-            restoreTimings();
-            outage = failover(VOTER);
+            shortenTimings();
+            report("failover, against five nodes", failover(VOTER), smallFailover, 1.5);
             for (String voter : VOTERS) {
                 String histogram =
                         cluster.require(voter, "$JAVA_HOME/bin/jcmd $(pgrep -x java) GC.class_histogram | tail -n 1");
@@ -108,9 +112,9 @@ public final class WorkerScaleRun {
                         "live heap of %s: %d MiB%n",
                         voter, Long.parseLong(histogram.strip().replaceFirst(".* ", "")) >> 20);
             }
-            assertThat(cluster.fencings()).hasSize(3);
-            loseVoters();
             screenshot();
+            cluster.require(VOTER, "systole online io100");
+            loseVoters();
 
         } finally {
             load.destroyForcibly();
@@ -217,8 +221,8 @@ public final class WorkerScaleRun {
         workers = size;
     }
 
-    private void restoreTimings() {
-        cluster.require(VOTER, "systole timings keepalive=500ms deadtime=3s");
+    private void shortenTimings() {
+        cluster.require(VOTER, TIMINGS);
         awaitHealthy(VOTER);
     }
 

@@ -121,6 +121,11 @@ final class ChaosCluster implements AutoCloseable {
         public void afterBoot(String node, long pid1) throws IOException {
             disks.afterBoot(node, pid1);
             settings.network().afterBoot(bed, node, pid1);
+            if (workers().count() > 0) {
+                // A size filter must see single TCP segments, as a switch does.
+                Programs.require(List.of(
+                        "nsenter", "--net", "--target=" + pid1, "ip", "link", "set", "eth0", "gso_max_segs", "1"));
+            }
         }
 
         @Override

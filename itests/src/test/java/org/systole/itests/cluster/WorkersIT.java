@@ -112,6 +112,16 @@ class WorkersIT {
     }
 
     @Test
+    void aSwitchThatDropsLargePacketsStallsNoWorker() {
+        // Otherwise the filter would see several segments as one packet.
+        cluster.bed().nodes().forEach(node -> cluster.require(node, "ip link set eth0 gso_max_segs 1"));
+        new LinkCuts(cluster.bed()).matching("meta length > 1400", (from, to) -> true);
+        cluster.require("node2", "crm_attribute -n large -v $(head -c 9000 /dev/urandom | base64 -w 0)-end");
+        awaitOutput("node1", "crm_attribute -n large -G", "-end");
+        assertThat(cluster.fencings()).isEmpty();
+    }
+
+    @Test
     void aDisklessWorkerRebootsWithoutFencingAndRegainsItsPlugins() throws Exception {
         Files.copy(
                 new PlugInBuilder(cluster.bed().directory().resolve("flag")).flag(),

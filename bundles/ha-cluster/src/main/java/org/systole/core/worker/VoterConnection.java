@@ -135,8 +135,9 @@ final class VoterConnection implements AutoCloseable {
     }
 
     private void reconnect() {
-        Socket socket = new Socket();
+        Socket socket = null;
         try {
+            socket = SmallSegmentSocket.open();
             socket.connect(address, (int) owner.settings().keepalive().toMillis());
             RpcChannel next = authenticate(socket);
             if (isResponsive()) {
@@ -151,7 +152,7 @@ final class VoterConnection implements AutoCloseable {
             sendHeartbeat();
         } catch (IOException e) {
             failure = RpcChannel.messageOf(e);
-            RpcChannel.closeQuietly(socket);
+            Optional.ofNullable(socket).ifPresent(RpcChannel::closeQuietly);
         }
     }
 

@@ -118,9 +118,10 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
 
     private void tick() {
         boolean refresh = ticks++ % TICKS_PER_REFRESH == 0;
+        int fencingLimit = state.options().workerFencingLimit();
         boolean ended;
         synchronized (leases) {
-            ended = leases.tick(TICK_MILLIS, deadtime.toMillis());
+            ended = leases.tick(TICK_MILLIS, deadtime.toMillis(), fencingLimit);
             ended |= leases.holders()
                     .removeIf(holder -> !channels.get(holder).isOpen()
                             && state.node(holder.node()).drained(holder.incarnation()));

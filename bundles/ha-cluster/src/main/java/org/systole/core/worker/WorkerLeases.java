@@ -15,7 +15,12 @@ import org.systole.core.state.NodeRecord;
  * counts against no worker. Not thread-safe.
  */
 final class WorkerLeases {
+    private static final int MANY = 16;
+    private static final long MANY_SILENT_MILLIS = 30_000;
+
     private final Map<Holder, Long> silentMillis = new LinkedHashMap<>();
+
+    private long waitedMillis;
 
     record Holder(NodeId node, Incarnation incarnation) {}
 
@@ -28,10 +33,24 @@ final class WorkerLeases {
      * Returns whether a lease has expired. Workers that fell silent at about the same time expire together, so that the
      * coordinator sees a switch failure as one event. That delays an expiry by at most half of {@code deadtime}.
      */
-    boolean tick(long millis, long deadtimeMillis) {
+    boolean tick(long millis, long deadtimeMillis, int fencingLimit) {
         silentMillis.replaceAll((holder, silent) -> silent + millis);
         long longest =
                 silentMillis.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        // So many would not be fenced, and if this voter is merely overloaded, recording their loss would add to that.
+        if (silentMillis.values().stream()
+                        .filter(silent -> silent >= deadtimeMillis)
+                        .count()
+                > Math.max(MANY, fencingLimit)) {
+            waitedMillis += millis;
+            if (waitedMillis < MANY_SILENT_MILLIS) {
+                return false;
+            }
+        } else if (waitedMillis > 0) {
+            waitedMillis = 0;
+            silentMillis.replaceAll((holder, silent) -> 0L); // the others may be about to follow
+            return false;
+        }
         boolean othersFollow = silentMillis.values().stream()
                 .anyMatch(silent -> silent >= deadtimeMillis / 2 && silent < deadtimeMillis);
         return longest >= (othersFollow ? deadtimeMillis * 3 / 2 : deadtimeMillis)

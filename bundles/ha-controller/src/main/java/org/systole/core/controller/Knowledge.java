@@ -26,11 +26,13 @@ import org.systole.core.state.TwoNodeMode;
  * controller's thread; its parts read and write it in turn.
  */
 final class Knowledge {
+    private static final ClusterState EMPTY = ClusterState.empty();
+
     final ControllerSettings settings;
     final Brain brain;
     final ClusterClock clock;
     Incarnation incarnation;
-    ClusterState state = ClusterState.empty();
+    ClusterState state = EMPTY;
     Position position = Position.NONE;
     View view = new View(0, new TreeMap<>());
     Leadership leadership = Leadership.NONE;

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -15,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.fencing.FencingDriver;
+import org.systole.api.model.NodeId;
 import org.systole.api.notify.Notifier;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.ClusterState;
@@ -35,6 +38,7 @@ public final class DeclaredSecrets implements AutoCloseable {
     /** Services come in bursts of hundreds. */
     private static final long SCAN_DELAY_MILLIS = 200;
 
+    private final Map<NodeId, SortedSet<String>> scanned = new ConcurrentHashMap<>();
     private final List<MetadataScanner<?>> scanners;
     private final SortedSet<String> names = new ConcurrentSkipListSet<>();
     private final AtomicBoolean scanDue = new AtomicBoolean();
@@ -88,8 +92,12 @@ public final class DeclaredSecrets implements AutoCloseable {
     }
 
     /** Adopts the names that the nodes have published. Call it before the state is shown; never waits. */
+    @SuppressWarnings("ReferenceEquality") // an unchanged list of agents is the same object
     public void applied(ClusterState state) {
         for (NodeRecord node : state.nodes().values()) {
+            if (scanned.put(node.node(), node.agents()) == node.agents()) {
+                continue;
+            }
             SortedSet<String> words = node.agents().subSet(PREFIX, PREFIX + Character.MAX_VALUE);
             if (!words.isEmpty()) {
                 add(words.stream().map(word -> word.substring(PREFIX.length())).toList());

@@ -308,6 +308,10 @@ final class Preferences {
                 .filter(n -> !snapshot.offers(n.id(), instance.primitive()))
                 .toList());
         for (NodeStatus node : without) {
+            if (scores.length > MAX_NODES_WITH_CAUSES && scores[node.index()] == Score.MINUS_INFINITY) {
+                continue;
+            }
+
             scores[node.index()] = Score.MINUS_INFINITY;
             causes.add(
                     instance,

@@ -132,12 +132,23 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
     }
 
     private static boolean isStarting(ClusterState state, ResourceId id) {
-        return records(state, id).anyMatch(ResourceRecord::isStarting);
+        return recordsInScope(state, id).anyMatch(ResourceRecord::isStarting);
     }
 
     private static boolean isAdopted(ClusterState state, ResourceId id) {
-        return records(state, id).anyMatch(ResourceRecord::runs)
-                && records(state, id).noneMatch(record -> record.known() == Known.UNHEARD);
+        return recordsInScope(state, id).anyMatch(ResourceRecord::runs)
+                && recordsInScope(state, id).noneMatch(record -> record.known() == Known.UNHEARD);
+    }
+
+    /** Only the nodes in its scope probe or start a resource. */
+    private static Stream<ResourceRecord> recordsInScope(ClusterState state, ResourceId id) {
+        return state.facts()
+                .scope(id)
+                .filter(scope -> !isNumbered(state, id))
+                .map(scope -> scope.stream()
+                        .map(node -> state.node(node).resources().get(id))
+                        .filter(Objects::nonNull))
+                .orElseGet(() -> records(state, id));
     }
 
     private static Stream<ResourceRecord> records(ClusterState state, ResourceId id) {

@@ -48,9 +48,16 @@ final class Status {
     private Status(Session session) {
         boolean full = session.words().has("full");
         this.session = session;
-        this.snapshot = session.planned();
+        Snapshot now = session.snapshot();
+        this.folded = !full && now.report().nodes().size() > NodeRanges.MAX_UNFOLDED;
+        // The summary of a healthy cluster shows nothing of the plan.
+        this.snapshot = folded
+                        && !session.wantsData()
+                        && now.status().health().problems().isEmpty()
+                ? now
+                : session.planned(now);
         this.report = snapshot.report();
-        this.folded = !full && report.nodes().size() > NodeRanges.MAX_UNFOLDED;
+
         boolean forecast = full || snapshot.status().areForecastsCheap();
         this.health = forecast
                 ? snapshot.status().healthWithForecasts()
@@ -254,7 +261,7 @@ final class Status {
                                         .toList(),
                                 " "),
                 single ? since(instances, on.get(0)) : "-",
-                single ? whyHere(item, on.get(0)) : "-",
+                single && !(folded && state(item, instances).equals("running")) ? whyHere(item, on.get(0)) : "-",
                 single ? next(item, on.get(0)) : primaries.size() == 1 ? next(item, primaries.get(0)) : "-");
     }
 

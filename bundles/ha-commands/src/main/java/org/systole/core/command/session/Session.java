@@ -159,7 +159,7 @@ public final class Session {
     }
 
     /** Whether the caller has asked for the JSON output of {@code systole}. */
-    boolean wantsData() {
+    public boolean wantsData() {
         return terminal instanceof Printout printout
                 && printout.structured()
                 && program().equals("systole");
