@@ -3,7 +3,10 @@ package org.systole.cli;
 import java.util.List;
 import org.systole.cli.DifferentialCommandsTest.Comparison;
 
-/** Where Systole's commands differ from those of Pacemaker 2.1.5 on purpose. docs/reference/commands.md gives the reasons. */
+/**
+ * Where Systole's commands differ from those of Pacemaker 2.1.5 on purpose. docs/reference/commands.md gives the
+ * reasons.
+ */
 final class DeliberateDifferences {
     private DeliberateDifferences() {}
 

@@ -104,7 +104,8 @@ public record Origin(boolean systole) {
     }
 
     /**
-     * A hard error, such as "not installed", bans the resource from the node only until its stop succeeds, because agents are
+     * A hard error, such as "not installed", bans the resource from the node only until its stop succeeds, because
+     * agents are
      * deployed at run time. Pacemaker keeps the ban until a cleanup.
      */
     public boolean retriesAfterHardErrors() {

@@ -30,7 +30,9 @@ import org.systole.policy.Scheduler;
 import org.systole.policy.SnapshotInput;
 import org.systole.testbed.Bed;
 
-/** {@code benchmarks/scale --workers}: a cluster of 256 workers, against five nodes and against a quarter of its size. */
+/**
+ * {@code benchmarks/scale --workers}: a cluster of 256 workers, against five nodes and against a quarter of its size.
+ */
 public final class WorkerScaleRun {
     private static final int REAL_WORKERS = 8;
     private static final int WORKERS = 256;
@@ -56,16 +58,21 @@ public final class WorkerScaleRun {
         ClusterSpec spec =
                 ClusterSpec.ofNodes(REAL_WORKERS + 3).withWorkers().withPlugsFor(names(REAL_WORKERS, WORKERS));
         double reference;
-        try (TestCluster cluster = TestCluster.start("scale-5", ClusterSpec.ofNodes(5), SystoleStack::new)) {
+        try (TestCluster cluster = TestCluster.start("scale-5", ClusterSpec.ofNodes(5), WorkerScaleRun::stack)) {
             cluster.require("node1", TIMINGS + "; systole constraint location service prefers node1=10");
             reference = new WorkerScaleRun(cluster).failover("node5");
         }
         WorkerScaleRun large;
-        try (TestCluster cluster = TestCluster.start("scale-workers", spec, SystoleStack::new)) {
+        try (TestCluster cluster = TestCluster.start("scale-workers", spec, WorkerScaleRun::stack)) {
             large = new WorkerScaleRun(cluster);
             large.measure(arguments[0], reference);
         }
         System.exit(large.passed ? 0 : 1);
+    }
+
+    /** After each change, the management bundles of eleven nodes would keep both cores busy for seconds. */
+    private static SystoleStack stack(Bed bed) {
+        return new SystoleStack(bed).withManagementOnlyOn("node3");
     }
 
     private void measure(String classPath, double smallFailover) throws Exception {
@@ -125,7 +132,7 @@ public final class WorkerScaleRun {
     private void loseVoters() throws Exception {
         awaitHealthy(VOTER);
         String before = startsOnWorkers();
-        String leader = command(VOTER, "systole status").replaceFirst("(?s).*? coordinator (\\S+).*", "$1");
+        String leader = leader();
         for (List<String> lost : List.of(List.of(leader), VOTERS)) {
             lost.forEach(cluster::cutPower);
             await().atMost(SETTLING).pollInterval(Duration.ofSeconds(1)).until(() -> !command("node3", "crm_node -p")
@@ -137,6 +144,10 @@ public final class WorkerScaleRun {
                     .hasSize(3);
             System.out.println("loss of " + lost + ": no resource was restarted, and no worker was fenced");
         }
+    }
+
+    private String leader() {
+        return command(VOTER, "systole status").replaceFirst("(?s).*? coordinator (\\S+).*", "$1");
     }
 
     private String startsOnWorkers() throws Xml.Malformed {
@@ -161,10 +172,7 @@ public final class WorkerScaleRun {
                 Map.of())) {
             browser.look(1280, 1400, false);
             browser.open("http://127.0.0.1:7630/");
-            new ConsoleUser(browser)
-                    .sees("Show all 259 nodes")
-                    .sees("prefers this node")
-                    .inspect("workers", 1280);
+            new ConsoleUser(browser).sees("Show all 259 nodes").sees("standby").inspect("workers", 1280);
         }
     }
 
@@ -258,9 +266,10 @@ public final class WorkerScaleRun {
 
     /** Each sample follows a change, so that no cached status is used. */
     private double status() throws Exception {
+        String follower = leader().equals(VOTER) ? VOTERS.get(1) : VOTER;
         return median(SAMPLES, sample -> {
-            command(VOTER, "crm_attribute -l reboot -n sample -v " + sample);
-            return seconds(() -> assertThat(command(VOTER, "systole status")).contains("LOSS"));
+            command(follower, "crm_attribute -l reboot -n sample -v " + sample);
+            return seconds(() -> assertThat(command(follower, "systole status")).contains("LOSS"));
         });
     }
 

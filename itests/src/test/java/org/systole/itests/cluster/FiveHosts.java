@@ -28,7 +28,10 @@ import org.systole.testbed.story.StoryCluster;
 import org.systole.testbed.story.Workspace;
 import org.systole.testbed.watch.Watcher;
 
-/** Five machines of namespaces as they come out of the box: nothing of docs/getting-started/pvfs2.md is done on them yet. */
+/**
+ * Five machines of namespaces as they come out of the box: nothing of docs/getting-started/pvfs2.md is done on them
+ * yet.
+ */
 final class FiveHosts implements AutoCloseable {
     static final Duration SOON = Duration.ofSeconds(90);
 

@@ -20,7 +20,8 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.story.StoryCluster;
 
 /**
- * docs/getting-started/migrating.md, every way typed off on three machines of namespaces and back again. The old cluster is a saved
+ * docs/getting-started/migrating.md, every way typed off on three machines of namespaces and back again. The old
+ * cluster is a saved
  * configuration; what would stop and start its daemons is a stand-in, all else is as Debian has it.
  */
 @Tag("cluster")

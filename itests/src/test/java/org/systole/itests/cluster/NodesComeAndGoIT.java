@@ -28,7 +28,9 @@ class NodesComeAndGoIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final Pattern STARTS = Pattern.compile("operation=\"start\"");
     private static final Pattern TOKEN = Pattern.compile("systole join (\\S+)");
-    /** What the reader of docs/how-to/operations.md types: invite, join, remove, replace, join again, witness, timings. */
+    /**
+     * What the reader of docs/how-to/operations.md types: invite, join, remove, replace, join again, witness, timings.
+     */
     private static final List<String> PAGE = Page.of("how-to/operations.md").commands();
 
     private PlainCluster cluster;

@@ -19,7 +19,10 @@ import org.systole.testbed.PowerEvent;
 import org.systole.testbed.story.PowerUnit;
 import org.systole.testbed.story.Workspace;
 
-/** docs/how-to/sites.md typed off: two clusters and an arbitrator with the real booth. The kernels say where the shop is. */
+/**
+ * docs/how-to/sites.md typed off: two clusters and an arbitrator with the real booth. The kernels say where the shop
+ * is.
+ */
 @Tag("cluster")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class SitesIT {

@@ -32,7 +32,9 @@ import org.systole.itests.page.Page;
 import org.systole.itests.page.Shell;
 import org.systole.testkit.FencingCalls;
 
-/** docs/how-to/plugins.md typed off: built by plain Maven outside this tree, dropped into a running node, used, removed. */
+/**
+ * docs/how-to/plugins.md typed off: built by plain Maven outside this tree, dropped into a running node, used, removed.
+ */
 @Tag("slow")
 class PluginsPageIT {
     private static final Page PAGE = Page.of("how-to/plugins.md");

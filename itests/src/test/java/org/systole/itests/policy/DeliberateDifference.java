@@ -9,7 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The differences that {@code docs/reference/policy-differences.md} lists as deliberate. One of them explains a difference only
+ * The differences that {@code docs/reference/policy-differences.md} lists as deliberate. One of them explains a
+ * difference only
  * if the schedulers agree once its trigger is removed from the CIB.
  */
 enum DeliberateDifference {

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Every setting that the configuration language has. Validation, the aliases and defaults of cluster options, and
- * {@code docs/reference/options.md} come from it; {@code docs/internals/checklists/new-setting.md} says how to add a row.
+ * {@code docs/reference/options.md} come from it; {@code docs/internals/checklists/new-setting.md} says how to add a
+ * row.
  */
 public final class SettingsTable {
     /** A smaller {@code cluster-delay} would fence nodes that are only busy. */

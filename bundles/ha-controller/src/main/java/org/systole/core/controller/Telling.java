@@ -7,7 +7,8 @@ import org.systole.core.controller.Effect.Say.Level;
 import org.systole.core.state.ResourceFacts;
 
 /**
- * How the log tells what happens in the cluster: in one line each, with a code that {@code docs/reference/messages.md} explains.
+ * How the log tells what happens in the cluster: in one line each, with a code that {@code docs/reference/messages.md}
+ * explains.
  * Of a group the last member that starts, or stops, stands for all; the others are details.
  */
 final class Telling {

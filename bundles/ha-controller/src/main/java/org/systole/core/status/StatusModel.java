@@ -217,12 +217,13 @@ public final class StatusModel {
         if (report.node(node).filter(line -> line.running() > 0).isPresent()) {
             destinations.putAll(placement.without(node, isFenced(node)));
         }
-        List<String> lost = report.resources().stream()
-                .filter(item -> List.of().equals(destinations.get(item.id())))
-                .filter(item -> item.instances().stream()
-                        .anyMatch(instance -> !instance.agent().startsWith("stonith:")))
-                .map(Item::id)
-                .toList();
+        List<String> lost = (destinations.containsValue(List.of()) ? report.resources() : List.<Item>of())
+                .stream()
+                        .filter(item -> List.of().equals(destinations.get(item.id())))
+                        .filter(item -> item.instances().stream()
+                                .anyMatch(instance -> !instance.agent().startsWith("stonith:")))
+                        .map(Item::id)
+                        .toList();
         return new Forecast(Optional.empty(), coverage.method(), destinations, lost);
     }
 }

@@ -11,9 +11,9 @@ class RequiredProbesTest {
             "<rsc_location id='l' rsc='r' node='node1' score='-INFINITY' resource-discovery='never'/>";
 
     @Test
-    void aResourceStartsAfterAProbeOnTheNodeWithoutDiscovery() {
+    void aNodeOutsideTheScopeIsNotProbed() {
         assertThat(new SteppedCluster(primitive("r", ""), NEVER).settle())
-                .containsExactly("monitor r node2", "monitor r node3", "monitor r node1", "start r node2");
+                .containsExactly("monitor r node2", "monitor r node3", "start r node2");
     }
 
     @Test
@@ -27,5 +27,14 @@ class RequiredProbesTest {
     void aResourceInAContainerStarts() {
         assertThat(new SteppedCluster(primitive("a", "") + primitive("b", meta("m", "container", "a")), "").settle())
                 .containsSubsequence("start a node1", "monitor b node1", "start b node1");
+    }
+
+    @Test
+    void aRuleOnAChangeableAttributeSavesNoProbe() {
+        String rule = "<rsc_location id='l' rsc='r' resource-discovery='never'><rule id='u' score='-INFINITY'>"
+                + "<expression id='e' attribute='#uname' operation='eq' value='node1'/>"
+                + "<expression id='f' attribute='rack' operation='not_defined'/></rule></rsc_location>";
+        assertThat(new SteppedCluster(primitive("r", ""), rule).settle())
+                .containsExactly("monitor r node2", "monitor r node3", "monitor r node1", "start r node2");
     }
 }

@@ -58,7 +58,9 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
     private static final int NOT_RUNNING = 7;
     private static final long ACTIVE_MILLIS = 5000;
 
-    /** One thread runs all controllers, and an idle one gets few ticks, so that the voters keep most of the CPU time. */
+    /**
+     * One thread runs all controllers, and an idle one gets few ticks, so that the voters keep most of the CPU time.
+     */
     private static final ScheduledExecutorService LOOP = new PeriodicExecutor(EssentialThread.factory("controllers"));
 
     private final NodeId self;

@@ -74,7 +74,7 @@ public final class Discovery {
     public Optional<NodeStatus> silent(
             ClusterSnapshot snapshot, Instances instances, NodeStatuses health, Instance instance) {
         boolean asked = snapshot.probes() && !instance.orphan();
-        return health.nodes().stream()
+        return health.pending().stream()
                 .filter(n -> asked && n.remote() == null && instance.inside() == null)
                 .filter(n -> instance.primitive().container().isEmpty())
                 .filter(n -> n.online() && n.pending() && !n.unclean() && !n.shutdown())

@@ -25,6 +25,7 @@ public final class NodeStatuses {
     private final List<NodeStatus> nodes;
     private final Map<NodeId, NodeStatus> byId;
     private final List<NodeStatus> uncleanGuests;
+    private final List<NodeStatus> pending;
     private final boolean quorate;
     private final boolean deviceless;
     private final Tickets tickets;
@@ -44,6 +45,7 @@ public final class NodeStatuses {
         this.tickets = tickets;
         this.nodes = List.copyOf(nodes);
         this.quorate = quorate;
+        this.pending = nodes.stream().filter(NodeStatus::pending).toList();
         Map<NodeId, NodeStatus> ids = new LinkedHashMap<>();
         nodes.forEach(n -> ids.put(n.id(), n));
         this.byId = Collections.unmodifiableMap(ids);
@@ -315,5 +317,10 @@ public final class NodeStatuses {
 
     public boolean quorate() {
         return quorate;
+    }
+
+    /** The nodes that are still joining. */
+    List<NodeStatus> pending() {
+        return pending;
     }
 }

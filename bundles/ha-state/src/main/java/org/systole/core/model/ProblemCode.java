@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
-/** The kinds of problem, in the order of display. Their names are stable, and docs/reference/problems.md explains each. */
+/**
+ * The kinds of problem, in the order of display. Their names are stable, and docs/reference/problems.md explains each.
+ */
 public enum ProblemCode {
     NO_QUORUM(true, "Start the nodes that are down, or repair the network."),
     NODE_UNCLEAN(true, "It may still be running its resources. Start it, or repair the network to it."),

@@ -8,7 +8,8 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 
 /**
- * The authorization rule of each request type, as listed in {@code docs/how-to/access.md}. {@link Rights} applies the rules.
+ * The authorization rule of each request type, as listed in {@code docs/how-to/access.md}. {@link Rights} applies the
+ * rules.
  * A caller who is not an administrator is denied unless the rule grants the request.
  */
 final class AccessRules implements Verb.Visitor<AccessRules.Rule> {

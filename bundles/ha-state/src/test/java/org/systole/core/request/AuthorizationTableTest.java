@@ -14,7 +14,9 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.model.Role;
 
-/** Every request type against every kind of caller. A change to a table is a change to {@code docs/how-to/access.md}. */
+/**
+ * Every request type against every kind of caller. A change to a table is a change to {@code docs/how-to/access.md}.
+ */
 class AuthorizationTableTest {
     private static final Caller ROOT = Caller.administrator("root");
     private static final Caller MEMBER = Caller.user("ana", List.of(Caller.MEMBERS));

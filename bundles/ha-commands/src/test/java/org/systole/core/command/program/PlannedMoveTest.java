@@ -100,4 +100,31 @@ class PlannedMoveTest {
         assertThat(terminal.err())
                 .contains("server0 is not on node5 after 1s", "systole why server0", "crm_resource --clear -r server0");
     }
+
+    @Test
+    void aMoveToANodeWhereTheResourceFailsIsCancelled() {
+        Element failure = Element.of(
+                "lrm_rsc_op",
+                "id",
+                "server0_last_failure_0",
+                "operation",
+                "start",
+                "call-id",
+                "999",
+                "rc-code",
+                "1",
+                "op-status",
+                "0",
+                "interval",
+                "0");
+        cluster.then(cib -> cib.replacing(cib.childOrEmpty("status")
+                .mapChildren(state -> state.attribute("uname", "").equals("node5")
+                        ? state.mapChildren(lrm -> lrm.mapChildren(all -> all.mapChildren(
+                                history -> history.id().startsWith("server0") ? history.and(failure) : history)))
+                        : state)));
+
+        assertThat(run("systole", "move", "server0", "node5", "--timeout", "1")).isEqualTo(ExitCode.TIMEOUT);
+        assertThat(terminal.err()).contains("the move was cancelled");
+        assertThat(constraint("cli-prefer-server0")).isEmpty();
+    }
 }
