@@ -25,7 +25,7 @@ jobs:
         with:
           fetch-depth: 0 # the tests build the released versions
           persist-credentials: false
-      - run: ./test < /dev/null
+      - run: ./test
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

@@ -161,8 +161,9 @@ public final class WorkerScaleRun {
 
     /** Saves the console of a worker, with one node in standby, in {@code target/console}. */
     private void screenshot() throws Exception {
+                awaitHealthy(VOTER);
         cluster.require(VOTER, "systole standby io100 --wait");
-        System.out.print(command("node3", "systole status"));
+        System.out.println(command("node3", "systole status"));
         Path profile = Files.createDirectory(cluster.bed().directory().resolve("browser"));
         List<String> enter = List.of(
                 "nsenter", "--net", "--target=" + cluster.bed().pid1("node3").orElseThrow());
@@ -170,7 +171,7 @@ public final class WorkerScaleRun {
                 profile,
                 command -> Stream.concat(enter.stream(), command.stream()).toList(),
                 Map.of())) {
-            browser.look(1280, 1400, false);
+            browser.look(1280, 2100, false);
             browser.open("http://127.0.0.1:7630/");
             new ConsoleUser(browser).sees("Show all 259 nodes").sees("standby").inspect("workers", 1280);
         }
