@@ -161,7 +161,7 @@ public final class WorkerScaleRun {
 
     /** Saves the console of a worker, with one node in standby, in {@code target/console}. */
     private void screenshot() throws Exception {
-                awaitHealthy(VOTER);
+        awaitHealthy(VOTER);
         cluster.require(VOTER, "systole standby io100 --wait");
         System.out.println(command("node3", "systole status"));
         Path profile = Files.createDirectory(cluster.bed().directory().resolve("browser"));

@@ -67,7 +67,8 @@ final class LogDisks implements NodeMachine.Hooks, AutoCloseable {
     void snapshot(String node) throws IOException {
         freeze(node);
         try {
-            run(node, "rm -rf %2$s && cp -a %1$s %2$s".formatted(STATE, SNAPSHOT));
+            // A temporary file outside the frozen file system can vanish during the copy.
+            run(node, "copy() { rm -rf %2$s && cp -a %1$s %2$s; }; copy || copy || copy".formatted(STATE, SNAPSHOT));
         } finally {
             thaw(node);
         }

@@ -72,10 +72,7 @@ final class Configurations {
             text.append("<primitive id='%s' class='stonith' type='simulated'>%s</primitive>"
                     .formatted(device, FabricSwitch.metaAttributes(options)));
         }
-        text.append("</resources><constraints>"
-                + (options.hasWorkers()
-                        ? WorkerLayout.pair("g0", 4) + WorkerLayout.pair("g1", 6) + WorkerLayout.pair("v0", 5)
-                        : ""));
+        text.append("</resources><constraints>" + WorkerLayout.scopes(options));
         for (int i = 0; i < options.services(); i++) {
             text.append("<rsc_location id='l%d' rsc='g%d' node='node%d' score='100'/>"
                     .formatted(i, i, i % options.nodes() + 1));

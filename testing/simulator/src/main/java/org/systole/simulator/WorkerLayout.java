@@ -30,4 +30,8 @@ final class WorkerLayout {
         return "<rsc_location id='scope-%1$s-%2$d' rsc='%1$s' node='node%3$d' score='0' resource-discovery='exclusive'/>"
                 .formatted(resource, slot, node);
     }
+
+    static String scopes(Options options) {
+        return options.hasWorkers() ? pair("g0", 4) + pair("g1", 6) + pair("v0", 5) : "";
+    }
 }

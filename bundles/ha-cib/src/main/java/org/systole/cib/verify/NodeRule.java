@@ -56,6 +56,9 @@ final class NodeRule implements Rule {
                 .filter(MembersRule::guest)
                 .flatMap(n -> n.element().attribute("value").stream())
                 .forEach(out::add);
+        document.all("node")
+                .filter(n -> n.element().attribute("type", "").equals("remote"))
+                .forEach(n -> out.add(n.element().attribute("uname", "")));
         document.all("bundle").forEach(b -> replicas(b.element()).forEach(out::add));
         return out;
     }

@@ -39,4 +39,14 @@ class VerifyMembersTest {
                 "web",
                 "does not manage bundle resources");
     }
+
+    @Test
+    void aConstraintMayNameAWorker() {
+        assertThat(Verified.verify(
+                        "",
+                        "<node id='1' uname='alpha'/><node id='w' uname='w' type='remote'/>",
+                        dummy("a"),
+                        "<rsc_location id='l' rsc='a' node='w' score='1'/>"))
+                .noneMatch(finding -> finding.code().equals("unknown-node"));
+    }
 }

@@ -36,6 +36,7 @@ final class NodeChanges {
             "a node runs an earlier version that does not support adding or removing nodes; update all"
                     + " nodes first";
 
+    private static final int INVALID_CONFIGURATION = 78;
     private static final long RETRY_MILLIS = 100;
 
     private final Knowledge known;
@@ -96,7 +97,8 @@ final class NodeChanges {
                         ? new FabricFencedNodes(known).nameInUse(replace.old())
                         : Optional.empty());
         if (refusal.isPresent()) {
-            known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, refusal.get()));
+            int code = verb.change() instanceof NodesChange.AddWorkers ? INVALID_CONFIGURATION : Requests.NOT_NOW;
+            known.effect(NodeController.refuse(ticket, code, refusal.get()));
             return;
         }
         if (verb.change() instanceof Pace pace) {

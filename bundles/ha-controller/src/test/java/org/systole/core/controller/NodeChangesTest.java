@@ -248,4 +248,13 @@ class NodeChangesTest {
         assertThat(EntryCodec.votersAfter(EntryCodec.encode(new Entry.Barrier(1, SELF, 100))))
                 .isEmpty();
     }
+
+    @Test
+    void aRefusedWorkerIsNotRetried() {
+        Verb.ChangeNodes request =
+                new Verb.ChangeNodes(new NodesChange.AddWorkers(List.of(NODE1), false), "root", "test");
+        assertThat(answer(ask(() -> changes.change(1, request))))
+                .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.code())
+                        .isEqualTo(78));
+    }
 }
