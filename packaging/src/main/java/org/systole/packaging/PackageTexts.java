@@ -13,7 +13,7 @@ final class PackageTexts {
     static String changelog(String version, String date) {
         return "systole (" + version
                 + ") stable; urgency=medium\n\n  * See /usr/share/systole/CHANGELOG.md for the changes in this"
-                + " version.\n\n -- Systole <root@localhost>  " + DAY.format(LocalDate.parse(date))
+                + " version.\n\n -- Systole <systole@example.org>  " + DAY.format(LocalDate.parse(date))
                 + " 00:00:00 +0000\n";
     }
 

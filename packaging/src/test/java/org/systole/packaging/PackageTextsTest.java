@@ -9,7 +9,7 @@ class PackageTextsTest {
     void theLastLineOfAnEntryHasItsDay() {
         assertThat(PackageTexts.changelog("0.1.0", "2026-11-01"))
                 .startsWith("systole (0.1.0) stable; urgency=medium\n")
-                .endsWith(" -- Systole <root@localhost>  Sun, 01 Nov 2026 00:00:00 +0000\n");
+                .endsWith(" -- Systole <systole@example.org>  Sun, 01 Nov 2026 00:00:00 +0000\n");
     }
 
     @Test

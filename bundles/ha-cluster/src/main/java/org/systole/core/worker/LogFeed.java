@@ -181,7 +181,7 @@ final class LogFeed implements AutoCloseable {
         if (index >= head.index()) {
             return System.nanoTime() - poll.nanos() > POLL_TIMEOUT.toNanos();
         }
-        long staggeredMillis = BATCH_MILLIS + Math.floorMod(poll.worker().hashCode() * 97, BATCH_MILLIS);
+        int staggeredMillis = BATCH_MILLIS + Math.floorMod(poll.worker().hashCode() * 97, BATCH_MILLIS);
         return Math.max(allConcernedAt, concernedAt.getOrDefault(poll.worker(), 0L)) > index
                 || System.nanoTime() - entries.higherEntry(index).getValue().nanos()
                         > TimeUnit.MILLISECONDS.toNanos(staggeredMillis);

@@ -176,8 +176,11 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         SortedMap<NodeId, Incarnation> present = members.view().members();
         Collection<NodeId> voters = current.roll().called() ? current.roll().voters() : current.fullMembers();
         Leadership leader = leadership.get();
-        boolean quorate = 2 * voters.stream().filter(present::containsKey).count() > voters.size()
-                && leader.leader().filter(present::containsKey).isPresent();
+        boolean quorate =
+                2 * voters.stream().filter(node -> present.containsKey(node)).count() > voters.size()
+                        && leader.leader()
+                                .filter(node -> present.containsKey(node))
+                                .isPresent();
         List<String> absent = current.roll().workers().stream()
                 .filter(worker -> !membership.view().members().containsKey(worker)
                         && current.node(worker).life() != Life.DOWN)

@@ -110,7 +110,7 @@ final class WorkerProtocol {
                 out.writeUTF(to.value());
                 out.writeLong(timeout.toMillis());
                 out.writeInt(body.limit());
-                out.write(body.array());
+                out.write(body.array(), body.arrayOffset(), body.limit());
             });
         }
 

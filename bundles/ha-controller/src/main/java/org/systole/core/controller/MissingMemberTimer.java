@@ -25,6 +25,7 @@ final class MissingMemberTimer {
         this.known = known;
     }
 
+    @SuppressWarnings("ReferenceEquality") // comparing the contents would cost more than the update
     void update() {
         if (known.state == seenState && known.view == seenView) {
             return;

@@ -92,12 +92,12 @@ public final class NodeController {
         } else if (event instanceof Event.ViewChanged e) {
             known.view = e.view();
             selfFencing.viewChanged();
-            known.effect(Effect.Say.debug("view " + e.view().number() + ": "
+            known.effect(Effect.Say.debug("view " + e.view().number() + ": ["
                     + NodeRanges.list(
                             e.view().members().keySet().stream()
                                     .map(NodeId::value)
                                     .toList(),
-                            ", ")));
+                            ", ") + "]"));
         } else if (event instanceof Event.OutOfTouch e) {
             selfFencing.outOfTouch(e.members());
         } else if (event instanceof Event.LeadershipChanged e) {

@@ -2,6 +2,7 @@ package org.systole.core.node;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -151,12 +152,16 @@ final class NodeLoop implements AutoCloseable {
         }
     }
 
-    /** Views with one number differ only in their workers. When many join or leave, the newest view is enough. */
+    /** When many workers join or leave, the newest view is enough. A change of the voters is never skipped. */
     private boolean isSuperseded(Event event) {
         return event instanceof Event.ViewChanged changed
                 && changed.view().number() == controller.view().number()
                 && !controller.state().roll().workers().isEmpty()
-                && !changed.view().equals(newestView);
+                && !changed.view().equals(newestView)
+                && controller.state().fullMembers().stream()
+                        .allMatch(voter -> Objects.equals(
+                                changed.view().members().get(voter),
+                                controller.view().members().get(voter)));
     }
 
     /** Behind what waits already: whatever depends on the time must know all that came before. */

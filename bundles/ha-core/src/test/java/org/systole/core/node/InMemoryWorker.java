@@ -140,8 +140,8 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
         state.fullMembers().stream()
                 .flatMap(voter -> state.node(voter).agents().stream())
                 .filter(name -> !name.startsWith("systole:"))
-                .forEach(agents::add);
-        state.roll().pace().map(NodeRecord::pace).ifPresent(agents::add);
+                .forEach(name -> agents.add(name));
+        state.roll().pace().map(NodeRecord::pace).ifPresent(name -> agents.add(name));
         tell(new Event.AgentsChanged(agents));
     }
 

@@ -68,7 +68,7 @@ final class PluginEntries {
                 .filter(NodeRecord::online)
                 .map(NodeRecord::node)
                 .collect(Collectors.toCollection(TreeSet::new));
-        nodes.stream().filter(state::isWorker).skip(CANARY_WORKERS).toList().forEach(nodes::remove);
+        nodes.stream().filter(state::isWorker).skip(CANARY_WORKERS).toList().forEach(node -> nodes.remove(node));
         if (nodes.isEmpty() && state.level() >= LogLevel.PLUGIN_SETTINGS) {
             // A faulty plug-in can leave all nodes unclean. The others catch up after the coordinator's turn.
             state.coordinator()

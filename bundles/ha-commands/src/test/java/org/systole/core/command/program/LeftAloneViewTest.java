@@ -69,7 +69,7 @@ class LeftAloneViewTest {
         assertThat(run("crm_mon", "-1", "-r"))
                 .contains(
                         "* 1 node configured",
-                        "* far\t(ocf:pacemaker:remote):\t Stopped (remote nodes are not managed)",
+                        "* far\t(ocf:pacemaker:remote):\t Stopped (the worker is not connected)",
                         "* store\t(bundle):\t Stopped (bundles are not managed)")
                 .doesNotContain("OFFLINE", "Remarks");
     }
@@ -78,7 +78,7 @@ class LeftAloneViewTest {
     void theStatusNamesEachReasonOnce() {
         assertThat(run("systole", "status").lines().filter(l -> l.startsWith("  ! ")))
                 .containsExactly(
-                        "  ! far is stopped (remote nodes are not managed) [critical resource-stopped:far]",
+                        "  ! far is stopped (the worker is not connected) [critical resource-stopped:far]",
                         "  ! store is stopped (bundles are not managed) [critical resource-stopped:store]",
                         "  ! web is stopped [critical resource-stopped:web]");
     }

@@ -109,6 +109,8 @@ class PlannedMoveTest {
                 "server0_last_failure_0",
                 "operation",
                 "start",
+                "transition-key",
+                "1:5:0:0a0a-0b",
                 "call-id",
                 "999",
                 "rc-code",
