@@ -69,6 +69,10 @@ class CarriedOutIT {
      * The running cluster, the document saved from it and a dry run speak of the same plan, which is then carried out.
      */
     private static void whatIsPredictedIsDone(Errands errands) {
+        // A prediction holds only while nothing else changes.
+        await().atMost(SOON).untilAsserted(() -> assertThat(errands.ask("crm_mon", "-1"))
+                .contains("Online: [ node1 node2 node3 node4 node5 ]"));
+        errands.ask("crm_resource", "--wait");
         String saved = "/var/lib/systole/saved.xml";
         await().atMost(SOON)
                 .untilAsserted(
@@ -163,6 +167,8 @@ class CarriedOutIT {
                 .as("all that can leaves the node")
                 .hasSize(1)
                 .doesNotContain("node5"));
+        assertThat(errands.ask("crm_mon", "-1"))
+                .contains("Node node5: standby (on-fail)", "FAILED node5 (disabled, blocked)");
         assertThat(errands.bed().powerEvents()).noneMatch(e -> !e.on());
 
         errands.create("fence", "node4", "fence", "");

@@ -19,6 +19,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.status.StatusModel;
 import org.systole.core.status.StatusModel.Forecast;
+import org.systole.policy.state.FailureEffects;
 import org.systole.simulator.SiteChanges.Change;
 
 /** Reads the status after a random history, cuts the power of one node, and compares the machines with the forecast. */
@@ -76,7 +77,9 @@ final class ReadinessSimulation {
                         .toList(),
                 new TreeMap<>(),
                 Optional.of(() -> new FailoverReadiness(state, node.view(), node.time())));
-        return new StatusModel(input, ClusterReport.of(input.cib(), ClusterReport.Surroundings.NONE, input.time()));
+        ClusterReport.Surroundings surroundings = new ClusterReport.Surroundings(
+                "systole", "", agent -> "", List.of(), new FailureEffects(input.cib(), input.time()));
+        return new StatusModel(input, ClusterReport.of(input.cib(), surroundings, input.time()));
     }
 
     private void failOneNode() {

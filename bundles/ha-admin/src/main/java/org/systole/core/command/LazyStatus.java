@@ -10,6 +10,7 @@ import org.systole.core.command.ClusterAccess.FencingRecord;
 import org.systole.core.console.ProductVersion;
 import org.systole.core.request.NotAllowed;
 import org.systole.core.status.StatusModel;
+import org.systole.policy.state.FailureEffects;
 
 /** Computes the status of a snapshot when it is first needed, once for all interfaces. Thread-safe. */
 public final class LazyStatus {
@@ -74,7 +75,12 @@ public final class LazyStatus {
                     .toList();
             report = ClusterReport.of(
                     shown,
-                    new ClusterReport.Surroundings("systole", ProductVersion.VALUE, this::note, lines),
+                    new ClusterReport.Surroundings(
+                            "systole",
+                            ProductVersion.VALUE,
+                            this::note,
+                            lines,
+                            new FailureEffects(shown, input.time())),
                     input.time());
         }
         return report;

@@ -28,6 +28,15 @@ record Activity(String role, boolean failed, boolean stopFailed, String task, St
         return activity;
     }
 
+    /** A pending change of role, such as Stopping, is shown as it is. */
+    Activity correctedBy(FailureEffect effect) {
+        if (role.endsWith("ing")) {
+            return this;
+        }
+        boolean demoted = role.equals("Unpromoted") && effect.role().equals("Started");
+        return new Activity(demoted ? role : effect.role(), effect.failed(), stopFailed, task, note);
+    }
+
     private Activity after(OperationLine line) {
         if (line.pending()) {
             return pending(line);

@@ -49,8 +49,18 @@ public record ClusterReport(
      * @param notes remarks on resources that are not running, by their agent, such as {@code agent missing}
      * @param fencing fencings, oldest first
      */
-    public record Surroundings(String stack, String version, UnaryOperator<String> notes, List<FencingLine> fencing) {
+    public record Surroundings(
+            String stack,
+            String version,
+            UnaryOperator<String> notes,
+            List<FencingLine> fencing,
+            FailureEffect.Lookup effects) {
         public static final Surroundings NONE = new Surroundings("unknown", "unknown", agent -> "", List.of());
+
+        /** Without a scheduler, failures are read from the history alone. */
+        public Surroundings(String stack, String version, UnaryOperator<String> notes, List<FencingLine> fencing) {
+            this(stack, version, notes, fencing, (node, resource) -> Optional.empty());
+        }
 
         public Surroundings {
 
@@ -134,6 +144,7 @@ public record ClusterReport(
             boolean pending,
             boolean unclean,
             boolean standby,
+            boolean standbyOnFail,
             boolean maintenance,
             boolean shutdown,
             boolean expectedUp,
@@ -153,6 +164,9 @@ public record ClusterReport(
             }
             if (pending) {
                 return "pending";
+            }
+            if (standbyOnFail) {
+                return "standby (on-fail)";
             }
             if (standby) {
                 return online ? "standby" : "OFFLINE (standby)";

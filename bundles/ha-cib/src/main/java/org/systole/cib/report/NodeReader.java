@@ -26,6 +26,7 @@ final class NodeReader {
     private final Map<String, Element> states = new LinkedHashMap<>();
     private final Map<String, List<String>> nodesWithHistory = new LinkedHashMap<>();
     private final AttributeLookup lookup;
+    private final FailureEffect.Lookup effects;
     private final Map<String, String> options;
     private final List<Node> nodes = new ArrayList<>();
     /** Every resource asks for every node, so what it asks is looked up. */
@@ -75,7 +76,8 @@ final class NodeReader {
         }
     }
 
-    NodeReader(Element cib, Map<String, String> options, AttributeLookup lookup) {
+    NodeReader(Element cib, Map<String, String> options, AttributeLookup lookup, FailureEffect.Lookup effects) {
+        this.effects = effects;
         this.cib = cib;
         this.lookup = lookup;
         this.options = options;
@@ -183,6 +185,13 @@ final class NodeReader {
         return byName.containsKey(node) ? byName.get(node).histories().getOrDefault(resource, List.of()) : List.of();
     }
 
+    /** Empty unless an operation other than a probe has failed. */
+    Optional<FailureEffect> failureEffect(String node, String resource) {
+        return history(node, resource).stream().anyMatch(line -> line.failed() && !line.probe())
+                ? effects.of(node, resource)
+                : Optional.empty();
+    }
+
     /** Elements {@code <lrm_resource>} of a node. */
     List<Element> resources(String node) {
         return byName.containsKey(node) ? resources(byName.get(node).state()) : List.of();
@@ -215,6 +224,11 @@ final class NodeReader {
                         || name.equals("shutdown")
                         || name.startsWith("#"));
         String shutdown = node.attributes().getOrDefault("shutdown", "0");
+        boolean standbyOnFail = node.online()
+                && !node.has("maintenance")
+                && node.histories().keySet().stream().anyMatch(id -> failureEffect(node.name(), id)
+                        .filter(FailureEffect::standby)
+                        .isPresent());
         return new NodeLine(
                 node.configured().id(),
                 node.name(),
@@ -222,7 +236,8 @@ final class NodeReader {
                 node.online(),
                 node.pending(),
                 unclean(node),
-                node.has("standby"),
+                node.has("standby") || standbyOnFail,
+                standbyOnFail,
                 node.online() && node.has("maintenance"),
                 !shutdown.equals("0") && !shutdown.isEmpty(),
                 node.state().attribute("expected", "").equals("member"),

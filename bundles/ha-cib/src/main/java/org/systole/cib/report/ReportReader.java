@@ -43,7 +43,7 @@ final class ReportReader {
         this.surroundings = surroundings;
         this.options = options(ClusterOptions.of(configuration, time));
         this.attributes = new AttributeLookup(configuration, time);
-        this.nodes = new NodeReader(cib, options, attributes);
+        this.nodes = new NodeReader(cib, options, attributes, surroundings.effects());
     }
 
     ClusterReport read() {

@@ -173,10 +173,13 @@ final class ResourceReader {
             if (!where.test(node) || !nodes.counts(node)) {
                 continue;
             }
-            Activity activity = Activity.of(nodes.history(node, id));
+            Optional<FailureEffect> effect = nodes.failureEffect(node, id);
+            Activity recorded = Activity.of(nodes.history(node, id));
+            Activity activity = effect.map(recorded::correctedBy).orElse(recorded);
             if (activity.active()) {
                 places.add(new Place(node, activity.role(), activity.failed(), nodes.unclean(node), activity.task()));
-                blocked |= activity.stopFailed() && !fencing;
+                blocked |= (activity.stopFailed() && !fencing)
+                        || effect.filter(FailureEffect::blocked).isPresent();
                 unmanagedThere |= nodes.inMaintenance(node);
             } else if (note.isEmpty()) {
                 note = activity.note();

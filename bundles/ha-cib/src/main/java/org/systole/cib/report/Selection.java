@@ -65,6 +65,7 @@ public record Selection(Optional<Set<String>> nodes, Optional<Set<String>> resou
                 n.pending(),
                 n.unclean(),
                 n.standby(),
+                n.standbyOnFail(),
                 n.maintenance(),
                 n.shutdown(),
                 n.expectedUp(),

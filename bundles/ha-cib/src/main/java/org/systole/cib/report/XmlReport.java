@@ -107,7 +107,7 @@ public final class XmlReport {
         return Element.of("node", "name", n.name(), "id", n.id())
                 .with("online", text(n.online()))
                 .with("standby", text(n.standby()))
-                .with("standby_onfail", "false")
+                .with("standby_onfail", text(n.standbyOnFail()))
                 .with("maintenance", text(n.maintenance()))
                 .with("pending", text(n.pending()))
                 .with("unclean", text(n.unclean()))

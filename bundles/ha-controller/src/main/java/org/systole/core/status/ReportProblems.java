@@ -86,6 +86,11 @@ final class ReportProblems {
                                     ? "It is joining the cluster."
                                     : "Start it: systemctl start systole on " + name + ".");
         }
+        if (node.standbyOnFail()) {
+            return ProblemCode.NODE_STANDBY
+                    .of(name, cause)
+                    .withRemedy("Fix the failed resource, then run: crm_resource --cleanup -N " + name);
+        }
         return node.standby()
                 ? ProblemCode.NODE_STANDBY.of(name, cause)
                 : ProblemCode.MAINTENANCE

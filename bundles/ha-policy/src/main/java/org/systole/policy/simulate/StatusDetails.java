@@ -12,6 +12,7 @@ import org.systole.cib.report.TextReport;
 import org.systole.cib.report.XmlReport;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.RuleZone;
+import org.systole.policy.state.FailureEffects;
 
 /** What a status shows beside nodes and resources, as {@code crm_mon} shows it. */
 final class StatusDetails {
@@ -55,9 +56,10 @@ final class StatusDetails {
     }
 
     private ClusterReport report() {
+        EvaluationTime time = new EvaluationTime(now, RuleZone.UTC);
         return ClusterReport.of(
                 cib,
-                new ClusterReport.Surroundings("systole", "", agent -> "", List.of()),
-                new EvaluationTime(now, RuleZone.UTC));
+                new ClusterReport.Surroundings("systole", "", agent -> "", List.of(), new FailureEffects(cib, time)),
+                time);
     }
 }

@@ -202,6 +202,9 @@ final class Why {
             return "; it must be fenced first, or an operator must confirm that it is down: stonith_admin --confirm "
                     + line.name();
         }
+        if (line.standbyOnFail()) {
+            return "; fix the failed resource, then run: crm_resource --cleanup -N " + line.name();
+        }
         return line.standby() ? "; to end standby, run: crm_standby -N " + line.name() + " -v off" : "";
     }
 

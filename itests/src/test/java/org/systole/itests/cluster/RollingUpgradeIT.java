@@ -1,0 +1,63 @@
+package org.systole.itests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.TestCluster;
+import org.systole.testbed.Bed;
+
+/** The steps of "Rolling upgrade" in docs/how-to/upgrade.md, from the last release, while a client uses the service. */
+@Tag("cluster")
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
+class RollingUpgradeIT {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void theServiceOnlyMovesAndFailsOverAfterwards(int nodes) throws Exception {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        try (TestCluster cluster = TestCluster.start("rolling-upgrade-" + nodes, ClusterSpec.ofNodes(nodes), bed -> {
+            bed.nodes().forEach(node -> Released.LOG_FORMAT_4.install(bed, node));
+            return new SystoleStack(bed);
+        })) {
+            long begin = System.nanoTime();
+            // The service moves from node2 to a node of the old version, and from there to one of the new version.
+            for (String node : List.of("node2", "node1", "node3").subList(0, nodes)) {
+                upgrade(cluster, node);
+            }
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() ->
+                            assertThat(status(cluster)).contains("HEALTHY").doesNotContain("wire format"));
+            Duration outage = cluster.longestOutage(begin);
+            System.out.println("longest outage with " + nodes + " nodes: " + outage.toMillis() + " ms");
+            assertThat(cluster.fencings()).isEmpty();
+
+            cluster.awaitService("node2");
+            cluster.cutPower("node2");
+            cluster.awaitService("node[13]");
+            assertThat(cluster.ranTwice()).isFalse();
+        }
+    }
+
+    private static void upgrade(TestCluster cluster, String node) throws Exception {
+        cluster.stack().stop(node);
+        cluster.awaitService("(?!" + node + ")node.");
+        Released.replace(cluster.bed(), node);
+        cluster.startSoftware(node);
+        cluster.awaitSettled();
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(() -> assertThat(status(cluster)).doesNotContainPattern("! .*vote"));
+    }
+
+    private static String status(TestCluster cluster) {
+        return cluster.run("node2", "systole status").text();
+    }
+}
