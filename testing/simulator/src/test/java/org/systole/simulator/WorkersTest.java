@@ -30,6 +30,14 @@ class WorkersTest {
         simulate(seed -> new ReadinessSimulation(Site.of(seed).withWorkers()).run());
     }
 
+    @Test
+    void aWorkerThatFailsInMaintenanceIsFencedAsForecast() {
+        Simulation.Outcome outcome = new ReadinessSimulation(Site.of(1339).withWorkers()).run();
+
+        assertThat(String.join("\n", outcome.story())).contains("NODE_MAINTENANCE node4", "loss of node4");
+        assertThat(outcome.violations()).isEmpty();
+    }
+
     private static void simulate(LongFunction<Simulation.Outcome> simulation) {
         LongStream.range(FIRST, FIRST + SEEDS).parallel().mapToObj(simulation).forEach(outcome -> assertThat(
                         outcome.violations())

@@ -88,7 +88,8 @@ final class WorkerFencingGuard {
                         worker,
                         "more than " + limit
                                 + " workers were lost together (worker-fencing-limit), which suggests a network failure");
-            } else if (enablesNothing.contains(worker) && (lostTogether > 1 || runsServices(worker))) {
+            } else if (enablesNothing.contains(worker)
+                    && (lostTogether > 1 || (runsServices(worker) && !isInMaintenance(worker)))) {
                 lastHeldMillis.put(worker, known.nowMillis);
                 hold(worker, "no reachable node could take over");
             } else if (lastHeldMillis.containsKey(worker)
@@ -101,6 +102,11 @@ final class WorkerFencingGuard {
     private void hold(NodeId worker, String reason) {
         held.add(worker);
         heldByReason.computeIfAbsent(reason, key -> new ArrayList<>()).add(worker.value());
+    }
+
+    /** The resources of such a node get a new place only in the plan that follows its fencing. */
+    private boolean isInMaintenance(NodeId worker) {
+        return NodeAttributes.isTrue(known.state, worker, "maintenance");
     }
 
     private boolean runsServices(NodeId worker) {
