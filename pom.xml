@@ -457,7 +457,7 @@ Bundle-License: Apache-2.0
                   <outputFormat>json</outputFormat>
                   <outputName>systole-${project.version}.cdx</outputName>
                   <outputReactorProjects>false</outputReactorProjects>
-                  <excludeArtifactId>distribution,packaging,testkit,testbed,simulator,pdu-simulator,architecture-tests,itests</excludeArtifactId>
+                  <excludeArtifactId>packaging,testkit,testbed,simulator,pdu-simulator,architecture-tests,itests</excludeArtifactId>
                 </configuration>
               </execution>
             </executions>

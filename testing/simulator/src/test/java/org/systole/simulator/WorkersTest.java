@@ -7,6 +7,8 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.core.controller.PolicyBrain;
 
 /** Workers and discovery scopes, for {@code -Dsimulation.workers=N} seeds from {@code -Dsimulation.first}. */
@@ -30,11 +32,12 @@ class WorkersTest {
         simulate(seed -> new ReadinessSimulation(Site.of(seed).withWorkers()).run());
     }
 
-    @Test
-    void aWorkerThatFailsInMaintenanceIsFencedAsForecast() {
-        Simulation.Outcome outcome = new ReadinessSimulation(Site.of(1339).withWorkers()).run();
+    @ParameterizedTest
+    @CsvSource({"1339, node4", "1714, node5"})
+    void aWorkerThatFailsInMaintenanceIsReplacedAsForecast(long seed, String worker) {
+        Simulation.Outcome outcome = new ReadinessSimulation(Site.of(seed).withWorkers()).run();
 
-        assertThat(String.join("\n", outcome.story())).contains("NODE_MAINTENANCE node4", "loss of node4");
+        assertThat(String.join("\n", outcome.story())).contains("NODE_MAINTENANCE " + worker, "loss of " + worker);
         assertThat(outcome.violations()).isEmpty();
     }
 

@@ -100,6 +100,7 @@ public final class PlacementForecast {
             Places.runnable(plan).stream()
                     .filter(action -> action.operation() == Operation.START
                             && stopped.contains(action.resource().value()))
+                    .filter(action -> !dependsOnMaintenance(action.node(), lost))
                     .forEach(action -> returning.put(action.instance(), action.node()));
             stopped.forEach(id -> after.of(id).clear());
             plan = plan(new SnapshotInput(
@@ -111,6 +112,14 @@ public final class PlacementForecast {
         }
         after.execute(plan);
         return after;
+    }
+
+    /** Until a node in maintenance is fenced, no start is planned for what depends on its resources. */
+    private boolean dependsOnMaintenance(NodeId target, Set<String> lost) {
+        return report.nodes().stream()
+                .anyMatch(node -> node.maintenance()
+                        && lost.contains(node.name())
+                        && areInOneDomain(node.name(), target.value()));
     }
 
     private void store(Set<String> lost, Places after) {
