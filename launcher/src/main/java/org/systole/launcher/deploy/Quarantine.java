@@ -17,11 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodePlugins.Origin;
 import org.systole.boot.NodePlugins.State;
+import org.systole.support.BootId;
 
 /**
  * Remembers the jars during whose activation the process died. A marker file exists for the time of each activation, so
  * the markers that a start finds are those of the previous process. They are not synced: a power failure is not the
- * plug-in's fault. Thread-safe.
+ * plug-in's fault. One may reach the disk anyway, so a local jar's marker also has the boot ID, and the jar gets one
+ * more attempt after a reboot. The rollout does that for cluster jars. Thread-safe.
  */
 final class Quarantine {
     private static final Logger log = LoggerFactory.getLogger(Quarantine.class);
@@ -34,19 +36,52 @@ final class Quarantine {
     private final Map<String, String> quarantined = new HashMap<>();
 
     private final Set<String> inProgress = new HashSet<>();
+    private final Set<String> interruptedByReboot = new HashSet<>();
+    private final String boot;
     private boolean closed;
 
     Quarantine(Optional<Path> directory) {
+        this(directory, currentBoot());
+    }
+
+    Quarantine(Optional<Path> directory, String boot) {
         this.directory = directory;
+        this.boot = boot;
         directory.filter(Files::isDirectory).ifPresent(this::read);
+    }
+
+    private static String currentBoot() {
+        try {
+            return BootId.read(Path.of("/proc"));
+        } catch (IOException e) {
+            return "unknown"; // every marker then counts
+        }
     }
 
     private void read(Path markers) {
         try (Stream<Path> files = Files.list(markers)) {
-            for (Path marker : files.toList()) {
-                quarantined.put(
-                        marker.getFileName().toString(),
-                        new String(Files.readAllBytes(marker), StandardCharsets.UTF_8).strip());
+            files.toList().forEach(this::readMarker);
+        } catch (IOException e) {
+            warn(e);
+        }
+    }
+
+    private void readMarker(Path file) {
+        String marker = file.getFileName().toString();
+        try {
+            String[] lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    .strip()
+                    .split("\n", 2);
+            boolean hasBoot = lines.length == 2;
+            // A power failure can also leave an empty file.
+            if (marker.startsWith(LOCAL) && (hasBoot ? !lines[1].equals(boot) : lines[0].isEmpty())) {
+                interruptedByReboot.add(marker);
+                delete(marker);
+                return;
+            }
+            quarantined.put(marker, lines[0]);
+            if (hasBoot) {
+                Files.writeString(file, lines[0]); // the quarantine outlasts a reboot
             }
         } catch (IOException e) {
             warn(e);
@@ -77,7 +112,10 @@ final class Quarantine {
         }
         try {
             inProgress.add(marker(file));
-            Files.writeString(Files.createDirectories(directory.get()).resolve(marker(file)), file.symbolicName());
+            boolean retry = file.origin() == Origin.LOCAL && !interruptedByReboot.contains(marker(file));
+            Files.writeString(
+                    Files.createDirectories(directory.get()).resolve(marker(file)),
+                    file.symbolicName() + (retry ? "\n" + boot : ""));
         } catch (IOException e) {
             warn(e);
         }

@@ -80,4 +80,26 @@ class QuarantineTest {
         second.releaseCluster("a");
         assertThat(nextProcess().failure(cluster)).isEmpty();
     }
+
+    private Quarantine inBoot(String boot) {
+        return new Quarantine(Optional.of(directory), boot);
+    }
+
+    @Test
+    void aPowerCutDuringTheActivationAllowsOneMoreAttempt() {
+        inBoot("1").begin(local);
+        Quarantine second = inBoot("2");
+        assertThat(second.failure(local)).isEmpty();
+
+        second.begin(local);
+        assertThat(inBoot("3").failure(local)).isPresent();
+    }
+
+    @Test
+    void aQuarantineOutlastsAReboot() {
+        inBoot("1").begin(local);
+
+        assertThat(inBoot("1").failure(local)).isPresent();
+        assertThat(inBoot("2").failure(local)).isPresent();
+    }
 }

@@ -13,6 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
+import org.systole.support.BootId;
 
 /**
  * Makes this node's incarnations. The uuid in {@code var/node-uuid} is minted once for each machine; the boot is the
@@ -22,7 +23,6 @@ import org.systole.support.AtomicFile.Durability;
  */
 public final class IncarnationSource {
     private static final Logger LOG = LoggerFactory.getLogger(IncarnationSource.class);
-    private static final int START_TIME_AFTER_NAME = 19;
     private static final String UUID_FILE = "node-uuid";
     private static final String NAME_FILE = "node-name";
     private static final String MACHINE_FILE = "node-machine";
@@ -54,7 +54,7 @@ public final class IncarnationSource {
         Files.createDirectories(var);
         long counter = Math.max(counter(), recorded.get()) + 1;
         write(var.resolve("incarnation"), Long.toString(counter));
-        return new Incarnation(uuid(), boot(), counter);
+        return new Incarnation(uuid(), BootId.read(proc), counter);
     }
 
     /**
@@ -100,7 +100,7 @@ public final class IncarnationSource {
     private String uuid() throws IOException {
         Path file = var.resolve(UUID_FILE);
         Path machineFile = var.resolve(MACHINE_FILE);
-        MachineIdentity machine = MachineIdentity.read(sys, boot());
+        MachineIdentity machine = MachineIdentity.read(sys, BootId.read(proc));
         MachineIdentity recordedMachine =
                 MachineIdentity.parse(Files.exists(machineFile) ? Files.readString(machineFile) : "");
         // The same uuid in a new boot proves that the previous boot has ended. A copy of the disk must not claim that.
@@ -150,14 +150,6 @@ public final class IncarnationSource {
                             + " the seconds since 1970",
                     e);
         }
-    }
-
-    private String boot() throws IOException {
-        String id = Files.readString(proc.resolve("sys/kernel/random/boot_id")).strip();
-        String stat = Files.readString(proc.resolve("1/stat"));
-        // The name in parentheses may contain anything, so count from the last parenthesis.
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return id + "-" + fields[START_TIME_AFTER_NAME];
     }
 
     private void write(Path file, String text) throws IOException {
