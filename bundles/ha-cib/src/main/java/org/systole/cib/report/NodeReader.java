@@ -185,9 +185,11 @@ final class NodeReader {
         return byName.containsKey(node) ? byName.get(node).histories().getOrDefault(resource, List.of()) : List.of();
     }
 
-    /** Empty unless an operation other than a probe has failed. */
+    /** Empty unless an operation other than a probe has failed, and the same call has no successful result. */
     Optional<FailureEffect> failureEffect(String node, String resource) {
-        return history(node, resource).stream().anyMatch(line -> line.failed() && !line.probe())
+        List<OperationLine> lines = history(node, resource);
+        return lines.stream().filter(line -> line.failed() && !line.probe()).anyMatch(failure -> lines.stream()
+                        .noneMatch(line -> line.call() == failure.call() && !line.failed()))
                 ? effects.of(node, resource)
                 : Optional.empty();
     }

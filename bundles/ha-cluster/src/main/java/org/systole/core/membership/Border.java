@@ -2,6 +2,8 @@ package org.systole.core.membership;
 
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -41,6 +43,8 @@ final class Border extends Protocol {
     private final Supplier<Passport> own;
     private volatile BiConsumer<String, List<String>> givenUp = (sender, logs) -> {};
     private final Set<Address> strangers = ConcurrentHashMap.newKeySet();
+
+    private final Map<Address, Passport> lastShown = new ConcurrentHashMap<>();
 
     Border(Supplier<Passport> own) {
         this.own = own;
@@ -84,11 +88,28 @@ final class Border extends Protocol {
         }
     }
 
+    /** What this process showed in its last discovery or membership message. */
+    Optional<Passport> shownBy(Address sender) {
+        return Optional.ofNullable(lastShown.get(sender));
+    }
+
+    private void remember(Message message, Passport shown) {
+        for (short protocol : SEEKING) {
+            if (message.getHeader(protocol) != null && message.getSrc() != null) {
+                if (lastShown.size() >= MOST_STRANGERS) {
+                    lastShown.clear();
+                }
+                lastShown.merge(message.getSrc(), shown, (before, now) -> now.equals(Passport.MISSING) ? before : now);
+            }
+        }
+    }
+
     boolean isForeign(Message message) {
         if (strangers.contains(message.getSrc())) {
             return true;
         }
         Passport shown = shownIn(message);
+        remember(message, shown);
         if (!shown.givenUp().isEmpty()) {
             givenUp.accept(MemberAddress.nameOf(message.getSrc()), shown.givenUp());
             // This node is about to exit. If it joined the sender's view first, it would be fenced for leaving.

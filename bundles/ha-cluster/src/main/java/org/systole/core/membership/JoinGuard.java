@@ -135,10 +135,14 @@ public final class JoinGuard extends Protocol {
         };
     }
 
-    private boolean refusesJoin(Address joiner, Passport shown) {
-        Optional<String> objection = objection(joiner).or(() -> passport.get()
+    private Optional<String> versionObjection(Address joiner, Passport shown) {
+        return passport.get()
                 .objectionTo(shown)
-                .map(why -> self + " refuses " + MemberAddress.nameOf(joiner) + ": " + why));
+                .map(why -> self + " refuses " + MemberAddress.nameOf(joiner) + ": " + why);
+    }
+
+    private boolean refusesJoin(Address joiner, Passport shown) {
+        Optional<String> objection = objection(joiner).or(() -> versionObjection(joiner, shown));
         if (objection.isEmpty()) {
             return false;
         }
@@ -160,7 +164,11 @@ public final class JoinGuard extends Protocol {
             if (present != null && present.containsMember(member)) {
                 continue;
             }
-            Optional<String> objection = mayBeOutOfDate() ? Optional.empty() : objection(member);
+            Optional<String> objection = mayBeOutOfDate()
+                    ? Optional.empty()
+                    : border.shownBy(member)
+                            .flatMap(shown -> versionObjection(member, shown))
+                            .or(() -> objection(member));
             if (objection.isPresent()) {
                 refused = true;
                 report(objection.get());

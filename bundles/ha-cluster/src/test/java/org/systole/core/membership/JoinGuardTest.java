@@ -2,8 +2,15 @@ package org.systole.core.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jgroups.EmptyMessage;
+import org.jgroups.Message;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.stack.Protocol;
+import org.jgroups.util.Util;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 
@@ -20,5 +27,26 @@ class JoinGuardTest {
         assertThat(told("n1 refuses n2: too old", 5)).isTrue();
         assertThat(told("n1 refuses n2: too old", 64)).isFalse();
         assertThat(told("n1 refuses n2: too old", 65)).isTrue();
+    }
+
+    @Test
+    void aNodeThatIsTooOldCannotEnterByAMerge() {
+        JoinGuard strict = new JoinGuard(new NodeId("n1"), List::of, () -> new Passport("ours", 3, 3, "tickets"));
+        List<Message> sent = new ArrayList<>();
+        strict.setDownProtocol(new Protocol() {
+            @Override
+            public Object down(Message message) {
+                return sent.add(message);
+            }
+        });
+        Message request = new EmptyMessage()
+                .setSrc(Util.createRandomAddress("n2"))
+                .putHeader(ClassConfigurator.getProtocolId(GMS.class), new GMS.GmsHeader(GMS.GmsHeader.MERGE_REQ));
+
+        assertThat(strict.isForeign(request)).isFalse();
+        strict.up(request);
+
+        Refusal refusal = sent.get(0).getHeader(strict.getId());
+        assertThat(refusal.reason()).contains("too old, as this cluster uses tickets");
     }
 }
