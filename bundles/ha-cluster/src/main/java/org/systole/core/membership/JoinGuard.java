@@ -164,11 +164,9 @@ public final class JoinGuard extends Protocol {
             if (present != null && present.containsMember(member)) {
                 continue;
             }
-            Optional<String> objection = mayBeOutOfDate()
-                    ? Optional.empty()
-                    : border.shownBy(member)
-                            .flatMap(shown -> versionObjection(member, shown))
-                            .or(() -> objection(member));
+            Optional<String> objection = border.shownBy(member)
+                    .flatMap(shown -> versionObjection(member, shown))
+                    .or(() -> mayBeOutOfDate() ? Optional.empty() : objection(member));
             if (objection.isPresent()) {
                 refused = true;
                 report(objection.get());

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
+import org.jgroups.Event;
 import org.jgroups.Message;
+import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.Protocol;
@@ -38,7 +41,15 @@ class JoinGuardTest {
             public Object down(Message message) {
                 return sent.add(message);
             }
+
+            @Override
+            public Object down(Event event) {
+                return null;
+            }
         });
+        // A node without a majority checks versions too.
+        Address self = Util.createRandomAddress("n1");
+        strict.down(new Event(Event.VIEW_CHANGE, View.create(self, 1, self)));
         Message request = new EmptyMessage()
                 .setSrc(Util.createRandomAddress("n2"))
                 .putHeader(ClassConfigurator.getProtocolId(GMS.class), new GMS.GmsHeader(GMS.GmsHeader.MERGE_REQ));
