@@ -13,10 +13,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
+import org.systole.cib.CibVersion;
 import org.systole.core.model.NodeRanges;
+import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.state.Applier;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
+import org.systole.core.state.Entry;
 import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.policy.Action;
@@ -30,6 +35,11 @@ final class WorkerFencingGuard {
     /** Losses within this time have a common cause. After a repair, workers get this long to return. */
     static final long WINDOW_SECONDS = 30;
 
+    private static final long FORECAST_MILLIS = 10_000;
+
+    private record Forecast(CibVersion version, long atMillis, boolean replaceable) {}
+
+    private final SortedMap<NodeId, Forecast> forecasts = new TreeMap<>();
     private final Knowledge known;
     private final SortedMap<NodeId, Long> lastHeldMillis = new TreeMap<>();
     private final SortedMap<String, List<String>> heldByReason = new TreeMap<>();
@@ -45,6 +55,7 @@ final class WorkerFencingGuard {
         if (known.state.roll().workers().isEmpty()
                 || known.state.fencing().demands().isEmpty()) {
             lastHeldMillis.clear();
+            forecasts.clear();
             heldByReason.clear();
             return Set.of();
         }
@@ -89,7 +100,8 @@ final class WorkerFencingGuard {
                         "more than " + limit
                                 + " workers were lost together (worker-fencing-limit), which suggests a network failure");
             } else if (enablesNothing.contains(worker)
-                    && (lostTogether > 1 || (runsServices(worker) && !isInMaintenance(worker)))) {
+                    && (lostTogether > 1 || runsServices(worker))
+                    && !isReplaceableInMaintenance(worker)) {
                 lastHeldMillis.put(worker, known.nowMillis);
                 hold(worker, "no reachable node could take over");
             } else if (lastHeldMillis.containsKey(worker)
@@ -104,9 +116,33 @@ final class WorkerFencingGuard {
         heldByReason.computeIfAbsent(reason, key -> new ArrayList<>()).add(worker.value());
     }
 
-    /** The resources of such a node get a new place only in the plan that follows its fencing. */
-    private boolean isInMaintenance(NodeId worker) {
-        return NodeAttributes.isTrue(known.state, worker, "maintenance");
+    /** The resources of a node in maintenance get a new place only in the plan that follows its fencing. */
+    private boolean isReplaceableInMaintenance(NodeId worker) {
+        if (!NodeAttributes.isTrue(known.state, worker, "maintenance") || !runsServices(worker)) {
+            return false;
+        }
+        Forecast last = forecasts.get(worker);
+        // This plans on the controller's thread, so a negative answer is kept for a while.
+        boolean current = last != null
+                && (last.version().equals(known.state.version())
+                        || (!last.replaceable() && known.nowMillis - last.atMillis() < FORECAST_MILLIS));
+        if (!current) {
+            forecasts.put(worker, new Forecast(known.state.version(), known.nowMillis, isReplaceable(worker)));
+        }
+        return forecasts.get(worker).replaceable();
+    }
+
+    private boolean isReplaceable(NodeId worker) {
+        ClusterState down = Applier.apply(
+                        known.state, Position.NONE, new Entry.ConfirmDown(worker, "forecast", known.at()))
+                .state();
+        Plan plan = new PlanMaker(new PolicyBrain())
+                .make(new PlanRequest(0, PlanRequest.Manner.TOGETHER, down, known.present(), known.at()));
+        return plan.runnable(action -> false).stream()
+                .filter(this::activatesOnReachableNode)
+                .map(step ->
+                        known.state.node(worker).resources().get(((Action.ResourceAction) step.action()).resource()))
+                .anyMatch(record -> record != null && record.runs());
     }
 
     private boolean runsServices(NodeId worker) {

@@ -95,4 +95,14 @@ class WorkerFencingGuardTest {
         assertThat(cluster.restartCoordinator().runFor(5).operations).containsExactly("reboot w1");
         assertThat(cluster.confirmFencings().operations).endsWith("start s1 on w4");
     }
+
+    @Test
+    void aWorkerInMaintenanceIsFencedOnlyWhenANodeCouldTakeOver() {
+        CoordinatedCluster cluster =
+                cluster().attribute(worker(1), "maintenance", "true").attribute(worker(2), "standby", "on");
+        assertThat(unreachable(cluster, 1).runFor(60).operations).isEmpty();
+
+        cluster.attribute(worker(2), "standby", "off").runFor(45).confirmFencings();
+        assertThat(cluster.operations).containsExactly("reboot w1", "start s1 on w2");
+    }
 }
