@@ -2,6 +2,7 @@ package org.systole.core.transition;
 
 import static org.systole.policy.Action.Operation.MIGRATE_FROM;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -86,18 +87,30 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         }
         collector.requiredProbes.outsideScopes().forEach(collector::operate);
         Leftovers.probes(state, present, at).forEach(collector::decide);
-        SentCopies.stops(state, at).stream()
-                .filter(stop -> present.contains(stop.node()) && !stops(plan, stop))
-                .forEach(collector::decide);
+        SentCopies.nextSteps(state).stream()
+                .filter(next -> !stopsSender(plan, next))
+                .map(Walk::action)
+                .forEach(collector::operate);
         return new Walk(collector.intents, collector.fences, collector.waiting);
     }
 
-    private static boolean stops(Plan plan, Intent stop) {
+    private static Action.ResourceAction action(SentCopies.NextStep next) {
+        return new Action.ResourceAction(
+                next.node().equals(next.sender()) ? Action.Operation.STOP : MIGRATE_FROM,
+                next.resource(),
+                next.resource(),
+                next.node(),
+                Duration.ZERO,
+                next.timeout(),
+                Optional.empty());
+    }
+
+    private static boolean stopsSender(Plan plan, SentCopies.NextStep next) {
         return plan.steps().stream()
                 .anyMatch(s -> s.action() instanceof Action.ResourceAction o
                         && o.operation() == Action.Operation.STOP
-                        && o.resource().equals(stop.resource())
-                        && o.node().equals(stop.node()));
+                        && o.resource().equals(next.resource())
+                        && o.node().equals(next.sender()));
     }
 
     /** Steps with nothing left before them; in plan order. Each wait is looked at once, however long the plan. */

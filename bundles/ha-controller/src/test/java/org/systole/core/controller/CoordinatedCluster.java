@@ -45,6 +45,9 @@ final class CoordinatedCluster {
     /** Nodes that stay in the view but carry out nothing. */
     final SortedSet<NodeId> hanging = new TreeSet<>();
 
+    /** Operations with these names stay pending. */
+    final SortedSet<String> delayed = new TreeSet<>();
+
     private final SortedSet<String> running = new TreeSet<>();
     private Coordinator coordinator;
     private int probes;
@@ -282,8 +285,10 @@ final class CoordinatedCluster {
             }
             NodeRecord record = state().node(node);
             for (ResourceRecord resource : record.resources().values()) {
-                busy |= resource.pending().isPresent();
-                resource.pending().ifPresent(pending -> carryOut(node, pending));
+                Optional<ResourceRecord.Pending> due = resource.pending()
+                        .filter(pending -> !delayed.contains(pending.intent().operation()));
+                busy |= due.isPresent();
+                due.ifPresent(pending -> carryOut(node, pending));
             }
         }
         return busy;
@@ -308,6 +313,9 @@ final class CoordinatedCluster {
                 running.add(instance);
             } else if (intent.operation().equals("stop")) {
                 running.remove(instance);
+            } else if (intent.sends()) {
+                running.remove(instance);
+                running.add(intent.resource() + " on " + intent.peer());
             }
         }
         Entry.Result result = new Entry.Result(

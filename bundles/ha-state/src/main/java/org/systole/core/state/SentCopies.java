@@ -51,26 +51,38 @@ public final class SentCopies {
     }
 
     /**
-     * The stops of what is left at senders whose copies have arrived. A plan has them as steps, but for a copy that is
-     * wanted back where it came from: for that plan it never left.
+     * The next operation of a migration whose {@code migrate_to} has succeeded.
      *
-     * @param at cluster time in seconds
+     * @param node the target for its {@code migrate_from}, or the sender for the final stop
      */
-    public static List<Intent> stops(ClusterState state, long at) {
-        List<Intent> stops = new ArrayList<>();
+    public record NextStep(ResourceId resource, NodeId sender, NodeId node, Duration timeout) {}
+
+    /** A plan has these steps too, unless it wants the instance on its sender: for that plan it never left. */
+    public static List<NextStep> nextSteps(ClusterState state) {
+        List<NextStep> steps = new ArrayList<>();
         for (NodeRecord sender : state.nodes().values()) {
-            sender.resources(Unusual.MIGRATING, state.facts()).forEach((resource, sent) -> {
-                boolean arrived = target(state, sender, resource)
-                        .map(to -> state.node(to).resources().get(resource))
-                        .filter(there -> there.known() == Known.STARTED
-                                && there.pending().isEmpty())
-                        .isPresent();
-                if (arrived && sent.pending().isEmpty() && !isLeftAlone(state, sender, resource)) {
-                    stops.add(stop(state, sender, resource, at));
-                }
-            });
+            sender.resources(Unusual.MIGRATING, state.facts())
+                    .forEach((resource, sent) -> target(state, sender, resource)
+                            .filter(target -> sent.pending().isEmpty() && !isLeftAlone(state, sender, resource))
+                            .flatMap(target -> nextStep(state, resource, sender.node(), state.node(target)))
+                            .ifPresent(steps::add));
         }
-        return stops;
+        return steps;
+    }
+
+    private static Optional<NextStep> nextStep(
+            ClusterState state, ResourceId resource, NodeId sender, NodeRecord target) {
+        ResourceRecord there = target.resources().get(resource);
+        boolean receives = there.known() == Known.ARRIVING && !isLeftAlone(state, target, resource);
+        if (there.pending().isPresent() || !(receives || there.known() == Known.STARTED)) {
+            return Optional.empty();
+        }
+        Duration timeout = state.facts()
+                .primitive(resource)
+                .map(p -> p.operation(receives ? "migrate_from" : "stop", Duration.ZERO)
+                        .timeout(USUAL))
+                .orElse(USUAL);
+        return Optional.of(new NextStep(resource, sender, receives ? target.node() : sender, timeout));
     }
 
     /** Whether somebody keeps the resource, its node or the cluster in his own hands. */
@@ -89,15 +101,6 @@ public final class SentCopies {
                         .primitive(resource)
                         .filter(p -> !p.managed() || p.maintenance())
                         .isPresent();
-    }
-
-    private static Intent stop(ClusterState state, NodeRecord sender, ResourceId resource, long at) {
-        Duration timeout = state.facts()
-                .primitive(resource)
-                .map(p -> p.operation("stop", Duration.ZERO).timeout(USUAL))
-                .orElse(USUAL);
-        return new Intent(
-                "stop", resource, sender.node(), sender.incarnation().orElseThrow(), timeout.toMillis(), 0, "", at);
     }
 
     private static ClusterState withSender(ClusterState state, NodeId from, NodeId to, ResourceId resource) {
