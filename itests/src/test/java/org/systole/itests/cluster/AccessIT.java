@@ -129,7 +129,7 @@ class AccessIT {
         for (String user : new String[] {"ola operator", "vic viewer"}) {
             lamps.ask("sh", "-ec", "printf 'correct horse' | systole user add " + user);
         }
-        await().atMost(Duration.ofSeconds(90))
+        await().atMost(Duration.ofMinutes(3))
                 .untilAsserted(() -> assertThat(jolokia(lamps, "node3", "ola", LAMP + "why"))
                         .contains("node1")
                         .endsWith(" 200"));

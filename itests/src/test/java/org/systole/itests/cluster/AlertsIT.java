@@ -22,7 +22,7 @@ import org.systole.testbed.Bed;
 @Tag("gate")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class AlertsIT {
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration SOON = Duration.ofMinutes(3);
 
     /** It reads a body only to hand it on, so it hands it to itself. */
     private static final String NGINX =

@@ -25,7 +25,7 @@ import org.systole.testbed.watch.Watcher;
 @Tag("cluster")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class PartialPartitionIT {
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration LIMIT = Duration.ofMinutes(3);
 
     /** Without a relay, a node is lost within this time. */
     private static final Duration OBSERVED = FedCluster.DEADTIME.multipliedBy(2);

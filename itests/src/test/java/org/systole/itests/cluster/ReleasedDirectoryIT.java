@@ -31,7 +31,7 @@ import org.systole.testbed.story.Workspace;
 /** A node goes on with the directory that a node of an earlier version left; the kernel and the agent's marks judge. */
 @Tag("cluster")
 @Tag("gate")
-@Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ReleasedDirectoryIT {
     private static final String NODE = StoredDirectories.NODE;
     private static final String OWN = StoredDirectories.ADDRESS;

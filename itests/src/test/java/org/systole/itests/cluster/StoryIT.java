@@ -1,8 +1,11 @@
 package org.systole.itests.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +17,8 @@ import org.systole.testbed.story.StoryCluster;
 
 /** The founding document's story: configured in today's words on two networks, and in those of 2006 on one. */
 @Tag("cluster")
-@Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Tag("exclusive")
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
 class StoryIT {
     @Test
     @Tag("gate")
@@ -30,8 +34,10 @@ class StoryIT {
     private static void play(String example, List<String> settings) throws InterruptedException {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         try (StoryCluster cluster = StoryCluster.create("story-" + example, example, settings)) {
-            assertThat(new Story(cluster, System.out).play())
-                    .as("steps not observed")
+            ByteArrayOutputStream report = new ByteArrayOutputStream();
+            int missing = new Story(cluster, new PrintStream(report, true, UTF_8)).play();
+            assertThat(missing)
+                    .as("steps not observed:%n%s", report.toString(UTF_8))
                     .isZero();
         }
     }

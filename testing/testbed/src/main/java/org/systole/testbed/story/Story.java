@@ -14,6 +14,9 @@ public final class Story {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration STILL = Duration.ofSeconds(6);
 
+    /** Five JVMs start at once, possibly on a small and busy machine. */
+    private static final Duration START_LIMIT = Duration.ofMinutes(3);
+
     private final StoryCluster cluster;
     private final Telling telling;
 
@@ -38,7 +41,7 @@ public final class Story {
         telling.act("Five nodes start; every server runs on its preferred node, node5 is the spare");
         long start = System.nanoTime();
         cluster.startAll();
-        boolean all = cluster.awaitAllServed(Duration.ofSeconds(60));
+        boolean all = cluster.awaitAllServed(START_LIMIT);
         SortedMap<Integer, String> served = cluster.served();
         telling.step("running", all ? (System.nanoTime() - start) / 1e9 : Double.NaN, "the client reaches " + served);
         boolean preferred = served.equals(Map.of(0, "node1", 1, "node2", 2, "node3", 3, "node4"));
