@@ -33,6 +33,8 @@ import org.systole.support.Pvfs2Parser;
 /** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
 record Pvfs2Setup(Session session) {
     private static final int MAX_SERVERS = 1024;
+    private static final int MAX_PRINTED_LINES = 40;
+    private static final int EXCERPT_LINES = 7;
     private static final String METADATA = ":metadata";
 
     ExitCode run() throws Refusal, UsageError {
@@ -70,7 +72,7 @@ record Pvfs2Setup(Session session) {
                     String.join("\n", problems) + "\nNothing was changed; --force skips these checks.");
         }
         problems.forEach(session::warn);
-        commands.forEach(command -> session.println("systole " + command));
+        print(commands.stream().map(command -> "systole " + command).toList());
         if (!commands.isEmpty() && !session.words().has("dry-run")) {
             CibRequest request = new CibRequest(
                     CibRequest.Operation.PATCH,
@@ -79,17 +81,28 @@ record Pvfs2Setup(Session session) {
                     session.terminal().user(),
                     session.program(),
                     "");
-            session.forecast()
+            print(session.forecast()
                     .of(session.snapshot(), new Verb.ChangeConfiguration(request, session.origin()))
                     .lines()
                     .filter(line -> !line.startsWith("Dry run") && !line.matches("[\\s\\d.]*(probe|monitor) .*"))
-                    .forEach(session::println);
+                    .toList());
         }
         ExitCode code = new DraftSubmitter(session).submit(before, after);
         if (!session.words().has("dry-run")) {
             new StorageInitialization(session, file).finish();
         }
         return code;
+    }
+
+    /** The servers are alike, so the first and the last stand for many. */
+    private void print(List<String> lines) {
+        if (lines.size() <= MAX_PRINTED_LINES || session.words().has("dry-run")) {
+            lines.forEach(session::println);
+            return;
+        }
+        lines.subList(0, EXCERPT_LINES).forEach(session::println);
+        session.println("... and " + (lines.size() - 2 * EXCERPT_LINES) + " similar lines ...");
+        lines.subList(lines.size() - EXCERPT_LINES, lines.size()).forEach(session::println);
     }
 
     private List<String> commands(Pvfs2Layout layout, Map<String, String> disks, String file)

@@ -51,6 +51,7 @@ final class EditedCluster implements ClusterAccess {
             "<resource-agent/>");
 
     final List<String> audit = new ArrayList<>();
+    private final Map<String, String> agents = new TreeMap<>(AGENTS);
     private final FakeCluster cluster;
 
     EditedCluster() {
@@ -69,6 +70,13 @@ final class EditedCluster implements ClusterAccess {
         cluster = FakeCluster.of(cib);
     }
 
+    EditedCluster withAgent(String type, String... parameters) {
+        StringBuilder metadata = new StringBuilder("<resource-agent>");
+        List.of(parameters).forEach(name -> metadata.append("<parameter name='" + name + "'/>"));
+        agents.put(type, metadata + "</resource-agent>");
+        return this;
+    }
+
     EditedCluster withUnits(String... ids) {
         List.of(ids).forEach(id -> run("resource create " + id + " unit"));
         return this;
@@ -84,7 +92,7 @@ final class EditedCluster implements ClusterAccess {
                 true,
                 now.present(),
                 now.plan(),
-                new TreeMap<>(Map.of(now.self(), new TreeSet<>(AGENTS.keySet()))),
+                new TreeMap<>(Map.of(now.self(), new TreeSet<>(agents.keySet()))),
                 List.of(),
                 List.of());
     }
@@ -96,7 +104,7 @@ final class EditedCluster implements ClusterAccess {
 
     @Override
     public Optional<String> describe(String agent) {
-        return Optional.ofNullable(AGENTS.get(agent));
+        return Optional.ofNullable(agents.get(agent));
     }
 
     ExitCode execute(String line, FakeTerminal terminal) {
