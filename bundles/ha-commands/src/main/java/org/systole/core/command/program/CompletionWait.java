@@ -16,6 +16,7 @@ import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.state.NodeRecord;
 
 /** {@code --wait}: runs a command, and then waits until the cluster has no actions pending. */
 record CompletionWait(Session session) {
@@ -69,7 +70,10 @@ record CompletionWait(Session session) {
             Snapshot now = session.snapshot();
             if (!now.equals(seen)) { // a plan costs more than a comparison
                 seen = now;
-                Snapshot planned = session.planned(now);
+                if (hasDrainedThisNode(now)) {
+                    return;
+                }
+                Snapshot planned = planned(now);
                 idle = ResourceRepair.settled(planned, Set.of());
                 List<String> steps =
                         showsProgress && !idle ? Steps.inOrder(planned.plan().orElseThrow()) : shown;
@@ -88,6 +92,28 @@ record CompletionWait(Session session) {
                         "Timed out after " + timeout.toSeconds() + "s with actions still pending; see systole status.");
             }
         }
+    }
+
+    /** The coordinator's own plan ignores a shutdown at first, in case more nodes follow. */
+    private Snapshot planned(Snapshot now) {
+        boolean draining = now.cib()
+                .childOrEmpty("status")
+                .children("node_state")
+                .flatMap(node -> node.childOrEmpty("transient_attributes").descendants())
+                .anyMatch(pair -> pair.attribute("name", "").equals(NodeRecord.SHUTDOWN));
+        return draining ? now.withPlan(session.forecast().plan(now, now.cib())) : session.planned(now);
+    }
+
+    /** The node that runs this command then exits, and does not see the remaining actions. */
+    private boolean hasDrainedThisNode(Snapshot snapshot) {
+        List<String> operands = session.words().operands();
+        String self = snapshot.self().value();
+        return operands.indexOf("drain") == 0
+                && (operands.size() == 1 || operands.get(1).equals(self))
+                && snapshot.report()
+                        .node(self)
+                        .filter(node -> node.running() == 0 && (node.shutdown() || !node.online()))
+                        .isPresent();
     }
 
     private boolean isOnScreen() {

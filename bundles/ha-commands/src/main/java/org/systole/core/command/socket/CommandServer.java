@@ -54,6 +54,8 @@ public final class CommandServer implements AutoCloseable {
     /** Callers beyond the workers that are told to come back later; more are dropped. */
     private static final int WAITING_FOR_REFUSAL = 64;
 
+    private static final long CLOSE_GRACE_SECONDS = 2;
+
     private final SocketPlace place;
     private final Path socket;
     private final Callers callers = new Callers(System.getProperty("user.name"), CommandRunner.local());
@@ -270,15 +272,22 @@ public final class CommandServer implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    /** Stops serving; commands under way lose their connection. */
+    /** Stops serving. Running commands get a moment to finish, because one of them may have drained this node. */
     @Override
     public void close() throws IOException {
-        watchdog.shutdownNow();
-        workers.shutdownNow();
-        refusals.shutdownNow();
-        if (server != null && server.isOpen()) {
-            server.close();
-            Files.deleteIfExists(socket);
+        try {
+            if (server != null && server.isOpen()) {
+                server.close();
+                Files.deleteIfExists(socket);
+            }
+            workers.shutdown();
+            workers.awaitTermination(CLOSE_GRACE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            watchdog.shutdownNow();
+            workers.shutdownNow();
+            refusals.shutdownNow();
         }
     }
 }

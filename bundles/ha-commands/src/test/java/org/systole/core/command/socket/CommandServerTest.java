@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -272,5 +273,25 @@ class CommandServerTest {
 
         threadLimitReached = false;
         assertThat(exit(call("cibadmin", "-Q"))).isZero();
+    }
+
+    @Test
+    void aRunningCommandCanFinishWhileTheServerCloses() throws Exception {
+        try (SocketChannel channel = connect()) {
+            Conversation conversation = new Conversation(channel);
+            conversation.send(Frame.call(List.of("cibadmin", "-M", "-p")));
+            assertThat(conversation.receive().kind()).isEqualTo(Frame.Kind.READ);
+            FutureTask<Void> closing = new FutureTask<>(() -> {
+                server.close();
+                return null;
+            });
+            new Thread(closing).start();
+            await().until(() -> !Files.exists(socket));
+
+            conversation.send(Frame.of(Frame.Kind.CONTENT, "<primitive id='mail' description='x'/>"));
+
+            assertThat(exit(rest(conversation))).isZero();
+            closing.get();
+        }
     }
 }
