@@ -70,7 +70,10 @@ class ChaosIT {
             run.begin();
             long end = System.nanoTime() + TOTAL.dividedBy(clusters().size()).toNanos();
             do {
-                run.play(planner.next());
+                List<Fault> faults = planner.next();
+                if (!run.isHeldByTheBreaker(faults)) {
+                    run.play(faults);
+                }
             } while (System.nanoTime() < end);
             run.finish();
         } catch (AssertionError violation) {

@@ -30,6 +30,7 @@ final class ChaosRun implements AutoCloseable {
     private final BackgroundTasks load = new BackgroundTasks();
     private final Map<String, Long> fencings = new TreeMap<>();
     private int rounds;
+    private long stalledMembers;
 
     ChaosRun(ChaosCluster cluster, long seed) {
         this.cluster = cluster;
@@ -53,6 +54,7 @@ final class ChaosRun implements AutoCloseable {
 
     void play(List<Fault> faults) throws IOException, InterruptedException, ExecutionException {
         report("round " + ++rounds + ": " + faults);
+        stalledMembers += faults.stream().filter(ChaosRun::stallsAMember).count();
         ChaosRound round = new ChaosRound(cluster, faults);
         Duration recovery = round.play(injector, random);
         checkSafety();
@@ -67,6 +69,19 @@ final class ChaosRun implements AutoCloseable {
         assertThat(fenced).as("every fencing has a cause").allMatch(round::mayFence);
         checkSafety();
         cluster.disks().snapshot(nodes.get(random.nextInt(nodes.size())));
+    }
+
+    /** The circuit breaker delays the fencing of a running member on purpose, so that has no recovery bound. */
+    boolean isHeldByTheBreaker(List<Fault> faults) {
+        return faults.stream().anyMatch(ChaosRun::stallsAMember) && warnsOnlyOfTheBreaker(cluster.status(nodes.get(0)));
+    }
+
+    private static boolean stallsAMember(Fault fault) {
+        return fault.kind() == FaultKind.LARGE_PACKET_LOSS || fault.kind() == FaultKind.DISK_HANG;
+    }
+
+    private static boolean warnsOnlyOfTheBreaker(String status) {
+        return status.contains("DEGRADED (1 problem)") && status.contains("[warning circuit-breaker]");
     }
 
     private void checkSafety() throws InterruptedException, ExecutionException {
@@ -88,7 +103,8 @@ final class ChaosRun implements AutoCloseable {
     }
 
     private boolean isHealthy(String node) {
-        return StatusMonitor.isHealthy(cluster.status(node))
+        String status = cluster.status(node);
+        return (StatusMonitor.isHealthy(status) || (stalledMembers >= 2 && warnsOnlyOfTheBreaker(status)))
                 && (cluster.settings().fencing() == Fencing.POWER
                         || cluster.machine(node).isWatchdogRunning());
     }

@@ -7,10 +7,13 @@ import static org.systole.core.controller.Members.NODE2;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.systole.api.model.NodeId;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Known;
 
@@ -135,6 +138,47 @@ class InterruptedMigrationTest {
                         .filter(present::contains))
                 .as("%s", cluster.operations)
                 .isEqualTo(change.nodes());
+        assertNoMigrationIsLeft(cluster);
+    }
+
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, Integer.getInteger("migration.seeds", 40));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void twoInstancesRunAfterAnySequenceOfChanges(int seed) {
+        Random random = new Random(seed);
+        Kind kind = Kind.values()[seed % Kind.values().length];
+        String doubled = kind.xml
+                .replace("name='clone-max' value='1'", "name='clone-max' value='2'")
+                .replace("</group>", VM.replace("'vm", "'vm2") + "</group>");
+        CoordinatedCluster cluster = new CoordinatedCluster(CoordinatedCluster.options() + "<resources>"
+                        + CoordinatedCluster.DEVICE + doubled + "</resources>" + scores(90, 50, 10))
+                .settle();
+        for (int step = 0; step < 8; step++) {
+            cluster.delayed.clear();
+            OPERATIONS.stream().filter(operation -> random.nextBoolean()).forEach(cluster.delayed::add);
+            NodeId node = Members.NODES.get(random.nextInt(3));
+            switch (random.nextInt(8)) {
+                case 0 -> cleanUp(cluster);
+                case 1 -> cluster.restartCoordinator();
+                case 2 -> cluster.failOnce.add(OPERATIONS.get(random.nextInt(2)) + " vm on " + node);
+                case 3, 4 -> cluster.attribute(node, "standby", String.valueOf(random.nextBoolean()));
+                default -> cluster.request(scores(random.ints(3, 0, 100).toArray()));
+            }
+            cluster.settle();
+        }
+        Members.NODES.forEach(node -> cluster.attribute(node, "standby", "false"));
+        cluster.settle().delayed.clear();
+
+        assertThat(cluster.runFor(3).running())
+                .as("%s %s", kind, cluster.operations)
+                .hasSize(2);
+        assertNoMigrationIsLeft(cluster);
+    }
+
+    private static void assertNoMigrationIsLeft(CoordinatedCluster cluster) {
         assertThat(cluster.state().nodes().values())
                 .as("%s", cluster.operations)
                 .flatMap(node -> node.resources().values())
