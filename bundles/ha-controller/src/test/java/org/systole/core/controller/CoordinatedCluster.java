@@ -46,7 +46,7 @@ final class CoordinatedCluster {
     final SortedSet<NodeId> hanging = new TreeSet<>();
 
     /** Operations with these names stay pending. */
-    final SortedSet<String> delayed = new TreeSet<>();
+    final List<String> delayed = new ArrayList<>();
 
     private final SortedSet<String> running = new TreeSet<>();
     private Coordinator coordinator;
