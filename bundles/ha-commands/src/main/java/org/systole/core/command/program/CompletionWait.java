@@ -109,7 +109,9 @@ record CompletionWait(Session session) {
         List<String> operands = session.words().operands();
         String self = snapshot.self().value();
         return operands.indexOf("drain") == 0
-                && (operands.size() == 1 || operands.get(1).equals(self))
+                && (operands.size() == 1
+                        ? snapshot.report().nodes().stream().allMatch(node -> node.running() == 0)
+                        : operands.get(1).equals(self))
                 && snapshot.report()
                         .node(self)
                         .filter(node -> node.running() == 0 && (node.shutdown() || !node.online()))

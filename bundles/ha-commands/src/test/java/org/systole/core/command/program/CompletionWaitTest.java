@@ -44,4 +44,10 @@ class CompletionWaitTest {
         assertThat(drain(FakeCluster.of(PlacementForecast.withNodeDown(HEALTHY, "node2")), "node2"))
                 .isEqualTo(ExitCode.TIMEOUT);
     }
+
+    @Test
+    void aDrainOfAllNodesDoesNotSucceedWhileOthersRunResources() {
+        assertThat(drain(FakeCluster.of(PlacementForecast.withNodeDown(HEALTHY, "node1")), "--all"))
+                .isEqualTo(ExitCode.TIMEOUT);
+    }
 }
