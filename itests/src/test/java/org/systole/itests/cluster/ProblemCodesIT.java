@@ -97,7 +97,7 @@ class ProblemCodesIT {
         run("systole resource update flag meta is-managed=false");
         cluster.bed().nodes().forEach(node -> cluster.require(node, "touch /run/flag"));
         provoke("crm_resource --refresh -r flag", "resource-multiple-active");
-        provoke("crm_resource --wait; rm /run/flag", "resource-failed");
+        provoke("crm_resource --wait; crm_resource --fail -r flag -N node1", "resource-failed");
         repair(
                 "systole resource update flag meta is-managed=true; crm_resource --wait; systole resource delete flag --force");
         // While the disk is not mounted, so that the first probe succeeds.

@@ -156,6 +156,10 @@ class RandomFaultsIT {
                 Programs.require(bed.onSwitch(List.of(dropping(port, begins).split(" "))));
             }
         }
+        if (begins && fault.ways().containsAll(List.of(Way.MUTE, Way.DEAF))) {
+            // Sending on one network and receiving on the other keeps a node in the cluster while the ARP entries last.
+            bed.nodes().forEach(node -> fed.cluster().ask(node, "ip neigh flush all"));
+        }
     }
 
     private static String dropping(String device, boolean begins) {
