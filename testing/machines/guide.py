@@ -18,11 +18,16 @@ SUBSTITUTIONS = {
 }
 
 
+def blocks(page: str) -> list[tuple[str, str]]:
+    """Returns the words after "# on" and the script of each block."""
+    text = (DOCS / page).read_text()
+    for example, actual in SUBSTITUTIONS.items():
+        text = text.replace(example, actual)
+    found = BLOCK.findall(text)
+    assert found, f"{page} has no commands"
+    return found
+
+
 def follow(page: str, places: dict[str, list[Machine]]) -> None:
-    """The keys of places are the words after "# on"."""
-    blocks = BLOCK.findall((DOCS / page).read_text())
-    assert blocks, f"{page} has no commands"
-    for place, script in blocks:
-        for example, actual in SUBSTITUTIONS.items():
-            script = script.replace(example, actual)
+    for place, script in blocks(page):
         run_on_all(places[place], script)
