@@ -94,15 +94,25 @@ record Pvfs2Setup(Session session) {
         return code;
     }
 
-    /** The servers are alike, so the first and the last stand for many. */
     private void print(List<String> lines) {
-        if (lines.size() <= MAX_PRINTED_LINES || session.words().has("dry-run")) {
-            lines.forEach(session::println);
-            return;
+        (session.words().has("dry-run") ? lines : abbreviate(lines)).forEach(session::println);
+    }
+
+    /** The servers are alike, so the first and the last stand for many. Effects on anything else are always shown. */
+    static List<String> abbreviate(List<String> lines) {
+        if (lines.size() <= MAX_PRINTED_LINES) {
+            return lines;
         }
-        lines.subList(0, EXCERPT_LINES).forEach(session::println);
-        session.println("... and " + (lines.size() - 2 * EXCERPT_LINES) + " similar lines ...");
-        lines.subList(lines.size() - EXCERPT_LINES, lines.size()).forEach(session::println);
+        int tail = lines.size() - EXCERPT_LINES;
+        List<String> shown = new ArrayList<>(lines.subList(0, EXCERPT_LINES));
+        lines.subList(EXCERPT_LINES, tail).stream()
+                .filter(line -> !line.matches("systole .*|[\\s\\d.]*start pvfs2-.*"))
+                .forEach(shown::add);
+        if (shown.size() < tail) {
+            shown.add("... and " + (tail - shown.size()) + " similar lines ...");
+        }
+        shown.addAll(lines.subList(tail, lines.size()));
+        return shown;
     }
 
     private List<String> commands(Pvfs2Layout layout, Map<String, String> disks, String file)
