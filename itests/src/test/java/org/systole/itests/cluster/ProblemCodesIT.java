@@ -90,14 +90,14 @@ class ProblemCodesIT {
                 "resource-changing");
         repair("systole resource delete slow --force");
         provoke(
-                "systole resource create slow ocf:pacemaker:Dummy state=/run/slow op monitor interval=1s OCF_CHECK_LEVEL=40 --disabled; systole constraint location slow prefers node1; systole resource enable slow --wait; echo 190 > /run/slow",
+                "systole resource create slow ocf:pacemaker:Dummy state=/run/slow op monitor interval=1s OCF_CHECK_LEVEL=40 on-fail=block --disabled; systole constraint location slow prefers node1; systole resource enable slow --wait; echo 190 > /run/slow",
                 "resource-degraded");
-        repair("systole resource delete slow --force");
+        provoke("echo 1 > /run/slow", "resource-failed");
+        repair("rm /run/slow; crm_resource --cleanup -r slow; systole resource delete slow --force");
         repair("systole resource create flag ocf:pacemaker:Dummy state=/run/flag; crm_resource --wait");
         run("systole resource update flag meta is-managed=false");
         cluster.bed().nodes().forEach(node -> cluster.require(node, "touch /run/flag"));
         provoke("crm_resource --refresh -r flag", "resource-multiple-active");
-        provoke("crm_resource --wait; crm_resource --fail -r flag -N node1", "resource-failed");
         repair(
                 "systole resource update flag meta is-managed=true; crm_resource --wait; systole resource delete flag --force");
         // While the disk is not mounted, so that the first probe succeeds.

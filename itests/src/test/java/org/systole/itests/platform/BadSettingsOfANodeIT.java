@@ -108,7 +108,7 @@ class BadSettingsOfANodeIT {
 
         assertThat(ended.code()).isEqualTo(64);
         assertThat(ended.text())
-                .contains("'--bass' is not an option of systole node")
+                .contains("unknown option --bass. Did you mean --base?")
                 .hasLineCount(1);
     }
 }

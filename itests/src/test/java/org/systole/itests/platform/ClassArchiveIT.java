@@ -58,7 +58,7 @@ class ClassArchiveIT {
                 "node",
                 "--help");
         assertThat(help.code()).as(help.text()).isZero();
-        assertThat(help.text()).as("nothing is said about the archive").startsWith("systole node [--base DIR]");
+        assertThat(help.text()).as("nothing is said about the archive").startsWith("systole node: run a node");
         try (var lines = Files.lines(loaded)) {
             return lines.filter(l -> l.contains("shared objects file (top)")).count();
         }
