@@ -47,7 +47,7 @@ final class SiteStop {
                 .values()
                 .forEach(p -> agenda.within(0, WITHIN_MILLIS, () -> p.tell(new Event.DrainSelf())));
         // One of two nodes does not take over while it shuts down, so that would be a loss of the majority.
-        if (agenda.chance(0.3) && simulation.options.nodes() > 2) {
+        if (agenda.chance(0.3) && simulation.options.nodes() > 2 && canFence()) {
             lost = Optional.of(
                     simulation.names().get(agenda.pick(simulation.names().size())));
             agenda.within(0, 2 * WITHIN_MILLIS, () -> {
@@ -65,6 +65,12 @@ final class SiteStop {
         }
         judge();
         return world.violations().isEmpty();
+    }
+
+    /** The stop of a clone waits for the fencing of a node with an instance, as in Pacemaker. */
+    private boolean canFence() {
+        return simulation.options.supply() != Options.Supply.WATCHDOG
+                || simulation.log.committed().options().reliesOnWatchdogs();
     }
 
     private void judge() {
