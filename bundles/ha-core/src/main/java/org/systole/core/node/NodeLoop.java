@@ -145,6 +145,10 @@ final class NodeLoop implements AutoCloseable {
             } catch (InterruptedException e) {
                 log.debug("The controller's event loop was interrupted.");
             } catch (RuntimeException e) {
+                if (closed) {
+                    log.debug("The node closed during the controller's last step.", e);
+                    return;
+                }
                 log.error(
                         "SY-1302 The controller failed to process an event; skipping it and continuing with the next one.",
                         e);

@@ -3,17 +3,22 @@ package org.systole.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.controller.ControllerSettings;
@@ -29,6 +34,7 @@ import org.systole.core.model.View;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.launcher.log.LineLogging;
 
 class NodeLoopTest {
     private static final NodeId N1 = new NodeId("n1");
@@ -70,6 +76,35 @@ class NodeLoopTest {
         } finally {
             gate.release(1000);
         }
+    }
+
+    @Test
+    void aFailedStepIsReportedOnlyWhileTheLoopIsOpen(@TempDir Path directory) throws Exception {
+        AtomicInteger steps = new AtomicInteger();
+        AtomicReference<NodeLoop> loop = new AtomicReference<>();
+        AtomicReference<Thread> thread = new AtomicReference<>();
+        loop.set(loop(
+                effect -> {},
+                controller -> {
+                    if (steps.incrementAndGet() == 1) {
+                        throw new IllegalStateException("failed while open");
+                    }
+                    thread.set(Thread.currentThread());
+                    loop.get().close();
+                    throw new RejectedExecutionException("failed while closing");
+                },
+                LONG));
+        Path log = directory.resolve("systole.log");
+        LineLogging.sink().alsoTo(log, Long.MAX_VALUE, 1);
+        try (NodeLoop failing = loop.get()) {
+            failing.start();
+            await().atMost(LONG).until(thread::get, Objects::nonNull).join(LONG.toMillis());
+        }
+
+        assertThat(LineLogging.sink().flush(LONG)).isTrue();
+        assertThat(Files.readString(log))
+                .containsPattern("SY-1302.*\\R.*failed while open")
+                .doesNotContainPattern("SY-1302.*\\R.*failed while closing");
     }
 
     /** Tells a loop that its node is a member, alone in its cluster. */
