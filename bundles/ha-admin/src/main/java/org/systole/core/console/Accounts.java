@@ -13,7 +13,7 @@ import org.systole.core.model.Role;
 public interface Accounts {
     /**
      * The user, if the password is right. Costs a second or two of a processor, by design, whether it is right
-     * or not; at most one is looked at at a time, so that nobody keeps a node from its work with wrong ones.
+     * or not. The caller must check one password at a time, so that wrong ones cannot overload the node.
      */
     Optional<Account> logIn(String name, String password);
 

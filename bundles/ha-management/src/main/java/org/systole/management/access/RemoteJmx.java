@@ -107,7 +107,8 @@ public final class RemoteJmx implements AutoCloseable {
             String seal = logins.seal(pair[0], "jmx").orElse("");
             Logins.Attempt attempt = logins.logIn(pair[0], pair[1], from, "JMX");
             if (attempt.seconds() > 0) {
-                throw new SecurityException("a previous login failed; try again in " + attempt.seconds() + " s");
+                String cause = attempt.busy() ? "too many logins are waiting" : "a previous login failed";
+                throw new SecurityException(cause + "; try again in " + attempt.seconds() + " s");
             }
             Account account =
                     attempt.account().orElseThrow(() -> new SecurityException("invalid user name or password"));

@@ -1,9 +1,12 @@
 package org.systole.management.login;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,11 +30,17 @@ public final class Logins {
 
     private static final int MAX_NAME = 128;
     private static final int MAX_PASSWORD = 1024;
+    private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(20);
+    private static final Attempt BUSY = new Attempt(Optional.empty(), 5, true);
 
     private final AdminPassword admin;
     private final Accounts accounts;
     private final Throttle throttle;
     private final PasswordSeal memory = PasswordSeal.random();
+    private final Duration queueTimeout;
+
+    /** Hashing a password occupies a processor, and the cluster needs the others. */
+    private final Semaphore hashing = new Semaphore(1, true);
 
     /**
      * By what only this process can make of a name and a password, the seal that broke if one of them had changed.
@@ -50,15 +59,25 @@ public final class Logins {
      *
      * @param account empty for a wrong user or password, and for one that came too early
      * @param seconds until the next try counts, for one that came too early
+     * @param busy whether the password was not checked because too many other logins were waiting
      */
-    public record Attempt(Optional<Account> account, long seconds) {
+    public record Attempt(Optional<Account> account, long seconds, boolean busy) {
         public Attempt {
             Objects.requireNonNull(account);
+        }
+
+        Attempt(Optional<Account> account, long seconds) {
+            this(account, seconds, false);
         }
     }
 
     /** @param nanos a clock for elapsed time */
     public Logins(AdminPassword admin, Accounts accounts, LongSupplier nanos) {
+        this(admin, accounts, nanos, QUEUE_TIMEOUT);
+    }
+
+    Logins(AdminPassword admin, Accounts accounts, LongSupplier nanos, Duration queueTimeout) {
+        this.queueTimeout = queueTimeout;
         this.admin = admin;
         this.accounts = accounts;
         this.throttle = new Throttle(nanos);
@@ -74,17 +93,45 @@ public final class Logins {
         if (user.length() > MAX_NAME || password.length() > MAX_PASSWORD) {
             return new Attempt(Optional.empty(), 0);
         }
+        return throttledOrCached(user, password, from)
+                .orElseGet(() -> user.equals(ADMIN)
+                        ? verify(user, password, from, entrance)
+                        : verifyInQueue(user, password, from, entrance));
+    }
+
+    private Optional<Attempt> throttledOrCached(String user, String password, String from) {
         // Before the cache, which would answer any number of guesses.
-        String who = from + " " + user;
-        long wait = throttle.wait(who);
+        long wait = throttle.wait(from + " " + user);
         if (wait > 0) {
-            return new Attempt(Optional.empty(), wait);
+            return Optional.of(new Attempt(Optional.empty(), wait));
         }
-        String known = memory.of(user + "\0" + password);
         Optional<String> seal = seal(user, "remembered");
-        if (seal.isPresent() && seal.equals(recall(known))) {
-            return new Attempt(account(user), 0);
+        return seal.isPresent() && seal.equals(recall(cacheKey(user, password)))
+                ? Optional.of(new Attempt(account(user), 0))
+                : Optional.empty();
+    }
+
+    private Attempt verifyInQueue(String user, String password, String from, String entrance) {
+        try {
+            if (!hashing.tryAcquire(queueTimeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                log.warn("SY-1708 Login of {} was rejected: too many concurrent login attempts.", user);
+                return BUSY;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return BUSY;
         }
+        try {
+            // A program sends its password with each request, so an earlier one in the queue may have settled this.
+            return throttledOrCached(user, password, from).orElseGet(() -> verify(user, password, from, entrance));
+        } finally {
+            hashing.release();
+        }
+    }
+
+    private Attempt verify(String user, String password, String from, String entrance) {
+        String who = from + " " + user;
+        Optional<String> seal = seal(user, "remembered");
         Optional<Account> account = user.equals(ADMIN)
                 ? Optional.of(ADMINISTRATOR).filter(a -> admin.matches(user, password))
                 : accounts.logIn(user, password);
@@ -93,9 +140,13 @@ public final class Logins {
             log.warn("SY-1807 Refused a login to {} from {}: invalid user name or password.", entrance, from);
         } else {
             throttle.passed(who);
-            seal.ifPresent(s -> remember(known, s));
+            seal.ifPresent(s -> remember(cacheKey(user, password), s));
         }
         return new Attempt(account, 0);
+    }
+
+    private String cacheKey(String user, String password) {
+        return memory.of(user + "\0" + password);
     }
 
     private synchronized Optional<String> recall(String known) {

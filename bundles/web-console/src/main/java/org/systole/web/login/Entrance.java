@@ -118,7 +118,8 @@ public final class Entrance {
         }
         Logins.Attempt attempt = logins.logIn(user, given, request.from().getHostAddress(), "the console");
         if (attempt.seconds() > 0) {
-            return says(TOO_MANY, "A previous login failed. Try again in " + attempt.seconds() + " s.")
+            String cause = attempt.busy() ? "Too many logins are waiting." : "A previous login failed.";
+            return says(TOO_MANY, cause + " Try again in " + attempt.seconds() + " s.")
                     .with("Retry-After", String.valueOf(attempt.seconds()));
         }
         return attempt.account()

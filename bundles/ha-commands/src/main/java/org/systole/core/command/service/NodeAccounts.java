@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -27,12 +26,8 @@ import org.systole.core.state.LoginUpdate;
 @Component(service = Accounts.class)
 public final class NodeAccounts implements Accounts {
     private static final Logger log = LoggerFactory.getLogger(NodeAccounts.class);
-    private static final long PATIENCE_SECONDS = 20;
 
     private final ClusterAccess cluster;
-
-    /** A password takes a processor for a while, and the cluster has to have the others. */
-    private final Semaphore one = new Semaphore(1, true);
 
     private volatile Judged judged = new Judged(Element.of("none"), Map.of());
 
@@ -48,29 +43,16 @@ public final class NodeAccounts implements Accounts {
     public Optional<Account> logIn(String name, String password) {
         Optional<User> user = cluster.users().user(name);
         PasswordDigest digest = user.map(User::digest).map(PasswordDigest::read).orElse(PasswordDigest.NOBODYS);
-        try {
-            if (!one.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                log.warn("SY-1708 Login of {} was rejected: too many concurrent login attempts.", name);
-                return Optional.empty();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!digest.matches(password)) {
             return Optional.empty();
         }
-        try {
-            if (!digest.matches(password)) {
-                return Optional.empty();
-            }
-            if (digest.isWeak()) {
-                var unused = submit(new LoginUpdate.Rehash(
-                        name,
-                        user.orElseThrow().digest(),
-                        digest.strengthened(password).text()));
-            }
-            return account(name);
-        } finally {
-            one.release();
+        if (digest.isWeak()) {
+            var unused = submit(new LoginUpdate.Rehash(
+                    name,
+                    user.orElseThrow().digest(),
+                    digest.strengthened(password).text()));
         }
+        return account(name);
     }
 
     @Override
