@@ -218,9 +218,12 @@ public final class Detector {
         });
         // A member that still hears the node can relay for it. In a large view only lookouts always listen.
         Collection<NodeId> listeners = lookouts.isEmpty() ? members : lookouts;
-        condemned.removeIf(node -> listeners.stream()
-                .anyMatch(
-                        member -> peers.containsKey(member) && peers.get(member).hears(node, now)));
+        condemned.removeIf(node -> {
+            Peer silent = peers.get(node);
+            long silence = silent.silence(silent.time(now));
+            return listeners.stream().filter(peers::containsKey).anyMatch(member -> peers.get(member)
+                    .mayReach(node, silence, now));
+        });
         return condemned;
     }
 

@@ -89,7 +89,7 @@ final class Peer {
     }
 
     /** Milliseconds since it was heard anywhere. */
-    private long silence(long now) {
+    long silence(long now) {
         return ways.stream().mapToLong(way -> way.silence(now)).min().orElse(Long.MAX_VALUE);
     }
 
@@ -107,9 +107,18 @@ final class Peer {
         return !rests() && isThere(listened) && gone.contains(node);
     }
 
-    /** Whether it says that it still hears that node. */
-    boolean hears(NodeId node, long listened) {
-        return heardOthers.containsKey(node) && listened - heardOthers.get(node) <= HEARD_BY_OTHER;
+    /**
+     * Whether it may still reach that node. If it heard the node well after this one did, a link is broken. This node's
+     * pings then prove nothing, and only the peer's own verdict can tell a pause from a failure.
+     *
+     * @param ownSilence for how many milliseconds this node has not heard that node
+     */
+    boolean mayReach(NodeId node, long ownSilence, long listened) {
+        if (!heardOthers.containsKey(node)) {
+            return false;
+        }
+        long age = listened - heardOthers.get(node);
+        return age <= HEARD_BY_OTHER || (ownSilence - age > HEARD_BY_OTHER && !holdsGone(node, listened));
     }
 
     /** Right after one of the two stood still, all networks look as if they had been lost. */

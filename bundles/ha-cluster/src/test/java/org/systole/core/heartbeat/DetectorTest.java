@@ -39,19 +39,52 @@ class DetectorTest {
                 .allSatisfy(j -> assertThat(j.condemned()).containsExactly(N2));
     }
 
-    @Test
-    void aNodeThatOneMemberStillHearsIsLeftToTheRelay() {
-        Wires wires = calm(5, ALL);
-        for (String other : List.of("n3", "n4", "n5")) {
+    /** A cluster in which n2 has lost its links to all nodes but n1. */
+    private static Wires bridged(int nodes) {
+        Wires wires = calm(nodes, ALL);
+        for (NodeId other : wires.names.subList(2, nodes)) {
             for (int network = 0; network < Wires.NETWORKS; network++) {
                 wires.cut.addAll(List.of("n2>" + other + "/" + network, other + ">n2/" + network));
             }
         }
+        return wires;
+    }
 
-        for (int step = 0; step < 100; step++) {
+    private static void noneIsCondemnedFor(Wires wires, long millis) {
+        for (long end = wires.now + millis; wires.now < end; ) {
             wires.run(50);
-            assertThat(wires.condemned()).isEmpty();
+            assertThat(wires.condemned()).as("at %d ms", wires.now).isEmpty();
         }
+    }
+
+    @Test
+    void aNodeThatOneMemberStillHearsIsLeftToTheRelay() {
+        noneIsCondemnedFor(bridged(5), 5000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, n2", "5, n1", "9, n2", "9, n1"})
+    void aPauseAtEitherEndOfTheLastLinkCondemnsNoNode(int nodes, String paused) {
+        for (int pause = 300; pause < 2800; pause += 350) {
+            Wires wires = bridged(nodes);
+            noneIsCondemnedFor(wires, 2500);
+
+            wires.paused.add(new NodeId(paused));
+            noneIsCondemnedFor(wires, pause);
+            wires.paused.clear();
+            noneIsCondemnedFor(wires, 1000);
+        }
+    }
+
+    @Test
+    void aRelayedNodeThatLosesPowerIsStillCondemnedWithinASecond() {
+        Wires wires = bridged(5);
+        wires.run(2500);
+        wires.off.add(N2);
+
+        wires.run(1000);
+
+        assertThat(wires.condemned()).containsExactly(N2);
     }
 
     @Test
