@@ -154,8 +154,8 @@ public final class LogLevel {
     /** Nodes without a vote, and resources that are probed only within their discovery scope. */
     public static final int WORKERS_AND_SCOPES = 5;
 
-    /** What this version knows. */
-    public static final int NEWEST = 5;
+    /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
+    public static final int NEWEST = 6;
 
     private LogLevel() {}
 
