@@ -19,7 +19,7 @@ import org.systole.testbed.story.Workspace;
 
 /** A cluster that is being updated: one of three nodes is of an earlier version, gets the new one, and goes back. */
 @Tag("cluster")
-@Tag("gate")
+@Tag("extended")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class MixedVersionsIT {
     private static final String OLD = "node1";

@@ -14,16 +14,23 @@ import org.systole.testbed.story.Workspace;
 
 /** The released versions, oldest first. {@code .ci/build-releases} builds them from the repository's history. */
 public enum Released {
-    LOG_FORMAT_1("9beef32"),
-    LOG_FORMAT_3("c0933ce"),
-    LOG_FORMAT_4("b6d9d5e");
+    LOG_FORMAT_1("9beef32", 1),
+    LOG_FORMAT_3("c0933ce", 3),
+    LOG_FORMAT_4("b6d9d5e", 4),
+    LOG_FORMAT_5("bddd6b3", 5);
 
     private static final String DISTRIBUTION = "/var/lib/released-";
 
     private final String commit;
+    private final int logFormat;
 
-    Released(String commit) {
+    Released(String commit, int logFormat) {
         this.commit = commit;
+        this.logFormat = logFormat;
+    }
+
+    int logFormat() {
+        return logFormat;
     }
 
     /** Puts plug-ins of the released distribution where a node prefers them to those it comes with. */

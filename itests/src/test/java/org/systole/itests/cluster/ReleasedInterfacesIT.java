@@ -9,54 +9,31 @@ import aQute.bnd.osgi.Processor;
 import aQute.bnd.service.diff.Delta;
 import aQute.bnd.service.diff.Diff;
 import java.io.IOException;
-import java.lang.reflect.Modifier;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.systole.testbed.Programs;
 import org.systole.testbed.story.Workspace;
 
 /** What was written against a released version finds all that it calls in the built one. */
-@ParameterizedClass
-@EnumSource(Released.class)
 class ReleasedInterfacesIT {
-    private static final Pattern OPTION = Pattern.compile("(?m)^ {2}(?:-(\\S), | {4})--([a-z0-9-]+)");
+    private static ReleasedInterfaces built;
+    private static SortedSet<String> builtOptions;
 
-    @TempDir
-    static Path work;
-
-    private static Path released;
-    private static Path built;
-
-    @Parameter
-    Released release;
-
-    @BeforeParameterizedClassInvocation
-    static void unpack(Released release) {
-        released = release.distribution(work.resolve(release.toString()));
-        built = Workspace.find().distribution().orElseThrow();
+    @BeforeAll
+    static void readTheBuiltVersion() throws IOException {
+        built = new ReleasedInterfaces(Workspace.find().distribution().orElseThrow());
+        builtOptions = built.commandOptions();
     }
 
-    @Test
-    void plugInsGoOnBeingCompiledAndLoaded() throws Exception {
-        String api = "bundle/20-core/ha-api.jar";
-        try (Jar older = new Jar(released.resolve(api).toFile());
-                Jar newer = new Jar(built.resolve(api).toFile());
+    @ParameterizedTest
+    @EnumSource
+    void plugInsGoOnBeingCompiledAndLoaded(Released release) throws Exception {
+        try (Jar older = new Jar(ReleasedFiles.committed(release).apiJar().toFile());
+                Jar newer = new Jar(built.apiJar().toFile());
                 Processor bnd = new Processor()) {
             List<Diff> packages = new Baseline(bnd, new DiffPluginImpl())
                     .baseline(newer, older, null).stream()
@@ -80,77 +57,21 @@ class ReleasedInterfacesIT {
                 : within.stream().map(w -> diff.getName() + ": " + w);
     }
 
-    @Test
-    void beansHaveAllTheirAttributesAndOperations() throws Exception {
-        SortedSet<String> before = beans(released);
+    @ParameterizedTest
+    @EnumSource
+    void beansHaveAllTheirAttributesAndOperations(Released release) throws Exception {
+        List<String> before =
+                Files.readAllLines(ReleasedFiles.committed(release).beanMethods());
         assertThat(before).hasSizeGreaterThan(50);
-        assertThat(beans(built)).containsAll(before);
+        assertThat(built.beanMethods()).containsAll(before);
     }
 
-    /** The beans' methods, and those of the values they return. */
-    private static SortedSet<String> beans(Path distribution) throws IOException, ClassNotFoundException {
-        Path beans = distribution.resolve("bundle/30-management/ha-management.jar");
-        // The released versions have these classes in ha-core.
-        Path admin = distribution.resolve("bundle/20-core/ha-admin.jar");
-        Path values = Files.exists(admin) ? admin : admin.resolveSibling("ha-core.jar");
-        SortedSet<String> members = new TreeSet<>();
-        try (URLClassLoader classes = new URLClassLoader(
-                new URL[] {beans.toUri().toURL(), values.toUri().toURL()})) {
-            for (String name : names(beans, "org/systole/management/bean/\\w+MXBean")) {
-                members.addAll(methods(classes.loadClass(name)));
-            }
-            for (String name : names(values, "org/systole/core/console/ClusterView\\$\\w+")) {
-                members.addAll(methods(classes.loadClass(name)));
-            }
-        }
-        return members;
-    }
-
-    private static List<String> names(Path jar, String pattern) throws IOException {
-        try (Jar content = new Jar(jar.toFile())) {
-            return content.getResources().keySet().stream()
-                    .filter(name -> name.matches(pattern + "\\.class"))
-                    .map(name -> name.replace(".class", "").replace('/', '.'))
-                    .toList();
-        }
-    }
-
-    private static List<String> methods(Class<?> type) {
-        return Stream.of(type.getDeclaredMethods())
-                .filter(method -> Modifier.isPublic(method.getModifiers()))
-                .map(method -> type.getSimpleName() + " " + method.getGenericReturnType() + " " + method.getName()
-                        + List.of(method.getGenericParameterTypes()))
-                .toList();
-    }
-
-    @Test
-    void commandsKnowAllTheirOptions() throws IOException {
-        try (Stream<Path> commands = Files.list(released.resolve("bin"))) {
-            for (String command :
-                    commands.map(c -> c.getFileName().toString()).sorted().toList()) {
-                SortedSet<String> before = options(released, command);
-                assertThat(before).as(command).contains("--help");
-                assertThat(options(built, command)).as(command).containsAll(before);
-            }
-        }
-    }
-
-    private static SortedSet<String> options(Path distribution, String command) {
-        String help = Programs.run(
-                        Duration.ofMinutes(1),
-                        List.of(
-                                distribution.resolve("bin").resolve(command).toString(),
-                                distribution.equals(built) && command.equals("systole") ? "--help-all" : "--help"),
-                        "")
-                .output();
-        return OPTION.matcher(help)
-                .results()
-                .flatMap(ReleasedInterfacesIT::shapes)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static Stream<String> shapes(MatchResult option) {
-        String name = "--" + option.group(2);
-        return option.group(1) == null ? Stream.of(name) : Stream.of(name, "-" + option.group(1) + " " + name);
+    @ParameterizedTest
+    @EnumSource
+    void commandsKnowAllTheirOptions(Released release) throws IOException {
+        List<String> before =
+                Files.readAllLines(ReleasedFiles.committed(release).commandOptions());
+        assertThat(before).contains("systole --help", "cibadmin --help");
+        assertThat(builtOptions).containsAll(before);
     }
 }

@@ -8,24 +8,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 
-/** The steps of "Rolling upgrade" in docs/how-to/upgrade.md, from the last release, while a client uses the service. */
+/** The steps of "Rolling upgrade" in docs/how-to/upgrade.md, from the last releases, while a client uses the service. */
 @Tag("cluster")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class RollingUpgradeIT {
     @ParameterizedTest
-    @ValueSource(ints = {2, 3})
-    void theServiceOnlyMovesAndFailsOverAfterwards(int nodes) throws Exception {
+    @CsvSource({"LOG_FORMAT_4, 2", "LOG_FORMAT_4, 3", "LOG_FORMAT_5, 2", "LOG_FORMAT_5, 3"})
+    void theServiceOnlyMovesAndFailsOverAfterwards(Released release, int nodes) throws Exception {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         try (TestCluster cluster = TestCluster.start("rolling-upgrade-" + nodes, ClusterSpec.ofNodes(nodes), bed -> {
-            bed.nodes().forEach(node -> Released.LOG_FORMAT_4.install(bed, node));
+            bed.nodes().forEach(node -> release.install(bed, node));
             return new SystoleStack(bed);
         })) {
             long begin = System.nanoTime();
@@ -43,6 +44,32 @@ class RollingUpgradeIT {
             cluster.awaitService("node2");
             cluster.cutPower("node2");
             cluster.awaitService("node[13]");
+            assertThat(cluster.ranTwice()).isFalse();
+        }
+    }
+
+    /** The workers are node1 and node2. Each version's worker runs the service under voters of the other version. */
+    @Test
+    void workersAndVotersOfDifferentVersionsWorkTogether() throws Exception {
+        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
+        try (TestCluster cluster = TestCluster.start(
+                "rolling-upgrade-workers", ClusterSpec.ofNodes(5).withWorkers(), bed -> {
+                    bed.nodes().forEach(node -> Released.LOG_FORMAT_5.install(bed, node));
+                    return new SystoleStack(bed);
+                })) {
+            for (String node : List.of("node2", "node3", "node4", "node5")) {
+                upgrade(cluster, node);
+                cluster.awaitService("node2");
+            }
+            assertThat(cluster.fencings()).isEmpty();
+
+            cluster.cutPower("node2");
+            cluster.awaitService("node1");
+            cluster.restorePower("node2");
+            cluster.awaitService("node2");
+            upgrade(cluster, "node1");
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(status(cluster)).contains("HEALTHY"));
             assertThat(cluster.ranTwice()).isFalse();
         }
     }

@@ -27,6 +27,7 @@ final class StoredDirectories {
     static final String PASSWORD = "stored-by-a-release";
     static final String SECRET = "not in the configuration";
     static final String TICKET = "east";
+    static final String WORKER = "io1";
     static final String REASON = "moved to another rack";
 
     private static final String BASE = "/var/lib/systole";
@@ -62,8 +63,8 @@ final class StoredDirectories {
         this.store = store;
     }
 
-    /** Runs each release in turn, and keeps a copy of the directory that it leaves below {@code store}. */
-    static StoredDirectories write(Path store) throws IOException {
+    /** Runs each release in turn, and writes what it leaves into its {@link ReleasedFiles} below {@code store}. */
+    static void write(Path store, Path work) throws IOException {
         StoredDirectories stored = new StoredDirectories(store);
         try (Bed bed = createBed("released-directory-writer")) {
             Released.LOG_FORMAT_1.install(bed, NODE);
@@ -86,14 +87,23 @@ final class StoredDirectories {
             start(bed);
             for (String version : List.of("1.0.0", "2.0.0")) {
                 copy(
-                        RolloutBundles.build(Files.createDirectory(store.resolve(version)), version, 0),
+                        RolloutBundles.build(Files.createDirectory(work.resolve(version)), version, 0),
                         bed.inside(NODE, "/var/tmp/plugin.jar"));
                 shell(bed, "systole plugin install /var/tmp/plugin.jar");
             }
             shell(bed, "systole resource create plugged ocf:demo:Rollout");
             stored.stopAndCopy(bed, Released.LOG_FORMAT_4);
+
+            Released.LOG_FORMAT_5.install(bed, NODE);
+            start(bed);
+            shell(bed, "systole worker add " + WORKER);
+            shell(
+                    bed,
+                    "systole constraint location plugged prefers node1=100 " + WORKER
+                            + "=0 resource-discovery=exclusive");
+            stored.backUpAndExport(bed, Released.LOG_FORMAT_5);
+            stored.stopAndCopy(bed, Released.LOG_FORMAT_5);
         }
-        return stored;
     }
 
     /** Creates a machine with the address under which the directories are written. */
@@ -111,14 +121,11 @@ final class StoredDirectories {
         }
     }
 
-    /** Gives the node the directory that a release left. */
-    void restore(Released release, Bed bed) {
-        copy(store.resolve(release.toString()), bed.inside(NODE, BASE));
-    }
-
-    /** Returns the configuration as the release printed it before it stopped. */
-    String configuration(Released release) throws IOException {
-        return Files.readString(store.resolve(release + ".xml"));
+    /** Gives the node the committed directory that a release left. */
+    static void restore(Released release, Bed bed) {
+        String archive = ReleasedFiles.committed(release).baseArchive().toString();
+        Programs.require(
+                List.of("tar", "-xpzf", archive, "-C", bed.inside(NODE, BASE).toString()));
     }
 
     private static void configure(Bed bed) throws IOException {
@@ -144,13 +151,24 @@ final class StoredDirectories {
         shell(bed, "crm_attribute -N node1 -n filler -D");
     }
 
+    private void backUpAndExport(Bed bed, Released release) throws IOException {
+        ReleasedFiles files = ReleasedFiles.below(store, release);
+        shell(bed, "systole backup /var/tmp/cluster.backup");
+        copy(bed.inside(NODE, "/var/tmp/cluster.backup"), files.backup());
+        Files.writeString(files.exportedYaml(), shell(bed, "systole config export"));
+    }
+
     private void stopAndCopy(Bed bed, Released release) throws IOException {
-        Files.writeString(store.resolve(release + ".xml"), shell(bed, "cibadmin -Q -o configuration"));
+        ReleasedFiles files = ReleasedFiles.below(store, release);
+        Files.writeString(files.configuration(), shell(bed, "cibadmin -Q -o configuration"));
         NodeProcess process = bed.nodeProcess(NODE).orElseThrow();
         shell(bed, "kill $(cat " + BASE + "/run/systole.pid)");
         await().atMost(SOON).until(() -> !process.isAlive());
         assertThat(process.exitValue()).hasValue(0);
-        copy(bed.inside(NODE, BASE), store.resolve(release.toString()));
+        String base = bed.inside(NODE, BASE).toString();
+        String archive = files.baseArchive().toString();
+        // The cache holds only copies of bundles, which would add 10 MB to each archive.
+        Programs.require(List.of("tar", "-czf", archive, "--sort=name", "--exclude=./var/cache/*", "-C", base, "."));
         Released.replace(bed, NODE);
     }
 
