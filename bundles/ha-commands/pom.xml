@@ -11,6 +11,11 @@
   <artifactId>ha-commands</artifactId>
   <name>Systole: commands</name>
 
+  <properties>
+    <!-- The tests hash passwords with the product's 600,000 rounds, which only optimized code does quickly. -->
+    <test.jvm.options>${long.test.jvm.options}</test.jvm.options>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-admin</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
