@@ -74,11 +74,13 @@
     <prometheus.version>1.10.0</prometheus.version>
     <jolokia.version>2.6.5</jolokia.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- Tests with these tags are left out; each form of ./test sets its own value. -->
-    <excluded.groups>soak,slow,cluster</excluded.groups>
+    <!-- A plain "mvn verify" leaves out the tests with these tags. -->
+    <excluded.groups>soak,slow,extended,cluster</excluded.groups>
     <concurrent.clusters>2</concurrent.clusters>
-    <!-- The coverage profile puts JaCoCo's agent here. -->
-    <argLine></argLine>
+    <!-- ./test runs the tests of a module with the value "background" at a low priority; they must only compute. -->
+    <test.lane>foreground</test.lane>
+    <!-- JVM options that the tests of one module need. -->
+    <test.module.options></test.module.options>
     <!-- Most test JVMs end before the optimizing compiler has saved the processor time that it takes. -->
     <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.options>
     <!-- For modules whose tests gain from the optimizing compiler; less inlining shortens its work. -->
@@ -280,11 +282,23 @@ Bundle-License: Apache-2.0
           </compilerArgs>
         </configuration>
       </plugin>
+      <!-- ./test and the benchmarks start their JVMs with this class path. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-classpath</id>
+            <phase>process-test-classes</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration><outputFile>${project.build.directory}/test-classpath</outputFile></configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.2</version>
         <configuration>
-          <argLine>@{argLine} ${test.jvm.options}</argLine>
+          <argLine>${test.jvm.options} ${test.module.options}</argLine>
           <excludedGroups>${excluded.groups}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <!-- In the POSIX locale, Java cannot encode the non-ASCII file names that tests use. -->
@@ -366,7 +380,7 @@ Bundle-License: Apache-2.0
   </build>
 
   <profiles>
-    <!-- What ./test needs to run Error Prone on the new files of a module: its jars and the module's class path. -->
+    <!-- The jars of Error Prone, which ./test runs on the files that are not exempt. -->
     <profile>
       <id>lint</id>
       <build>
@@ -374,12 +388,6 @@ Bundle-License: Apache-2.0
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
-              <execution>
-                <id>test-classpath</id>
-                <phase>process-test-classes</phase>
-                <goals><goal>build-classpath</goal></goals>
-                <configuration><outputFile>${project.build.directory}/test-classpath</outputFile></configuration>
-              </execution>
               <execution>
                 <id>error-prone</id>
                 <inherited>false</inherited>
@@ -400,22 +408,11 @@ Bundle-License: Apache-2.0
         </plugins>
       </build>
     </profile>
-    <!-- Records coverage in each module; ./test merges the records into one report. -->
+    <!-- The agent with which ./test records coverage, and the program that merges the records into one report. -->
     <profile>
       <id>coverage</id>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <version>${jacoco.version}</version>
-            <executions>
-              <execution>
-                <goals><goal>prepare-agent</goal></goals>
-                <configuration><includes><include>org.systole.*</include></includes></configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
@@ -426,6 +423,7 @@ Bundle-License: Apache-2.0
                 <goals><goal>copy</goal></goals>
                 <configuration>
                   <artifactItems>
+                    <artifactItem><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>${jacoco.version}</version><classifier>runtime</classifier></artifactItem>
                     <artifactItem><groupId>org.jacoco</groupId><artifactId>org.jacoco.cli</artifactId><version>${jacoco.version}</version><classifier>nodeps</classifier></artifactItem>
                   </artifactItems>
                   <outputDirectory>${project.build.directory}/jacoco</outputDirectory>

@@ -127,8 +127,8 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} ${test.jvm.options}</argLine>
-          <!-- The package cluster comes last, when the simulator has had time to finish. -->
+          <argLine>${test.jvm.options}</argLine>
+          <!-- The package cluster comes last. -->
           <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
         </configuration>

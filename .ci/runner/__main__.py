@@ -3,28 +3,22 @@
 import os
 import random
 import shutil
-import subprocess
+import signal
 import sys
 from dataclasses import replace
 
-from runner import coverage, durations, exemptions, last_run, linters, maven, packages, repository, results, scope
-from runner import self_test, summary
+from runner import coverage, durations, exemptions, jobs, last_run, linters, packages, repository, schedule, scope
+from runner import summary
+from runner.lanes import JobGroup, Lanes
 from runner.repository import ROOT, SetupError
-from runner.results import Report, Result, Status
+from runner.results import Result, Status
 from runner.selection import Form, Selection, UsageError, find_test_classes
 
 
-def execute(name: str, command: list[str]) -> list[Result]:
-    """Runs a build step with its output on the terminal. Only a failure is a result."""
-    code = subprocess.run(command, cwd=ROOT, stdin=subprocess.DEVNULL).returncode
-    return [Result(name, "", Status.FAILED, f"It exited with {code}; see its output above.")] if code else []
-
-
 def remove_earlier_results() -> None:
+    if jobs.DIRECTORY.exists():
+        shutil.rmtree(jobs.DIRECTORY)
     for module in repository.modules(ROOT):
-        for reports in (maven.REPORTS, "target/surefire-reports", "target/failsafe-reports"):
-            if (module / reports).exists():
-                shutil.rmtree(module / reports)
         (module / coverage.DATA).unlink(missing_ok=True)
 
 
@@ -34,24 +28,14 @@ def files_to_lint(selection: Selection) -> list[str]:
     return [path for path in files if selection.changed_files is None or path in selection.changed_files]
 
 
-def read_reports() -> Report:
-    merged = Report([], {})
-    for module in repository.modules(ROOT):
-        for file in sorted(module.glob(f"{maven.REPORTS}/*/*.xml")):
-            report = results.read(file)
-            merged.results.extend(report.results)
-            for suite, seconds in report.seconds_by_suite.items():
-                merged.seconds_by_suite[suite] = merged.seconds_by_suite.get(suite, 0) + seconds
-    return merged
-
-
 def without_clusters(selection: Selection) -> tuple[Selection, list[Result]]:
     """Returns what an ordinary user can run, and a skip for each class that has cluster tests."""
     reason = "cluster tests need root"
-    tagged = [test for test in selection.classes if '@Tag("cluster")' in test.source]
+    tagged = [test for test in selection.classes if test.mentions_tag("cluster")]
     complete = selection.form in (Form.FULL, Form.SINGLE)
     skips = [Result(test.name, "", Status.SKIPPED, reason) for test in tagged if complete or "cluster" in test.tags]
-    return replace(selection, classes=tuple(test for test in selection.classes if "cluster" not in test.tags)), skips
+    classes = tuple(test for test in selection.classes if "cluster" not in test.tags)
+    return replace(selection, classes=classes, clusters=False), skips
 
 
 def run(selection: Selection) -> int:
@@ -63,44 +47,54 @@ def run(selection: Selection) -> int:
     is_root = os.geteuid() == 0
     names = {test.name for test in selection.classes}
     runnable, found = (selection, []) if is_root else without_clusters(selection)
+    plan = schedule.plan(ROOT, runnable)
     last_run.store(ROOT, selection, names, selection.lint)  # in case this run is interrupted
-    report = Report([], {})
-    if runnable.classes or runnable.lint:
-        report = build_and_test(runnable, to_lint, is_root)
-    else:
+    lanes = Lanes(lambda line: print(line, flush=True))
+    if not runnable.classes and not runnable.lint:
         print("test: there is nothing to run")
+    else:
+        if build(lanes, runnable):
+            found += run_lanes(lanes, runnable, plan, to_lint)
+        print(summary.render_times(list(lanes.times.values()), lanes.seconds))
+    report = lanes.report
     found = summary.enforce_skip_list(found + report.results, allowed_skips, is_root or bool(os.environ.get("CI")))
     failed = {result.suite for result in found if result.status is Status.FAILED}
     # A failed build or a crashed JVM leaves classes without a result.
-    unfinished = names - {result.suite for result in found} if failed - names - set(linters.PROGRAMS) else set()
+    crashed = failed - names - {*linters.PROGRAMS, jobs.FORMAT_CHECK}
+    unfinished = names - {result.suite for result in found} if crashed else set()
     last_run.store(ROOT, selection, failed | unfinished, selection.lint and bool(failed - names))
-    durations.store(ROOT, selection, report.seconds_by_suite)
+    # A class that failed or was skipped may have ended early.
+    incomplete = {result.suite for result in found if result.status is not Status.PASSED}
+    durations.store(ROOT, selection, {name: s for name, s in report.seconds_by_suite.items() if name not in incomplete})
     if selection.form is Form.FULL:
         print(f"The same seeds again: ./test --full --seed={selection.seed}")
     print(summary.render(found, report.seconds_by_suite))
     return 1 if failed else 0
 
 
-def build_and_test(selection: Selection, to_lint: list[str], clusters: bool) -> Report:
+def build(lanes: Lanes, selection: Selection) -> bool:
+    """Returns whether everything was built."""
     remove_earlier_results()
-    found = []
-    if any(packages.uses_releases(test) for test in selection.classes):
-        found += execute("Build of the releases", ["bash", "-c", ".ci/build-releases > /dev/null"])
-    build_failures = execute("Maven", maven.command(selection, clusters))
-    report = read_reports()
-    report.results.extend(found + (build_failures or check_after_build(selection, report, to_lint)))
-    return report
+    print(f"test: the output of each job is in {jobs.DIRECTORY.relative_to(ROOT)}")
+    releases = [jobs.build_releases()] if any(packages.uses_releases(test) for test in selection.classes) else []
+    lanes.run([JobGroup("build", 1, [*releases, jobs.build(selection)])])
+    if selection.classes and not lanes.report.results:
+        lanes.run([JobGroup("build", 1, [jobs.compile_launcher(selection)])])
+    return not lanes.report.results
 
 
-def check_after_build(selection: Selection, report: Report, to_lint: list[str]) -> list[Result]:
+def run_lanes(lanes: Lanes, selection: Selection, plan: schedule.Schedule, to_lint: list[str]) -> list[Result]:
+    """Runs both lanes, and returns the results that belong to no job."""
+    background = jobs.tests(selection, plan.background, background=True)
+    if selection.lint:
+        # After the longest batch, so that their findings come early.
+        checks = jobs.checks(selection, to_lint)
+        background = replace(background, jobs=[*background.jobs[:1], *checks, *background.jobs[1:]])
+    lanes.run([jobs.tests(selection, phase, background=False) for phase in plan.foreground], [background])
     # In the shorter forms a class may have only methods that their tags exclude.
     complete = selection.form in (Form.FULL, Form.SINGLE)
     expected = {test.name for test in selection.classes if complete or "@Tag(" not in test.source}
-    found = summary.missing_suites(expected, report.results)
-    found += summary.unknown_suites({test.name for test in selection.classes}, set(report.seconds_by_suite))
-    if selection.lint:
-        print("test: running the linters and the runner's own tests", flush=True)
-        found += linters.lint(ROOT, to_lint) + self_test.run()
+    found = summary.missing_suites(expected, lanes.report.results)
     if selection.coverage:
         found.append(coverage.write_report(ROOT))
         print(f"Coverage: {coverage.REPORT}/index.html")
@@ -108,6 +102,7 @@ def check_after_build(selection: Selection, report: Report, to_lint: list[str]) 
 
 
 def main(action: str, arguments: list[str]) -> int:
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
         selection = scope.resolve(ROOT, arguments, find_test_classes(ROOT))
         if action == "packages":

@@ -10,6 +10,12 @@ DATA = "target/jacoco.exec"
 REPORT = "target/coverage"
 
 
+def agent_option(root: Path, module: str) -> str:
+    """Returns the JVM option that records coverage. Several JVMs of a module append to one file."""
+    agent = root / "target/jacoco/org.jacoco.agent-runtime.jar"
+    return f"-javaagent:{agent}=destfile={root / module / DATA},includes=org.systole.*"
+
+
 def write_report(root: Path) -> Result:
     """Reports on the product's modules, whichever module's tests executed them."""
     modules = repository.modules(root)

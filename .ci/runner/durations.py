@@ -13,6 +13,9 @@ MEASURED = "target/test-times"
 
 _HEADER = "# Seconds that each test class takes. See docs/internals/testing.md.\n"
 
+# For estimates. Only classes with a list of scenarios have a test factory or a method that provides arguments.
+_TESTS_PER_METHOD = {r"@Test\b": 1, r"@ParameterizedTest\b": 3, r"@(?:TestFactory|MethodSource)\b": 20}
+
 
 def read(file: Path) -> dict[str, float]:
     seconds = {}
@@ -26,28 +29,43 @@ def read(file: Path) -> dict[str, float]:
 
 def store(root: Path, selection: Selection, seconds: dict[str, float]) -> None:
     """Updates the form's own file, because the forms run different methods and seeds of one class."""
-    file = root / MEASURED / selection.form.name.lower()
-    known = read(root / COMMITTED) if selection.form is Form.FULL else {}
-    lines = [f"{name} {time:.1f}\n" for name, time in sorted((known | read(file) | seconds).items())]
-    file.parent.mkdir(parents=True, exist_ok=True)
-    file.write_text(_HEADER + "".join(lines), encoding="utf-8")
+    committed = read(root / COMMITTED)
+    full = root / MEASURED / Form.FULL.name.lower()
+    if selection.form is Form.FULL:
+        _write(full, committed | read(full) | seconds)
+        return
+    file = full.with_name(selection.form.name.lower())
+    _write(file, read(file) | seconds)
+    # A whole class that ran alone is a better measure than the estimate.
+    if selection.form is Form.SINGLE and not selection.method and not selection.properties:
+        _write(full, seconds | committed | read(full))
 
 
-def split(classes: tuple[TestClass, ...], seconds: dict[str, float], count: int) -> list[tuple[TestClass, ...]]:
-    """Gives the longest remaining class to the shortest part."""
+def expected(classes: tuple[TestClass, ...], seconds: dict[str, float]) -> dict[TestClass, float]:
+    """Returns the stored time of each class, or else an estimate."""
     namesakes = Counter(test.name for test in classes)
-    weights = {
+    return {
         test: seconds[test.name] / namesakes[test.name] if test.name in seconds else _estimate(test) for test in classes
     }
+
+
+def split(weights: dict[TestClass, float], count: int) -> list[tuple[TestClass, ...]]:
+    """Gives the longest remaining class to the shortest part."""
     parts: list[list[TestClass]] = [[] for _ in range(count)]
     totals = [0.0] * count
-    for test in sorted(classes, key=lambda test: (-weights[test], test.qualified_name)):
+    for test in sorted(weights, key=lambda test: (-weights[test], test.qualified_name)):
         shortest = totals.index(min(totals))
         parts[shortest].append(test)
         totals[shortest] += weights[test]
     return [tuple(part) for part in parts]
 
 
+def _write(file: Path, seconds: dict[str, float]) -> None:
+    file.parent.mkdir(parents=True, exist_ok=True)
+    lines = [f"{name} {time:.1f}\n" for name, time in sorted(seconds.items())]
+    file.write_text(_HEADER + "".join(lines), encoding="utf-8")
+
+
 def _estimate(test: TestClass) -> float:
-    methods = max(1, len(re.findall(r"@(?:Test|ParameterizedTest|TestFactory)\b", test.source)))
-    return methods * (60.0 if test.tags & {"cluster", "soak"} else 10.0 if "slow" in test.tags else 0.1)
+    tests = max(1, sum(count * len(re.findall(pattern, test.source)) for pattern, count in _TESTS_PER_METHOD.items()))
+    return tests * (60.0 if test.tags & {"cluster", "soak"} else 10.0 if "slow" in test.tags else 0.1)

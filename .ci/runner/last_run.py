@@ -17,6 +17,7 @@ def store(root: Path, selection: Selection, classes: set[str], lint: bool) -> No
         "seed": selection.seed,
         "properties": selection.properties,
         "lint": lint,
+        "extended": selection.extended,
     }
     (root / FILE).parent.mkdir(exist_ok=True)
     (root / FILE).write_text(json.dumps(record, indent=1), encoding="utf-8")
@@ -33,6 +34,7 @@ def load(root: Path, classes: list[TestClass]) -> Selection:
             properties=tuple(record["properties"]),
             lint=record["lint"],
             partial=True,
+            extended=record["extended"],
         )
     except (OSError, ValueError, KeyError, TypeError):
         raise UsageError(f"--failed needs an earlier run, but {FILE} is missing or unreadable") from None

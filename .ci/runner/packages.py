@@ -9,7 +9,8 @@ LINTERS = (GIT, "shellcheck=shellcheck", "flake8=flake8", "mypy=mypy", "npm=npm"
 
 
 def uses_releases(test: TestClass) -> bool:
-    return re.search(r"\bReleased\.\w", test.source) is not None
+    """Whether the class names a release. One that only has the type as a parameter reads the committed records."""
+    return re.search(r"\bReleased\.(?!class\b)\w", test.source) is not None
 
 
 def needed(selection: Selection, table: dict[str, str]) -> list[str]:

@@ -3,6 +3,7 @@
 Surefire's own reports omit tests that a failed assumption skipped in @BeforeAll, a test factory or an argument source.
 """
 
+import json
 from dataclasses import dataclass
 from datetime import datetime
 from enum import Enum
@@ -36,6 +37,11 @@ class Report:
     results: list[Result]
     seconds_by_suite: dict[str, float]
 
+    def add(self, other: "Report") -> None:
+        self.results.extend(other.results)
+        for suite, seconds in other.seconds_by_suite.items():
+            self.seconds_by_suite[suite] = self.seconds_by_suite.get(suite, 0) + seconds
+
 
 _STATUS = {"SUCCESSFUL": Status.PASSED, "SKIPPED": Status.SKIPPED, "ABORTED": Status.SKIPPED}
 
@@ -43,8 +49,8 @@ _STATUS = {"SUCCESSFUL": Status.PASSED, "SKIPPED": Status.SKIPPED, "ABORTED": St
 def read(file: Path) -> Report:
     try:
         events = ElementTree.parse(file).getroot()
-    except ElementTree.ParseError as error:
-        detail = f"the report is incomplete ({error}); the test JVM probably crashed or was killed, see Maven's output"
+    except (ElementTree.ParseError, FileNotFoundError) as error:
+        detail = f"the report is incomplete ({error}); the test JVM probably crashed or was killed, see its output"
         return Report([Result(str(file), "", Status.FAILED, detail)], {})
     started = {event.attrib["id"]: event for event in events.iterfind("{*}started")}
     report = Report([], {})
@@ -59,6 +65,17 @@ def read(file: Path) -> Report:
             seconds = (_time(finished) - _time(lineage[-1])).total_seconds()
             report.seconds_by_suite[result.suite] = report.seconds_by_suite.get(result.suite, 0) + seconds
     return report
+
+
+def save(file: Path, results: list[Result]) -> None:
+    """Passes results to another process, which reads them with load."""
+    rows = [(result.suite, result.method, result.status.value, result.detail) for result in results]
+    file.write_text(json.dumps(rows), encoding="utf-8")
+
+
+def load(file: Path) -> list[Result]:
+    rows = json.loads(file.read_text(encoding="utf-8"))
+    return [Result(suite, method, Status(status), detail) for suite, method, status, detail in rows]
 
 
 def _result(lineage: list[ElementTree.Element], finished: ElementTree.Element) -> Result:

@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 from pathlib import Path
 
-from runner import changes, durations, last_run
+from runner import changes, durations, last_run, schedule
 from runner.selection import Form, Selection, TestClass, UsageError, select
 
 
@@ -26,8 +26,9 @@ def resolve(root: Path, arguments: list[str], classes: list[TestClass]) -> Selec
         if selection.form is Form.SINGLE:
             raise UsageError("--changed selects the classes itself; omit the class name")
         files = changes.changed_files(root, value)
-        affected = changes.affected_classes(root, files, selection.classes)
-        return replace(selection, classes=affected, partial=True, changed_files=files, lint=bool(files))
+        candidates = tuple(test for test in classes if test.runs_in(selection.form, extended=True))
+        affected = changes.affected_classes(root, files, candidates)
+        return replace(selection, classes=affected, partial=True, changed_files=files, lint=bool(files), extended=True)
     if selection.form is not Form.GATE:
         raise UsageError("--failed repeats the form of the last run; omit the form or class name")
     failed = last_run.load(root, classes)
@@ -38,5 +39,8 @@ def _part(root: Path, selection: Selection, value: str) -> Selection:
     match = re.fullmatch(r"([1-9][0-9]?)/([1-9][0-9]?)", value)
     if selection.form is not Form.FULL or not match or int(match[1]) > int(match[2]):
         raise UsageError("--part requires --full and takes K/N, with 1 <= K <= N <= 99: ./test --full --part 2/4")
-    parts = durations.split(selection.classes, durations.read(root / durations.COMMITTED), int(match[2]))
-    return replace(selection, classes=parts[int(match[1]) - 1], partial=True, lint=match[1] == "1")
+    seconds = durations.expected(selection.classes, durations.read(root / durations.COMMITTED))
+    weights = {test: time * schedule.share_of_full_run(test) for test, time in seconds.items()}
+    part = set(durations.split(weights, int(match[2]))[int(match[1]) - 1])
+    classes = tuple(test for test in selection.classes if test in part)
+    return replace(selection, classes=classes, partial=True, lint=match[1] == "1")

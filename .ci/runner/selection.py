@@ -8,6 +8,8 @@ from pathlib import Path
 
 from runner import repository
 
+TEST_ANNOTATION = r"@(\w*Test|TestFactory|TestTemplate|Nested)\b"
+
 
 class UsageError(Exception):
     """The arguments of ./test are wrong."""
@@ -38,14 +40,23 @@ class TestClass:
         """The tags of the class, without those of its methods."""
         return set(re.findall(r'^@Tag\("(\w+)"\)', self.source, re.MULTILINE))
 
-    def runs_in(self, form: Form) -> bool:
-        """Whether the form may run one of its tests. JUnit decides for each method, by maven.EXCLUDED_TAGS."""
+    @property
+    def is_integration_test(self) -> bool:
+        return self.name.endswith("IT")
+
+    def mentions_tag(self, tag: str) -> bool:
+        """Whether the class or one of its methods has the tag."""
+        return f'@Tag("{tag}")' in self.source
+
+    def runs_in(self, form: Form, extended: bool = False) -> bool:
+        """Whether the form may run one of its tests. JUnit decides for each method, by junit.excluded_tags."""
         class_tags = self.tags
         if form is Form.FULL:
             return True
-        if form is Form.LINT or class_tags & {"soak", "slow"}:
+        if form is Form.LINT or class_tags & {"soak", "slow"} or ("extended" in class_tags and not extended):
             return False
-        return "cluster" not in class_tags or (form is Form.GATE and '@Tag("gate")' in self.source)
+        selected = self.mentions_tag("gate") or (extended and self.mentions_tag("extended"))
+        return "cluster" not in class_tags or (form is Form.GATE and selected)
 
 
 @dataclass(frozen=True)
@@ -61,6 +72,16 @@ class Selection:
     partial: bool = False
     # The files that --changed found. Only these are linted.
     changed_files: tuple[str, ...] | None = None
+    # Whether the gate or --fast also runs the tests with the tag "extended", as it does with --changed.
+    extended: bool = False
+    # Whether this user can run cluster tests.
+    clusters: bool = True
+
+    @property
+    def user_properties(self) -> dict[str, str]:
+        """The values of the -D options. As in Maven, the last one counts, and the default is "true"."""
+        pairs = (option.removeprefix("-D").partition("=") for option in self.properties)
+        return {name: value if separator else "true" for name, separator, value in pairs}
 
 
 def find_test_classes(root: Path) -> list[TestClass]:
@@ -70,7 +91,8 @@ def find_test_classes(root: Path) -> list[TestClass]:
         sources = module / "src/test/java"
         for file in sorted([*sources.rglob("*Test.java"), *sources.rglob("*IT.java")]):
             source = file.read_text(encoding="utf-8")
-            if re.search(r"@(Test|ParameterizedTest|RepeatedTest|TestFactory|Nested)\b|\w+Contract\b", source):
+            declares_tests = re.search(TEST_ANNOTATION + r"|\w+Contract\b", source) and "@interface" not in source
+            if declares_tests or file.stem.endswith("IT"):
                 name = ".".join(file.relative_to(sources).with_suffix("").parts)
                 found.append(TestClass(str(module.relative_to(root)), name, source))
     return found

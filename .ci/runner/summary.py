@@ -1,12 +1,19 @@
 """Judges the results of a run and writes the text that ends it."""
 
 import re
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from runner.results import Result, Status
 
 _FOREIGN_FRAME = re.compile(r"\s+at (?!.*org\.systole\.)|\s+\.\.\. \d+ more$")
 _DETAIL_LINES = 400
+
+
+@dataclass
+class PhaseTime:
+    name: str
+    seconds: float
+    cpu_seconds: float
 
 
 def enforce_skip_list(results: list[Result], allowed: dict[str, str], strict: bool = True) -> list[Result]:
@@ -30,14 +37,24 @@ def enforce_skip_list(results: list[Result], allowed: dict[str, str], strict: bo
 def missing_suites(expected: set[str], results: list[Result]) -> list[Result]:
     """Returns a failure for each class that had to run and has no result."""
     missing = sorted(expected - {result.suite for result in results})
-    detail = "No test of this class ran; check the method name, the tags and Maven's output."
+    detail = "No test of this class ran; check the method name and the tags."
     return [Result(suite, "", Status.FAILED, detail) for suite in missing]
 
 
-def unknown_suites(known: set[str], reported: set[str]) -> list[Result]:
-    """Returns a failure for each class that JUnit ran but the runner did not find, so that no part would contain it."""
-    detail = "--part and --changed would omit this class; name it *Test or *IT, or extend find_test_classes."
-    return [Result(suite, "", Status.FAILED, detail) for suite in sorted(reported - known)]
+def minutes(seconds: float) -> str:
+    return f"{int(seconds) // 60}:{int(seconds) % 60:02}"
+
+
+def render_times(phases: list[PhaseTime], seconds: float) -> str:
+    """The total is less than the sum of the phases, because the background lane runs beside the others."""
+    rows = [*phases, PhaseTime("total", seconds, sum(phase.cpu_seconds for phase in phases))]
+    lines = [f"{row.name:<26}{minutes(row.seconds):>8}{row.cpu_seconds:>8.0f}" for row in rows]
+    return "\n".join([f"{'Phase':<26}{'Time':>8}{'CPU s':>8}", *lines])
+
+
+def counts(results: list[Result]) -> str:
+    passed, failed, skipped = (sum(result.status is status for result in results) for status in Status)
+    return f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else "")
 
 
 def render(results: list[Result], seconds_by_suite: dict[str, float]) -> str:
@@ -52,8 +69,7 @@ def render(results: list[Result], seconds_by_suite: dict[str, float]) -> str:
         lines += ["", f"FAILED {result.name} {result.label}".rstrip(), *_shortened(result.detail)]
     if failed:
         lines += ["", "Failed: " + ", ".join(dict.fromkeys(result.name for result in failed))]
-    counts = f"{len(results) - len(failed) - len(skipped)} passed, {len(failed)} failed"
-    return "\n".join([*lines, counts + (f", {len(skipped)} skipped" if skipped else "")])
+    return "\n".join([*lines, counts(results)])
 
 
 def _shortened(detail: str) -> list[str]:

@@ -23,11 +23,13 @@ jobs:
           git config --system --add safe.directory '*'
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # the tests build the released versions
+          fetch-depth: 0 # the linters' exemptions follow renames
           persist-credentials: false
       - run: ./test
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
           name: node-logs
-          path: testing/testbed/target/beds
+          path: |
+            target/test-jobs
+            testing/testbed/target/beds

@@ -12,10 +12,8 @@
   <name>Systole: transport, membership and Raft</name>
 
   <properties>
-    <!-- Many of these tests wait for timeouts of real nodes, and ha-core waits for this module. -->
+    <!-- Many of these tests wait for timeouts of real nodes. -->
     <forkCount>3</forkCount>
-    <!-- The longest tests, in transport and replication, start first. -->
-    <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>

@@ -11,6 +11,10 @@
   <artifactId>ha-controller</artifactId>
   <name>Systole: controller</name>
 
+  <properties>
+    <test.lane>background</test.lane>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-state</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-state</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>

@@ -11,6 +11,11 @@
   <artifactId>ha-management</artifactId>
   <name>Systole: JMX and Jolokia</name>
 
+  <properties>
+    <!-- A test connects with the class behind JConsole's window. -->
+    <test.module.options>--add-opens jdk.jconsole/sun.tools.jconsole=ALL-UNNAMED</test.module.options>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-admin</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>launcher</artifactId><scope>provided</scope></dependency>
@@ -22,14 +27,4 @@
     <!-- A test checks that remote JMX does not deserialize its classes. -->
     <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <!-- A test connects with the class behind JConsole's window. -->
-        <configuration><argLine>@{argLine} ${test.jvm.options} --add-opens jdk.jconsole/sun.tools.jconsole=ALL-UNNAMED</argLine></configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

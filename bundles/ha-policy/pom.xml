@@ -14,6 +14,7 @@
   <properties>
     <!-- One JVM, so that the scheduler is compiled only once. -->
     <test.jvm.options>${long.test.jvm.options}</test.jvm.options>
+    <test.lane>background</test.lane>
   </properties>
 
   <dependencies>

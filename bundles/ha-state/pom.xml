@@ -11,6 +11,10 @@
   <artifactId>ha-state</artifactId>
   <name>Systole: replicated state</name>
 
+  <properties>
+    <test.lane>background</test.lane>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId></dependency>
   </dependencies>

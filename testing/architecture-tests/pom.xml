@@ -10,4 +10,8 @@
   </parent>
   <artifactId>architecture-tests</artifactId>
   <name>Systole: source code checks</name>
+
+  <properties>
+    <test.lane>background</test.lane>
+  </properties>
 </project>

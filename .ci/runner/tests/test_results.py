@@ -60,6 +60,10 @@ class ReportTest(unittest.TestCase):
         report = results.read(Scratch(self).write("report.xml", HEAD + started(1, None, "JUnit", "CONTAINER")))
         self.assertEqual([result.status for result in report.results], [Status.FAILED])
 
+    def test_a_missing_report_is_a_failure(self):
+        report = results.read(Scratch(self).root / "report.xml")
+        self.assertEqual([result.status for result in report.results], [Status.FAILED])
+
 
 class SummaryTest(unittest.TestCase):
     def test_only_listed_skips_pass(self):
@@ -75,8 +79,9 @@ class SummaryTest(unittest.TestCase):
         text = summary.render(summary.enforce_skip_list(skips, {}, strict=False), {})
         self.assertEqual(text, "SKIPPED A, B: needs root\n0 passed, 0 failed, 2 skipped")
 
-    def test_a_class_that_only_junit_finds_fails(self):
-        self.assertEqual([result.name for result in summary.unknown_suites({"A", "B"}, {"A", "C"})], ["C"])
+    def test_the_times_name_each_phase_and_the_total(self):
+        text = summary.render_times([summary.PhaseTime("build", 125.5, 200), summary.PhaseTime("tests", 9, 4)], 140)
+        self.assertRegex(text, r"\nbuild +2:05 +200\ntests +0:09 +4\ntotal +2:20 +204$")
 
     def test_a_class_without_results_fails(self):
         missing = summary.missing_suites({"ATest", "BTest"}, [Result("ATest", "a", Status.PASSED)])

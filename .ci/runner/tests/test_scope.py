@@ -1,7 +1,6 @@
 import unittest
-from collections import Counter
 
-from runner import durations, last_run, maven, repository, scope, selection
+from runner import durations, junit, last_run, maven, schedule, scope, selection
 from runner.repository import SetupError
 from runner.selection import Form, UsageError
 from runner.tests.scratch import Scratch
@@ -27,25 +26,18 @@ class ScratchProject(unittest.TestCase):
 
 
 class PartTest(ScratchProject):
-    def test_the_parts_together_contain_every_class_exactly_once(self):
-        classes = selection.find_test_classes(repository.ROOT)
-        for count in (1, 2, 7):
-            passed_to_maven, linted = Counter(), 0
-            for number in range(1, count + 1):
-                part = scope.resolve(repository.ROOT, ["--full", "--part", f"{number}/{count}"], classes)
-                linted += part.lint
-                for option in maven.command(part):
-                    if option.startswith(("-Dtest=", "-Dit.test=")):
-                        passed_to_maven.update(option.partition("=")[2].split(","))
-            self.assertEqual(passed_to_maven, Counter({test.qualified_name for test in classes}))
-            self.assertEqual(linted, 1)
-
     def test_parts_are_balanced_by_the_committed_times_only(self):
         self.scratch.write(durations.COMMITTED, "\ufeffTopIT 90\r\nBaseTest 40 \r\n\r\nMiddleTest\t45.5")
         durations.store(self.scratch.root, self.resolve("--full"), {"PageTest": 1000})
         self.assertEqual(self.names("--full", "--part=1/2"), {"TopIT"})
         stored = durations.read(self.scratch.root / durations.MEASURED / "full")
         self.assertEqual(stored, {"TopIT": 90, "BaseTest": 40, "MiddleTest": 45.5, "PageTest": 1000})
+
+    def test_a_class_that_ran_alone_gets_a_time_if_it_has_none(self):
+        self.scratch.write(durations.COMMITTED, "TopIT 90")
+        for argument in ("TopIT", "BaseTest", "MiddleTest#one"):
+            durations.store(self.scratch.root, self.resolve(argument), {argument.partition("#")[0]: 7})
+        self.assertEqual(durations.read(self.scratch.root / durations.MEASURED / "full"), {"TopIT": 90, "BaseTest": 7})
 
     def test_an_invalid_time_is_reported_with_its_line(self):
         self.scratch.write(durations.COMMITTED, "# comment\nTopIT long\n")
@@ -64,7 +56,8 @@ class FailedTest(ScratchProject):
         last_run.store(self.scratch.root, self.resolve("--full", "--seed=7", "-Da=1"), {"TopIT", "Maven"}, False)
         again = self.resolve("--failed", "-Db=2")
         self.assertEqual((again.form, again.seed, again.properties), (Form.FULL, 7, ("-Da=1", "-Db=2")))
-        self.assertIn("-pl top -am -Dtest=none -Dit.test=org.TopIT ", " ".join(maven.command(again)))
+        self.assertEqual(again.classes, (CLASSES[2],))
+        self.assertIn("-pl top -am ", " ".join(maven.build_command(again)))
 
 
 class ChangedTest(ScratchProject):
@@ -92,6 +85,21 @@ class ChangedTest(ScratchProject):
         self.assertEqual(self.names("--changed=HEAD"), set())
         with self.assertRaisesRegex(UsageError, "no such commit"):
             self.resolve("--changed=mian")
+
+    def test_selects_the_extended_tests_that_the_gate_leaves_out(self):
+        classes = [
+            selection.TestClass("top", "org.LongTest", '@Tag("extended")'),
+            selection.TestClass("top", "org.LongIT", '@Tag("cluster")\nclass LongIT {\n    @Tag("extended")'),
+            selection.TestClass("top", "org.OtherIT", '@Tag("cluster")'),
+        ]
+        self.scratch.write("base/New.java", "")
+        forms = ([], ["--changed"], ["--changed", "--fast"], ["--full"])
+        selections = [scope.resolve(self.scratch.root, arguments, classes) for arguments in forms]
+        self.assertEqual([len(selected.classes) for selected in selections], [0, 2, 1, 3])
+        expressions = [junit.excluded_tags(selected, schedule.Batch("top", ())) for selected in selections]
+        self.assertEqual(["(extended)" in expression for expression in expressions], [True, False, False, False])
+        last_run.store(self.scratch.root, selections[1], {"LongTest"}, False)
+        self.assertTrue(scope.resolve(self.scratch.root, ["--failed"], classes).extended)
 
     def test_the_parent_pom_affects_everything(self):
         self.scratch.write("pom.xml", "")

@@ -1,7 +1,8 @@
+import re
 import unittest
 
 from runner import maven, packages, repository, selection
-from runner.selection import Form, UsageError
+from runner.selection import UsageError
 
 CLASSES = [
     selection.TestClass("a", "org.a.UnitTest", "class UnitTest {}"),
@@ -33,6 +34,15 @@ class SelectionTest(unittest.TestCase):
         for name in ("b.UnitTest", "org.b.UnitTest", "b/src/test/java/org/b/UnitTest.java"):
             self.assertEqual(select(name).classes, (CLASSES[1],))
 
+    def test_no_class_with_tests_is_overlooked(self):
+        found = {test.name for test in selection.find_test_classes(repository.ROOT)}
+        for module in repository.modules(repository.ROOT):
+            for file in (module / "src/test/java").rglob("*.java"):
+                source = file.read_text(encoding="utf-8")
+                is_concrete = re.search(r"^(public )?(final )?class ", source, re.MULTILINE)
+                if is_concrete and re.search(r"^ *" + selection.TEST_ANNOTATION, source, re.MULTILINE):
+                    self.assertTrue(file.stem in found, f"no form runs {file}; name it *Test or *IT")
+
     def test_refuses_wrong_arguments(self):
         for arguments, message in [
             (["StoryIt"], "no test class 'StoryIt' .similar: StoryIT"),
@@ -53,6 +63,11 @@ class PackagesTest(unittest.TestCase):
         self.assertEqual(packages.needed(select("RedisIT"), TABLE), ["redis-server=redis-server", packages.GIT])
         self.assertEqual(packages.needed(select(), TABLE), ["zsh=zsh", *packages.LINTERS])
 
+    def test_the_gate_builds_no_release(self):
+        gate = selection.select([], selection.find_test_classes(repository.ROOT))
+        users = [test.name for test in gate.classes if packages.uses_releases(test)]
+        self.assertEqual(users, [], 'read ReleasedFiles instead, or replace the tag "gate" with "extended"')
+
     def test_the_tables_name_only_tests_that_exist(self):
         sources = {}
         for test in selection.find_test_classes(repository.ROOT):
@@ -66,13 +81,7 @@ class PackagesTest(unittest.TestCase):
 
 class MavenTest(unittest.TestCase):
     def test_one_class_builds_only_its_module_and_what_that_needs(self):
-        command = " ".join(maven.command(select("StoryIT#plays")))
-        self.assertIn("-pl itests -am -Dtest=none -Dit.test=org.i.StoryIT#plays ", command)
-
-    def test_only_the_full_run_uses_random_seeds(self):
-        self.assertIn("-Doperator.seed=7", maven.command(select("--full", "--seed=7")))
-        for form in ([], [Form.FAST.value], ["StoryIT"]):
-            self.assertNotRegex(" ".join(maven.command(select(*form))), "seed=|random")
+        self.assertIn("-pl itests -am", " ".join(maven.build_command(select("StoryIT#plays"))))
 
     def test_the_users_properties_come_last(self):
-        self.assertEqual(maven.command(select("-Dlog.kills=200", "--full", "--seed=1"))[-1], "-Dlog.kills=200")
+        self.assertEqual(maven.build_command(select("-Dlog.kills=200", "--full", "--seed=1"))[-1], "-Dlog.kills=200")

@@ -2,6 +2,7 @@ package org.systole.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -13,7 +14,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Simulates {@code -Dsimulation.sites=N} seeds, from {@code -Dsimulation.first}. */
 class AvailabilityTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
-    private static final long SEEDS = Long.getLong("simulation.sites", 300);
+    private static final long SEEDS = Seeds.count("simulation.sites", 25, 300);
+
+    /** Only the long range of seeds has these. */
+    private static final EnumSet<AvailabilitySimulation.Incident> RARE_INCIDENTS = EnumSet.of(
+            AvailabilitySimulation.Incident.POWER_CUT_AND_PAUSE, AvailabilitySimulation.Incident.POWER_CUT_WITH_DEVICE);
 
     @Test
     @Timeout(value = 6, unit = TimeUnit.HOURS)
@@ -26,6 +31,8 @@ class AvailabilityTest {
 
         if (SEEDS >= 100) {
             assertThat(played).contains(AvailabilitySimulation.Incident.values());
+        } else if (Seeds.areFixed("simulation.sites")) {
+            assertThat(played).containsAll(EnumSet.complementOf(RARE_INCIDENTS));
         }
     }
 

@@ -13,7 +13,7 @@ class FabricSwitchTest {
     /** About one seed in ten disconnects a machine that runs something. */
     private static final long FIRST = Long.getLong("simulation.first", 40);
 
-    private static final long SEEDS = Long.getLong("simulation.fabrics", 8);
+    private static final long SEEDS = Seeds.count("simulation.fabrics", 4, 8);
 
     private static int disconnections(long seed) {
         Simulation.Outcome outcome = new Simulation(Options.of(seed).byFabric(), PolicyBrain::new).run();

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Simulates {@code -Dsimulation.forecasts=N} seeds, from {@code -Dsimulation.first}. */
 class ReadinessTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
-    private static final long SEEDS = Long.getLong("simulation.forecasts", 100);
+    private static final long SEEDS = Seeds.count("simulation.forecasts", 25, 100);
 
     @Test
     @Timeout(value = 6, unit = TimeUnit.HOURS)
@@ -31,6 +31,8 @@ class ReadinessTest {
                             "failover-no-quorum",
                             "two-node",
                             "maintenance");
+        } else if (Seeds.areFixed("simulation.forecasts")) {
+            assertThat(kinds).contains("survived", "no target", "failover-no-fencing", "failover-no-quorum");
         }
     }
 

@@ -20,7 +20,7 @@ import org.systole.core.controller.PolicyBrain;
  */
 class SimulationTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
-    private static final long SEEDS = Long.getLong("simulation.seeds", 350);
+    private static final long SEEDS = Seeds.count("simulation.seeds", 60, 350);
     private static final int STORY_LINES = Integer.getInteger("simulation.story", 120);
     private static final int ENOUGH_FAILURES = 3;
 
@@ -70,7 +70,7 @@ class SimulationTest {
                 lateResults.get(),
                 coordinatorsLost.get());
         assertThat(failures).isEmpty();
-        if (SEEDS >= 350) {
+        if (SEEDS >= 350 || Seeds.areFixed("simulation.seeds")) {
             assertThat(List.of(
                             partitions.get(),
                             leaderLosses.get(),
@@ -84,6 +84,8 @@ class SimulationTest {
                             strangeAnswers.get(),
                             condemned.get()))
                     .allMatch(n -> n > 0);
+        }
+        if (SEEDS >= 350) {
             assertThat(List.of(targetsFenced.get(), sourcesFenced.get(), lateResults.get(), coordinatorsLost.get()))
                     .as("migrations whose target or source is fenced, whose result is late, whose coordinator is lost")
                     .allMatch(n -> n >= SEEDS / 200);

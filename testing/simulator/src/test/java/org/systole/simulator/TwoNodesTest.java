@@ -11,7 +11,7 @@ import org.systole.core.controller.PolicyBrain;
 /** Clusters in two-node mode; {@code -Dsimulation.pairs=N} plays N seeds, from {@code -Dsimulation.first} on. */
 class TwoNodesTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
-    private static final long SEEDS = Long.getLong("simulation.pairs", 60);
+    private static final long SEEDS = Seeds.count("simulation.pairs", 8, 60);
 
     private static long takeovers(long seed) {
         Simulation.Outcome outcome = new Simulation(Options.of(seed).onTwoNodes(), PolicyBrain::new).run();

@@ -12,7 +12,7 @@ import org.systole.core.controller.PolicyBrain;
 /** Clusters without a device; {@code -Dsimulation.watchdogs=N} plays so many, from {@code -Dsimulation.first} on. */
 class WatchdogsTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
-    private static final long SEEDS = Long.getLong("simulation.watchdogs", 60);
+    private static final long SEEDS = Seeds.count("simulation.watchdogs", 12, 60);
 
     private static Coverage play(long seed) {
         Simulation.Outcome outcome = new Simulation(Options.of(seed).byWatchdogs(), PolicyBrain::new).run();
@@ -30,10 +30,10 @@ class WatchdogsTest {
                 .mapToObj(WatchdogsTest::play)
                 .toList();
 
-        if (SEEDS >= 60) {
+        if (SEEDS >= 60 || Seeds.areFixed("simulation.watchdogs")) {
             assertThat(met)
                     .filteredOn(one -> one.watchdogsAwaited() > 0 && one.muted() > 0)
-                    .hasSizeGreaterThan(5);
+                    .hasSizeGreaterThan(SEEDS >= 60 ? 5 : 0);
         }
     }
 }

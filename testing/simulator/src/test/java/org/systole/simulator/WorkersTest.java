@@ -15,7 +15,7 @@ import org.systole.core.controller.PolicyBrain;
 @Timeout(value = 6, unit = TimeUnit.HOURS)
 class WorkersTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
-    private static final long SEEDS = Long.getLong("simulation.workers", 20);
+    private static final long SEEDS = Seeds.count("simulation.workers", 6, 20);
 
     @Test
     void nothingRunsTwice() {
