@@ -99,6 +99,7 @@ class DifferentialCommandsTest {
     }
 
     @Test
+    @Tag("extended")
     void generatedCommandsDoWhatPacemakersDo() throws Exception {
         compare(1, Integer.getInteger("commands", 300));
     }

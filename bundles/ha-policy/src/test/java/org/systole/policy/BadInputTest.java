@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -150,6 +151,7 @@ class BadInputTest {
     }
 
     @Test
+    @Tag("extended")
     void aHundredThousandObjectsAreNoHang() {
         Cluster cluster = Scenario.read("online n1 n2 n3\n").cluster();
         List<Element> resources = new ArrayList<>();

@@ -23,7 +23,7 @@ import org.systole.testbed.Programs;
 
 /** Machines join a running cluster and replace, one after the other, all that began it. */
 @Tag("cluster")
-@Tag("gate")
+@Tag("extended")
 class NodesComeAndGoIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final Pattern STARTS = Pattern.compile("operation=\"start\"");

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.core.controller.PolicyBrain;
 
 /** Clusters so large that they have lookouts; {@code -Dsimulation.large=N} plays so many. */
+@Tag("extended")
 class HearingTest {
     private static final long SEEDS = Long.getLong("simulation.large", 10);
 

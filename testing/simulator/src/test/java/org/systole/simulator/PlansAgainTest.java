@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.api.model.ResourceId;
@@ -21,6 +22,7 @@ import org.systole.policy.Scheduler;
 import org.systole.policy.SnapshotInput;
 
 /** In whole simulated clusters every plan that was made after another one is the plan from nothing. */
+@Tag("extended")
 class PlansAgainTest {
     private static final long SEEDS = 10;
 

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -277,6 +278,7 @@ class DebianAgentsTest {
 
     @Test
     @NeedsRoot(programs = {"apache2", "curl"})
+    @Tag("extended")
     void apacheServes() throws Exception {
         Files.createDirectories(dir.resolve("www"));
         Files.writeString(dir.resolve("www/index.html"), "<html><body>served</body></html>\n");

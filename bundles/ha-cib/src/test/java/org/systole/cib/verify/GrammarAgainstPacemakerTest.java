@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.cib.Element;
@@ -42,6 +43,7 @@ class GrammarAgainstPacemakerTest {
     }
 
     @Test
+    @Tag("extended")
     void randomMutationsAreJudgedAlike() {
         Element everything = Everything.cib();
         List<String> disagreements = new ArrayList<>();

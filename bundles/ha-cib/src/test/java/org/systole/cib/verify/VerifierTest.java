@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
 import org.systole.cib.FoundingExamples;
@@ -84,6 +85,7 @@ class VerifierTest {
 
     /** Whatever is damaged, the verifier says something or nothing, and never fails itself. */
     @Test
+    @Tag("extended")
     void neverFailsOnDamagedDocuments() {
         Element good = Everything.cib();
         for (int seed = 0; seed < 3000; seed++) {

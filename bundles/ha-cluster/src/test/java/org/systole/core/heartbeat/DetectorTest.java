@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -198,6 +199,7 @@ class DetectorTest {
     /** Pauses, pulled cables, one-way losses and power cuts at random: nobody is condemned whom others could reach. */
     @ParameterizedTest
     @CsvSource({"3, 40", "8, 12"})
+    @Tag("extended")
     void whoeverCanBeReachedIsNeverCondemned(int fewest, int seeds) {
         int condemned = 0;
         for (long seed = 0; seed < seeds; seed++) {

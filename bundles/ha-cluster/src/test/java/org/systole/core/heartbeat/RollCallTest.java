@@ -3,6 +3,7 @@ package org.systole.core.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ class RollCallTest {
 
     @ParameterizedTest
     @ValueSource(ints = {8, 16, 32})
+    @Tag("extended")
     void eachNodeAddsAsManyHeartbeatsAsAnyBeforeIt(int nodes) {
         Wires wires = atRest(nodes);
         long before = wires.frames;

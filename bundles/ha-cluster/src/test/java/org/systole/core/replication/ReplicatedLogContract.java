@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.systole.core.model.Leadership;
 import org.systole.core.replication.ReplicatedLog.Committed;
@@ -129,6 +130,7 @@ public interface ReplicatedLogContract {
     }
 
     @Test
+    @Tag("extended")
     default void anEmptyNodeCatchesUpAndCarriesAMajority() {
         try (LogBench bench = bench(3)) {
             LogHistory history = new LogHistory(bench);
@@ -159,6 +161,7 @@ public interface ReplicatedLogContract {
     }
 
     @Test
+    @Tag("extended")
     default void aWipedDiskDoesNotCountUntilTheOthersAdmitIt() {
         try (LogBench bench = bench(3)) {
             LogHistory history = new LogHistory(bench);
@@ -188,6 +191,7 @@ public interface ReplicatedLogContract {
     }
 
     @Test
+    @Tag("extended")
     default void everyTermHasAtMostOneLeader() {
         try (LogBench bench = bench(3)) {
             LogHistory history = new LogHistory(bench);

@@ -19,6 +19,7 @@ import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.protocols.pbcast.STABLE;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -114,6 +115,7 @@ class SilenceWatchTest {
 
     @ParameterizedTest
     @MethodSource("parts")
+    @Tag("extended")
     void bothPartsOfALargeViewGiveUpTheOtherOneAndNobodyElse(List<Integer> part) throws Exception {
         List<Integer> rest =
                 range(0, SIZE).stream().filter(m -> !part.contains(m)).toList();

@@ -6,6 +6,7 @@ import static org.systole.core.controller.Drill.RUNS_NOT;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.api.model.NodeId;
@@ -81,6 +82,7 @@ class AnyAnswerTest {
     /** By then a failure has expired, and nothing was done about it in the meantime. */
     @ParameterizedTest
     @MethodSource("answers")
+    @Tag("extended")
     void andSoItDoesLongAfter(Answer answer) {
         goesOnAfter(answer, 3600);
     }
@@ -118,6 +120,7 @@ class AnyAnswerTest {
 
     @ParameterizedTest
     @MethodSource("answersOfPromoted")
+    @Tag("extended")
     void andSoItIsLongAfter(Answer answer) {
         promotesAfter(answer, 3600);
     }

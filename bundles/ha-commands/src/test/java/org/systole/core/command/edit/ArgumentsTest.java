@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
@@ -41,6 +42,7 @@ class ArgumentsTest {
     }
 
     @Test
+    @Tag("extended")
     void randomCommandsSucceedOrChangeNothingAndOnlyDeleteRemovesAResource() {
         List<String> commands = List.of(
                 "resource create",
