@@ -9,9 +9,8 @@ beside() {
     shift
     setup "$name" /usr/lib/ocf/resource.d/heartbeat/Dummy=resource-agents /usr/sbin/corosync=corosync \
         /usr/sbin/pacemakerd=pacemaker /usr/sbin/cibadmin=pacemaker-cli-utils /usr/sbin/fence_dummy=fence-agents
-    if ! ls distribution/target/systole-*/bin/systole > /dev/null 2>&1; then
-        mvn -q -B -ntp package -DskipTests -Dspotless.check.skip=true -pl distribution -am < /dev/null || exit 1
-    fi
+    . .ci/fresh-build
+    ensure_built || exit 1
     home=$(ls -d "$PWD"/distribution/target/systole-*/bin)
     home=${DISTRIBUTION:-${home%/bin}}
     for directory in "$PWD" "$home" ${BASELINE:+"$BASELINE"}; do
