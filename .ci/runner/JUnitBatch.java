@@ -30,15 +30,12 @@ final class JUnitBatch {
         ProcessHandle.current().parent().ifPresent(runner -> {
             var unused = runner.onExit().thenRun(() -> exit(1));
         });
-        int code = 1;
-        try {
-            run(arguments);
-            code = 0;
-        } catch (RuntimeException | Error e) {
-            e.printStackTrace();
-        } finally {
-            exit(code);
-        }
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            failure.printStackTrace();
+            exit(1);
+        });
+        run(arguments);
+        exit(0);
     }
 
     private static void run(String[] arguments) {

@@ -57,8 +57,13 @@ class RollingUpgradeIT {
                     bed.nodes().forEach(node -> Released.LOG_FORMAT_5.install(bed, node));
                     return new SystoleStack(bed);
                 })) {
-            for (String node : List.of("node2", "node3", "node4", "node5")) {
-                upgrade(cluster, node);
+            upgrade(cluster, "node2");
+            cluster.stack().stop("node1");
+            cluster.awaitService("node2");
+            cluster.startSoftware("node1");
+            cluster.awaitSettled();
+            for (String voter : List.of("node3", "node4", "node5")) {
+                upgrade(cluster, voter);
                 cluster.awaitService("node2");
             }
             assertThat(cluster.fencings()).isEmpty();
@@ -66,7 +71,7 @@ class RollingUpgradeIT {
             cluster.cutPower("node2");
             cluster.awaitService("node1");
             cluster.restorePower("node2");
-            cluster.awaitService("node2");
+            cluster.awaitSettled();
             upgrade(cluster, "node1");
             await().atMost(TestCluster.LIMIT)
                     .untilAsserted(() -> assertThat(status(cluster)).contains("HEALTHY"));

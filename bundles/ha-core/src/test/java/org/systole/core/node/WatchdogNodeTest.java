@@ -84,9 +84,12 @@ class WatchdogNodeTest {
     @Test
     void oneThatCannotBeOpenedIsNotAndThatIsAProblem() {
         begin(base);
-        await().atMost(LONG).until(() -> !node.snapshot().problems().isEmpty());
-        assertThat(Problem.causes(node.snapshot().problems())).singleElement().satisfies(problem -> assertThat(problem)
-                .contains("watchdog " + base, "cannot be opened", "it is not used for fencing"));
+        // Until the node has joined, that is a problem too.
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(Problem.causes(node.snapshot().problems()))
+                        .singleElement()
+                        .asString()
+                        .contains("watchdog " + base, "cannot be opened", "it is not used for fencing"));
         await().atMost(LONG).until(() -> node.snapshot().agents().containsKey(SELF));
         assertThat(isCountedOn()).isFalse();
     }
