@@ -2,7 +2,6 @@ package org.systole.itests.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -11,7 +10,6 @@ import org.junit.jupiter.api.Timeout;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
-import org.systole.testbed.Bed;
 
 /** Where only an operator can know that it is safe to continue, one command is enough. */
 @Tag("cluster")
@@ -19,7 +17,6 @@ import org.systole.testbed.Bed;
 class OperatorRemediesIT {
     @Test
     void aNodeThatWasConfirmedDownAfterASitePowerCutRejoinsByItself() throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         try (TestCluster cluster = TestCluster.start("confirmed-peer", ClusterSpec.ofNodes(2), SystoleStack::new)) {
             cluster.onEachNode(cluster::cutPower);
             cluster.restorePower("node1");

@@ -1,7 +1,6 @@
 package org.systole.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.systole.itests.chaos.ChaosCluster.eventually;
 
 import java.io.IOException;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.ChaosSettings.Network;
 import org.systole.itests.platform.SampleBundles;
-import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
 /** A fencing attempt gets no result. Its target stays off, so that only another attempt can recover the servers. */
@@ -49,7 +47,6 @@ class AbandonedFencingIT {
     private List<String> others;
 
     private void start(String name, int nodes, Fencing fencing) throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         cluster = ChaosCluster.start(name, new ChaosSettings(nodes, fencing, Network.MCAST));
         cluster.bed().nodes().forEach(node -> cluster.machine(node).stayOffAfterReset());
         cluster.awaitHealthy();

@@ -17,7 +17,9 @@ import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.fixture.BackgroundTasks;
 import org.systole.itests.fixture.NodeMachine;
 import org.systole.itests.fixture.SbdDisks;
+import org.systole.itests.fixture.StartLock;
 import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.fixture.WorkerSetup;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
@@ -48,8 +50,23 @@ final class ChaosCluster implements AutoCloseable {
         this.sbd = bed.adopt(new SbdDisks(bed));
     }
 
-    /** Returns while the nodes start. */
+    /** Returns when the servers respond. */
     static ChaosCluster start(String name, ChaosSettings settings) throws IOException {
+        return StartLock.OF_CHECKOUT.call(() -> {
+            ChaosCluster cluster = launch(name, settings);
+            try {
+                await("all servers respond")
+                        .atMost(TestCluster.LONG_LIMIT)
+                        .until(() -> cluster.story.served().size() == cluster.story.groups());
+                return cluster;
+            } catch (RuntimeException e) {
+                cluster.close();
+                throw e;
+            }
+        });
+    }
+
+    private static ChaosCluster launch(String name, ChaosSettings settings) throws IOException {
         List<String> watchdog =
                 List.of("watchdog " + NodeMachine.WATCHDOG + " " + NodeMachine.WATCHDOG_TIMEOUT.toSeconds());
         StoryCluster story = StoryCluster.create(

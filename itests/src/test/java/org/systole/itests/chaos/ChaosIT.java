@@ -1,7 +1,5 @@
 package org.systole.itests.chaos;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,7 +15,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.ChaosSettings.Network;
 import org.systole.itests.fixture.NetworkLayout;
-import org.systole.testbed.Bed;
 
 /** Random faults on real nodes, judged from outside. {@code benchmarks/chaos} runs it for longer. */
 @Tag("cluster")
@@ -61,7 +58,6 @@ class ChaosIT {
     @ParameterizedTest
     @MethodSource("clusters")
     void nothingIsViolated(ChaosSettings settings) throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         long seed = (SEED * 31 + settings.toString().hashCode()) * 0x9E3779B97F4A7C15L;
         RoundPlanner planner = new RoundPlanner(settings.nodes(), faults(), seed);
         System.out.println(settings + ", seed " + SEED);

@@ -1,7 +1,6 @@
 package org.systole.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.itests.page.Page;
-import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
 /** Types docs/how-to/configuring.md on real nodes with the real agents. The kernel says where the address is. */
@@ -50,7 +48,6 @@ class ConfiguringPageIT {
 
     @Test
     void aServiceIsCreatedSurvivesAPowerCutAndIsDeleted() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         cluster = ChaosCluster.start(
                 "configuring", new ChaosSettings(3, ChaosSettings.Fencing.POWER, ChaosSettings.Network.MCAST));
         cluster.awaitHealthy();

@@ -2,7 +2,6 @@ package org.systole.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Timeout;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.ChaosSettings.Network;
 import org.systole.itests.cluster.LinkCuts;
-import org.systole.testbed.Bed;
 
 /** The options auto-tie-breaker and last-man-standing on real nodes with a power strip. */
 @Tag("cluster")
@@ -25,7 +23,6 @@ class DynamicVotersIT {
     private ChaosCluster cluster;
 
     private void start(String option, int nodes) throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         cluster = ChaosCluster.start(option, new ChaosSettings(nodes, Fencing.POWER, Network.MCAST));
         cluster.awaitHealthy();
         cluster.succeed("node1", "crm_attribute -n stonith-action -v off");

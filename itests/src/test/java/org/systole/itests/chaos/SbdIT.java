@@ -2,7 +2,6 @@ package org.systole.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Timeout;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.ChaosSettings.Network;
 import org.systole.itests.fixture.SbdDisks;
-import org.systole.testbed.Bed;
 import org.systole.testkit.NeedsRoot;
 
 /** Fencing through shared disks on real nodes. A fenced machine stays off, so that only a confirmation can recover. */
@@ -28,7 +26,6 @@ class SbdIT {
     private ChaosCluster cluster;
 
     private void start(String name, int nodes) throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         cluster = ChaosCluster.start(name, new ChaosSettings(nodes, Fencing.SBD, Network.MCAST));
         cluster.bed().nodes().forEach(node -> cluster.machine(node).stayOffAfterReset());
         cluster.awaitHealthy();

@@ -1,13 +1,11 @@
 package org.systole.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,18 +13,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
 import org.systole.itests.chaos.ChaosSettings.Network;
-import org.systole.testbed.Bed;
 import org.systole.testbed.NodeProcess;
 
 /** One chosen fault, under the load and the checks of a chaos run. */
 @Tag("cluster")
 @Timeout(value = 12, unit = TimeUnit.MINUTES)
 class SingleFaultIT {
-    @BeforeEach
-    void needsNamespaces() {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-    }
-
     private static ChaosCluster start(String name, Fencing fencing) throws Exception {
         return ChaosCluster.start(name, new ChaosSettings(3, fencing, Network.MCAST));
     }

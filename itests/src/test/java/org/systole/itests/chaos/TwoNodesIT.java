@@ -2,7 +2,6 @@ package org.systole.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +42,6 @@ class TwoNodesIT {
 
     @BeforeEach
     void start(TestInfo test) throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         cluster = ChaosCluster.start(
                 test.getTestMethod().orElseThrow().getName(), new ChaosSettings(2, Fencing.POWER, Network.MCAST));
         story = cluster.story();

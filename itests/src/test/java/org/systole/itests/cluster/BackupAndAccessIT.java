@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,6 @@ import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.SiteBundles;
-import org.systole.testbed.Bed;
 
 /** A cluster with a site's agent, settings, users and marked secrets. Its nodes have the usual heap limit. */
 @Tag("cluster")
@@ -35,7 +33,6 @@ class BackupAndAccessIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         cluster = TestCluster.start("backup-access", ClusterSpec.ofNodes(3), SystoleStack::new);
         Files.copy(new SiteBundles(directory).build(1, "", ""), cluster.bed().inside("node1", "/var/tmp/site.jar"));
         require(

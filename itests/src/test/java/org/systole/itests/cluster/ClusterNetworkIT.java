@@ -2,11 +2,9 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,11 +21,6 @@ import org.systole.testbed.Bed;
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ClusterNetworkIT {
     private TestCluster cluster;
-
-    @BeforeEach
-    void requireTestBed() {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-    }
 
     @AfterEach
     void close() {

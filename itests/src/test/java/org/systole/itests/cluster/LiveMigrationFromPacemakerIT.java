@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -37,7 +36,6 @@ class LiveMigrationFromPacemakerIT {
     private List<String> before;
 
     private void start(int nodes) throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         Workspace workspace = Workspace.find();
         bed = Bed.create(new BedOptions(
                 nodes, 1, workspace.distribution().orElseThrow(), workspace.tools(), workspace.logs("live-migration")));

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,6 @@ import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.SiteBundles;
-import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
 /** Makes seeded mistakes on three nodes under a client. The kernel shows whether anything else was touched. */
@@ -31,7 +29,6 @@ class MistakesIT {
 
     @Test
     void aMistakeHarmsNothingAndCanBeUndone(@TempDir Path directory) throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         try (TestCluster started =
                 TestCluster.start("mistakes", ClusterSpec.ofNodes(3).withLocalDisks(), SystoleStack::new)) {
             cluster = started;

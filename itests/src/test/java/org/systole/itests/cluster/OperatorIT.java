@@ -1,13 +1,11 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
 import org.systole.testbed.operator.Operator;
 
 /** Lives with a running cluster for a while; {@code benchmarks/operator} does so for longer. */
@@ -18,7 +16,6 @@ class OperatorIT {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void whatRunsIsWhatIsConfigured() throws InterruptedException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         long seed = Long.getLong("operator.seed", 1);
 
         assertThat(Operator.run(CHANGES, seed, System.out))

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +21,6 @@ import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.PlugInBuilder;
-import org.systole.testbed.Bed;
 
 /** Provokes every problem on a running cluster, and finds the same verdict in every interface. */
 @Tag("cluster")
@@ -37,7 +35,6 @@ class ProblemCodesIT {
 
     @Test
     void everyInterfaceShowsEveryProblem(@TempDir Path directory) throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         try (TestCluster started = TestCluster.start(
                 "problem-codes", ClusterSpec.ofNodes(3).withDatabase().withSmallDisks(), SystoleStack::new)) {
             cluster = started;

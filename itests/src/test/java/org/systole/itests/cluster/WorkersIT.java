@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.PlugInBuilder;
-import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
 
 /** The diskless workers node1 and node2 run a service beside the voters node3 to node5. */
@@ -32,7 +30,6 @@ class WorkersIT {
 
     @BeforeEach
     void start(TestInfo test) throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         cluster = TestCluster.start(
                 "workers-" + test.getTestMethod().orElseThrow().getName(),
                 ClusterSpec.ofNodes(5).withWorkers(),

@@ -1,7 +1,6 @@
 package org.systole.itests.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +11,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.Workspace;
 
@@ -31,7 +29,6 @@ class ConformanceIT {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void agentsReceiveTheSameCallsAsUnderPacemaker() throws IOException, InterruptedException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         Path directory = Workspace.find().root().resolve("itests/target/conformance-sample");
         ConformanceRun run = ConformanceRun.of(directory, String.join("|", SAMPLE));
         assertThat(run.scenarios()).hasSameSizeAs(SAMPLE);
