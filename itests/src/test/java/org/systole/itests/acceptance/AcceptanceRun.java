@@ -1,8 +1,10 @@
 package org.systole.itests.acceptance;
 
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -18,59 +20,78 @@ public final class AcceptanceRun {
     private static final String SYSTOLE = "Systole";
     private static final int USAGE_ERROR = 64;
 
-    private AcceptanceRun() {}
+    private final List<String> products;
+    private final KnownFailures knownFailures;
+
+    private AcceptanceRun(List<String> products, KnownFailures knownFailures) {
+        this.products = products;
+        this.knownFailures = knownFailures;
+    }
 
     /** Arguments: a pattern for the scenarios, one for the products, and the number of clusters that run at a time. */
-    public static void main(String[] arguments) throws InterruptedException {
-        List<Scenario> scenarios;
+    public static void main(String[] arguments) throws InterruptedException, IOException {
+        List<Combination> combinations;
         try {
-            scenarios = Scenario.matching(arguments[0]);
+            combinations = Combination.matching(arguments[0]);
         } catch (PatternSyntaxException e) {
-            scenarios = List.of();
+            combinations = List.of();
         }
-        if (scenarios.isEmpty()) {
-            System.err.println("acceptance: '" + arguments[0] + "' matches none of " + Scenario.matching(".*"));
+        if (combinations.isEmpty()) {
+            System.err.println("acceptance: '" + arguments[0] + "' matches none of " + Combination.matching(".*"));
             System.exit(USAGE_ERROR);
         }
         List<String> products = Stream.of(SYSTOLE, "Pacemaker")
                 .filter(name -> name.matches("(?i)" + arguments[1]))
                 .toList();
         ExecutorService clusters = Executors.newFixedThreadPool(Integer.parseInt(arguments[2]));
-        Map<Scenario, Map<String, Future<Outcome>>> rows = new LinkedHashMap<>();
-        for (Scenario scenario : scenarios) {
+        System.exit(new AcceptanceRun(products, KnownFailures.load()).run(combinations, clusters) ? 0 : 1);
+    }
+
+    private boolean run(List<Combination> combinations, ExecutorService clusters) throws InterruptedException {
+        Map<Combination, Map<String, Future<Outcome>>> rows = new LinkedHashMap<>();
+        for (Combination combination : combinations) {
+            Map<String, Future<Outcome>> results = new LinkedHashMap<>();
             for (String product : products) {
-                rows.computeIfAbsent(scenario, key -> new LinkedHashMap<>())
-                        .put(
-                                product,
-                                clusters.submit(() -> scenario.run(
-                                        product, product.equals(SYSTOLE) ? SystoleStack::new : PacemakerStack::new)));
+                if (product.equals(SYSTOLE)) {
+                    results.put(product, clusters.submit(() -> combination.run(product, SystoleStack::new)));
+                } else if (PacemakerStack.supports(combination.spec())) {
+                    results.put(product, clusters.submit(() -> combination.run(product, PacemakerStack::new)));
+                }
             }
+            rows.put(combination, results);
         }
         System.out.println("| Scenario | " + String.join(" | Fencings | ", products) + " | Fencings |");
         System.out.println("|---|" + "--:|--:|".repeat(products.size()));
         boolean passed = true;
-        for (Scenario scenario : scenarios) {
-            passed &= printRow(scenario, rows.get(scenario));
+        for (Combination combination : combinations) {
+            passed &= printRow(combination, rows.get(combination));
         }
-        System.exit(passed ? 0 : 1);
+        return passed;
     }
 
-    /** Returns false if a step could not run, or if Systole did not recover safely or fenced without a cause. */
-    private static boolean printRow(Scenario scenario, Map<String, Future<Outcome>> results)
+    /** Returns false if a step could not run, or if Systole's outcome is not the expected one. */
+    private boolean printRow(Combination combination, Map<String, Future<Outcome>> results)
             throws InterruptedException {
-        StringJoiner row = new StringJoiner(" | ", "| ", " |").add("`" + scenario + "`");
+        StringJoiner row = new StringJoiner(" | ", "| ", " |").add("`" + combination + "`");
         boolean passed = true;
-        for (Map.Entry<String, Future<Outcome>> result : results.entrySet()) {
-            try {
-                Outcome outcome = result.getValue().get();
-                row.add(outcome.cells());
-                passed &= !result.getKey().equals(SYSTOLE)
-                        || (outcome.recoveredSafely() && scenario.mayFence().containsAll(outcome.fencings()));
-            } catch (ExecutionException e) {
-                System.err.println("acceptance: " + scenario + " on " + result.getKey() + ": " + e.getCause());
-                row.add("**aborted** | ");
-                passed = false;
+        for (String product : products) {
+            Optional<String> problem = Optional.empty();
+            if (!results.containsKey(product)) {
+                row.add("not applicable | ");
+            } else {
+                try {
+                    Outcome outcome = results.get(product).get();
+                    row.add(outcome.cells());
+                    problem = product.equals(SYSTOLE)
+                            ? knownFailures.deviation(combination, outcome)
+                            : outcome.failedStep().map(failure -> combination + ": " + failure);
+                } catch (ExecutionException e) {
+                    row.add("**aborted** | ");
+                    problem = Optional.of(combination + " did not start: " + e.getCause());
+                }
             }
+            problem.ifPresent(text -> System.err.println("acceptance: " + product + ": " + text));
+            passed &= problem.isEmpty();
         }
         System.out.println(row);
         return passed;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import org.systole.itests.cluster.LinkCuts;
 import org.systole.itests.fixture.SystoleStack;
@@ -26,6 +26,28 @@ final class Incident {
         this.cluster = cluster;
         this.links = new LinkCuts(cluster.bed());
         startMeasuring();
+    }
+
+    String active() {
+        return Role.ACTIVE.node(cluster.layout());
+    }
+
+    String standby() {
+        return Role.STANDBY.node(cluster.layout());
+    }
+
+    String third() {
+        return Role.THIRD.node(cluster.layout());
+    }
+
+    List<String> allBut(String node) {
+        return cluster.members().stream().filter(other -> !other.equals(node)).toList();
+    }
+
+    /** Both directions between this node and all others. */
+    BiPredicate<Integer, Integer> linksOf(String node) {
+        int number = cluster.bed().number(node);
+        return (from, to) -> from == number || to == number;
     }
 
     /** The steps so far were preparation. */
@@ -79,7 +101,7 @@ final class Incident {
                                 .asPredicate());
     }
 
-    void verifyForecast() throws ExecutionException, InterruptedException {
+    void verifyForecast() {
         if (forecastNode.isPresent()) {
             cluster.awaitService(forecastNode.get());
         }

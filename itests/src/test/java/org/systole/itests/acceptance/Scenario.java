@@ -1,58 +1,114 @@
 package org.systole.itests.acceptance;
 
-import java.time.Duration;
+import static org.systole.itests.fixture.Layout.ONE_NODE;
+import static org.systole.itests.fixture.Layout.PAIR;
+import static org.systole.itests.fixture.Layout.PAIR_WITH_WITNESS;
+import static org.systole.itests.fixture.Layout.THREE_VOTERS;
+import static org.systole.itests.fixture.Layout.TWO_WORKERS;
+
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.itests.fixture.ClusterSpec;
-import org.systole.itests.fixture.ClusterStack;
-import org.systole.itests.fixture.TestCluster;
-import org.systole.testbed.Bed;
-import org.systole.testbed.story.StoryCluster;
+import org.systole.itests.fixture.Layout;
 
-/**
- * An incident on a new cluster whose service runs on node2. No step repairs the cluster's state.
- *
- * @param mayFence the nodes whose fencing has a cause
- */
-record Scenario(String name, ClusterSpec spec, Set<String> mayFence, Steps steps) {
-    /** After the last step, the service has this long to return. */
-    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(90);
+/** An incident on a new cluster of any layout. Its steps name nodes by their role, and repair no cluster state. */
+final class Scenario {
+    static final List<Layout> LAYOUTS = List.of(ONE_NODE, PAIR, PAIR_WITH_WITNESS, THREE_VOTERS, TWO_WORKERS);
 
-    /** It has returned when it responds for this long without a gap. */
-    private static final Duration STABLE = Duration.ofSeconds(5);
+    private record Cause(Layout layout, Role role) {}
 
-    interface Steps {
-        void run(Incident incident) throws Exception;
+    private final String name;
+    private final Consumer<Incident> steps;
+    private final List<Cause> causes = new ArrayList<>();
+    private List<Layout> layouts = LAYOUTS.subList(1, LAYOUTS.size());
+    private Consumer<ClusterSpec> setup = spec -> {};
+    private boolean uninterrupted;
+    private boolean fenceDelay = true;
+
+    /** By default, it applies to every layout with several nodes, and no fencing has a cause. */
+    Scenario(String name, Consumer<Incident> steps) {
+        this.name = name;
+        this.steps = steps;
     }
 
-    /** The scenarios whose whole names match the regular expression. */
-    static List<Scenario> matching(String pattern) {
-        return Stream.of(TwoNodeScenarios.all(), ThreeNodeScenarios.all(), NetworkScenarios.all())
-                .flatMap(Function.identity())
-                .filter(scenario -> scenario.name().matches(pattern))
-                .toList();
+    static Stream<Scenario> all() {
+        return Stream.of(PowerScenarios.all(), NodeScenarios.all(), NetworkScenarios.all())
+                .flatMap(Function.identity());
     }
 
-    Outcome run(String product, Function<Bed, ClusterStack> software) throws Exception {
-        try (TestCluster cluster = TestCluster.start("acceptance-" + product + "-" + name, spec, software)) {
-            Incident incident = new Incident(cluster);
-            steps.run(incident);
-            long lastStep = System.nanoTime();
-            boolean recovered = StoryCluster.await(RECOVERY_LIMIT.plus(STABLE), Duration.ofMillis(200), () -> {
-                long since = System.nanoTime() - STABLE.toNanos();
-                return since > lastStep && cluster.longestOutage(since).compareTo(Outcome.SHORTEST_OUTAGE) < 0;
-            });
-            if (recovered) {
-                incident.verifyForecast();
-            }
-            return new Outcome(recovered, incident.longestOutage(), incident.fencings(), cluster.ranTwice());
-        }
+    Scenario alsoOnOneNode() {
+        layouts = LAYOUTS;
+        return this;
     }
 
-    @Override
-    public String toString() {
+    Scenario onlyOn(Layout... applicable) {
+        layouts = List.of(applicable);
+        return this;
+    }
+
+    Scenario with(Consumer<ClusterSpec> change) {
+        setup = setup.andThen(change);
+        return this;
+    }
+
+    /** A pair runs without {@code pcmk_delay_base}. */
+    Scenario withoutFenceDelay() {
+        fenceDelay = false;
+        return this;
+    }
+
+    /** Fencing this node has a cause. */
+    Scenario mayFence(Role role) {
+        LAYOUTS.forEach(layout -> mayFenceOn(layout, role));
+        return this;
+    }
+
+    Scenario mayFenceOn(Layout layout, Role role) {
+        causes.add(new Cause(layout, role));
+        return this;
+    }
+
+    /** The service must keep running. */
+    Scenario uninterrupted() {
+        uninterrupted = true;
+        return this;
+    }
+
+    String name() {
         return name;
+    }
+
+    List<Layout> layouts() {
+        return layouts;
+    }
+
+    boolean isUninterrupted() {
+        return uninterrupted;
+    }
+
+    Set<String> fenceableNodes(Layout layout) {
+        return causes.stream()
+                .filter(cause -> cause.layout().equals(layout))
+                .flatMap(cause -> cause.role().nodes(layout).stream())
+                .collect(Collectors.toSet());
+    }
+
+    ClusterSpec spec(Layout layout) {
+        ClusterSpec spec = ClusterSpec.of(layout);
+        if (fenceDelay && layout.equals(PAIR)) {
+            // Pacemaker needs a delay to prevent a fence race. This one equals Systole's default head start.
+            spec.deviceParameter("pcmk_delay_base", "node1:0s;node2:10s");
+        }
+        setup.accept(spec);
+        return spec;
+    }
+
+    void play(Incident incident) {
+        steps.accept(incident);
     }
 }
