@@ -2,17 +2,16 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.MarkerResources;
+import org.systole.itests.fixture.Shared;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Programs;
-import org.systole.testbed.story.Workspace;
 
 /** Users of the nodes' own do what they may, and nothing else comes of what they type. */
 @Tag("cluster")
@@ -43,73 +42,71 @@ class AccessIT {
             </acls>
             """;
 
-    private static Programs.Ended as(Lamps lamps, String user, String... words) {
+    private TestCluster cluster;
+    private MarkerResources lamps;
+
+    private Programs.Ended as(String user, String... words) {
         String[] all = new String[words.length + 4];
         System.arraycopy(new String[] {"setpriv", "--reuid=" + user, "--regid=" + user, "--init-groups"}, 0, all, 0, 4);
         System.arraycopy(words, 0, all, 4, words.length);
-        return lamps.bed().exec(Duration.ofSeconds(60), "node2", all);
+        return cluster.bed().exec(Duration.ofSeconds(60), "node2", all);
     }
 
-    private static String may(Lamps lamps, String user, String... words) {
-        Programs.Ended ended = as(lamps, user, words);
+    private String may(String user, String... words) {
+        Programs.Ended ended = as(user, words);
         assertThat(ended.exit())
                 .as("%s: %s: %s", user, String.join(" ", words), ended.text())
                 .isZero();
         return ended.output();
     }
 
-    private static void mayNot(int code, Lamps lamps, String user, String... words) {
-        Programs.Ended ended = as(lamps, user, words);
+    private void mayNot(int code, String user, String... words) {
+        Programs.Ended ended = as(user, words);
         assertThat(ended.exit())
                 .as("%s: %s: %s", user, String.join(" ", words), ended.text())
                 .isEqualTo(code);
     }
 
     private static String primitive(String lamp, String colour) {
-        return "<primitive id='" + lamp + "' class='ocf' provider='test' type='Lamp'><instance_attributes id='" + lamp
-                + "-a'><nvpair id='" + lamp + "-c' name='colour' value='" + colour + "'/></instance_attributes>"
+        return "<primitive id='" + lamp + "' class='ocf' provider='test' type='Marker'><instance_attributes id='" + lamp
+                + "-a'><nvpair id='" + lamp + "-c' name='color' value='" + colour + "'/></instance_attributes>"
                 + "</primitive>";
     }
 
     @Test
-    void everyoneDoesWhatHeMay() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (Lamps lamps = Lamps.create(Workspace.find(), "access")) {
-            lamps.prepare();
-            for (String node : lamps.bed().nodes()) {
-                Programs.Ended made = lamps.bed().exec(node, "sh", "-ec", USERS);
-                assertThat(made.exit()).as(made.text()).isZero();
-                lamps.start(node);
-            }
-            lamps.awaitOnline();
+    void everyoneDoesWhatHeMay(@Shared TestCluster shared) {
+        cluster = shared;
+        lamps = new MarkerResources(cluster, "node2");
+        cluster.onEachNode(node -> cluster.require(node, USERS));
 
-            members(lamps);
-            users(lamps);
-            roles(lamps);
-            everybodyIsJudgedByTheAcls(lamps);
-            secrets(lamps);
-        }
+        members();
+        users();
+        roles();
+        everybodyIsJudgedByTheAcls();
+        secrets();
+
+        cluster.require("node2", "systole user remove ola");
     }
 
-    private static void members(Lamps lamps) {
-        may(lamps, "ana", "cibadmin", "-C", "-o", "resources", "-X", primitive("lamp", "red"));
-        may(lamps, "ana", "crm_resource", "-r", "lamp", "--move", "-N", "node1", "--force");
-        lamps.awaitLit("node1:lamp.red");
+    private void members() {
+        may("ana", "cibadmin", "-C", "-o", "resources", "-X", primitive("lamp", "red"));
+        may("ana", "crm_resource", "-r", "lamp", "--move", "-N", "node1", "--force");
+        lamps.awaitActive("node1:lamp.red");
         // The agent acts before its result is recorded.
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(may(lamps, "ana", "crm_mon", "-1"))
-                .contains("Started node1"));
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(may("ana", "crm_mon", "-1")).contains("Started node1"));
 
-        mayNot(NO_PERMISSION, lamps, "eve", "crm_mon", "-1");
-        mayNot(NO_PERMISSION, lamps, "eve", "cibadmin", "-D", "-X", "<primitive id='lamp'/>");
-        mayNot(FORBIDDEN, lamps, "ana", "stonith_admin", "--confirm", "node1");
-        mayNot(NO_FILE, lamps, "ana", "cibadmin", "-R", "-x", "/var/lib/systole/authkeys");
-        mayNot(2, lamps, "ana", "ls", "/var/lib/systole/run/operations");
-        lamps.awaitLit("node1:lamp.red");
+        mayNot(NO_PERMISSION, "eve", "crm_mon", "-1");
+        mayNot(NO_PERMISSION, "eve", "cibadmin", "-D", "-X", "<primitive id='lamp'/>");
+        mayNot(FORBIDDEN, "ana", "stonith_admin", "--confirm", "node1");
+        mayNot(NO_FILE, "ana", "cibadmin", "-R", "-x", "/var/lib/systole/authkeys");
+        mayNot(2, "ana", "ls", "/var/lib/systole/run/operations");
+        lamps.awaitActive("node1:lamp.red");
     }
 
     /** What a program of this name and password gets from a node over HTTP, and the number of the answer behind it. */
-    private static String http(Lamps lamps, String node, String user, String url) {
-        return lamps.bed()
+    private String http(String node, String user, String url) {
+        return cluster.bed()
                 .exec(
                         node,
                         "sh",
@@ -118,52 +115,50 @@ class AccessIT {
                 .output();
     }
 
-    private static String jolokia(Lamps lamps, String node, String user, String path) {
-        return http(lamps, node, user, "'http://127.0.0.1:8778/jolokia/" + path + "'");
+    private String jolokia(String node, String user, String path) {
+        return http(node, user, "'http://127.0.0.1:8778/jolokia/" + path + "'");
     }
 
     private static final String LAMP = "exec/org.systole:type=Resource,resource=%22lamp%22/";
 
     /** Made at one node, good at all; each does what his role says, and every node knows who did what. */
-    private static void users(Lamps lamps) {
+    private void users() {
         for (String user : new String[] {"ola operator", "vic viewer"}) {
-            lamps.ask("sh", "-ec", "printf 'correct horse' | systole user add " + user);
+            cluster.require("node2", "printf 'correct horse' | systole user add " + user);
         }
-        await().atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(jolokia(lamps, "node3", "ola", LAMP + "why"))
-                        .contains("node1")
-                        .endsWith(" 200"));
+        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(jolokia("node3", "ola", LAMP + "why"))
+                .contains("node1")
+                .endsWith(" 200"));
 
-        assertThat(jolokia(lamps, "node3", "vic", LAMP + "stop")).contains("has the viewer role, which is read-only");
+        assertThat(jolokia("node3", "vic", LAMP + "stop")).contains("has the viewer role, which is read-only");
         assertThat(jolokia(
-                        lamps,
                         "node3",
                         "ola",
                         "exec/org.systole:type=Config/modify/%3Cprimitive%20id=%27lamp%27%20description=%27x%27!/%3E"))
                 .contains("no role allows ola to make this change");
-        lamps.awaitLit("node1:lamp.red");
-        assertThat(jolokia(lamps, "node3", "ola", LAMP + "stop")).contains("\"status\":200");
-        lamps.awaitLit();
-        assertThat(jolokia(lamps, "node3", "ola", LAMP + "start")).contains("\"status\":200");
-        lamps.awaitLit("node1:lamp.red");
+        lamps.awaitActive("node1:lamp.red");
+        assertThat(jolokia("node3", "ola", LAMP + "stop")).contains("\"status\":200");
+        lamps.awaitActive();
+        assertThat(jolokia("node3", "ola", LAMP + "start")).contains("\"status\":200");
+        lamps.awaitActive("node1:lamp.red");
 
         await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(lamps.bed().nodes()).allSatisfy(node -> assertThat(lamps.bed()
+                .untilAsserted(() -> assertThat(cluster.bed().nodes()).allSatisfy(node -> assertThat(cluster.bed()
                                 .exec(node, "systole", "history", "audit", "--all")
                                 .output())
                         .containsPattern("node2 +root +socket +- +systole user add ola operator")
                         .containsPattern("node3 +vic +jmx +127.0.0.1 +crm_resource .* refused: permission denied: vic")
                         .containsPattern("node3 +ola +jmx +127.0.0.1 +crm_resource .* done: ")
                         .doesNotContain("correct horse")));
-        aLoginIsGoodEverywhere(lamps);
-        lamps.ask("systole", "user", "remove", "vic");
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(jolokia(lamps, "node1", "vic", "version"))
+        aLoginIsGoodEverywhere();
+        cluster.require("node2", "systole user remove vic");
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(jolokia("node1", "vic", "version"))
                 .endsWith(" 401"));
     }
 
-    private static void aLoginIsGoodEverywhere(Lamps lamps) {
+    private void aLoginIsGoodEverywhere() {
         String page = "http://127.0.0.1:7630";
-        String cookie = lamps.bed()
+        String cookie = cluster.bed()
                 .exec(
                         "node3",
                         "sh",
@@ -173,56 +168,43 @@ class AccessIT {
                 .output()
                 .strip();
         assertThat(cookie).startsWith("systole-7630=");
-        assertThat(http(lamps, "node1", "", "-b '" + cookie + "' " + page + "/api/events"))
+        assertThat(http("node1", "", "-b '" + cookie + "' " + page + "/api/events"))
                 .endsWith(" 200");
     }
 
-    private static void everybodyIsJudgedByTheAcls(Lamps lamps) {
-        assertThat(jolokia(lamps, "node1", "ola", "version"))
-                .as("has no role there")
-                .endsWith(" 403");
+    private void everybodyIsJudgedByTheAcls() {
+        assertThat(jolokia("node1", "ola", "version")).as("has no role there").endsWith(" 403");
     }
 
-    private static void roles(Lamps lamps) {
-        lamps.ask("cibadmin", "-C", "-o", "resources", "-X", primitive("lantern", "white"));
-        lamps.ask("crm_resource", "-r", "lantern", "--move", "-N", "node1", "--force");
-        lamps.ask("cibadmin", "-M", "-c", "-X", "<configuration>" + ACLS + "</configuration>");
-        lamps.ask("crm_attribute", "-n", "enable-acl", "-v", "true");
-        lamps.awaitLit("node1:lamp.red", "node1:lantern.white");
+    private void roles() {
+        may("root", "cibadmin", "-C", "-o", "resources", "-X", primitive("lantern", "white"));
+        cluster.require("node2", "crm_resource -r lantern --move -N node1 --force");
+        may("root", "cibadmin", "-M", "-c", "-X", "<configuration>" + ACLS + "</configuration>");
+        cluster.require("node2", "crm_attribute -n enable-acl -v true");
+        lamps.awaitActive("node1:lamp.red", "node1:lantern.white");
 
-        mayNot(FORBIDDEN, lamps, "ana", "cibadmin", "-Q");
-        mayNot(FORBIDDEN, lamps, "ana", "cibadmin", "-D", "-X", "<primitive id='lamp'/>");
-        mayNot(
-                FORBIDDEN,
-                lamps,
-                "ben",
-                "crm_resource",
-                "-r",
-                "lantern",
-                "--meta",
-                "-p",
-                "target-role",
-                "-v",
-                "Stopped");
-        mayNot(FORBIDDEN, lamps, "ben", "crm_standby", "-N", "node1", "-v", "on");
-        may(lamps, "ben", "crm_resource", "-r", "lamp", "--meta", "-p", "target-role", "-v", "Stopped");
-        lamps.awaitLit("node1:lantern.white");
+        mayNot(FORBIDDEN, "ana", "cibadmin", "-Q");
+        mayNot(FORBIDDEN, "ana", "cibadmin", "-D", "-X", "<primitive id='lamp'/>");
+        mayNot(FORBIDDEN, "ben", "crm_resource", "-r", "lantern", "--meta", "-p", "target-role", "-v", "Stopped");
+        mayNot(FORBIDDEN, "ben", "crm_standby", "-N", "node1", "-v", "on");
+        may("ben", "crm_resource", "-r", "lamp", "--meta", "-p", "target-role", "-v", "Stopped");
+        lamps.awaitActive("node1:lantern.white");
     }
 
     /** The colour is the secret; node3 is away when it is set, and lights the lamp with it. */
-    private static void secrets(Lamps lamps) {
-        lamps.stop("node3");
-        lamps.ask("cibsecret", "set", "lamp", "colour", "ultramarine");
-        lamps.start("node3");
-        lamps.awaitOnline();
-        lamps.ask("crm_resource", "-r", "lamp", "--move", "-N", "node3", "--force");
-        may(lamps, "ben", "crm_resource", "-r", "lamp", "--meta", "-p", "target-role", "-v", "Started");
-        lamps.awaitLit("node1:lantern.white", "node3:lamp.ultramarine");
+    private void secrets() {
+        cluster.stopSoftware("node3");
+        cluster.require("node2", "cibsecret set lamp color ultramarine");
+        cluster.startSoftware("node3");
+        cluster.status().awaitAllOnline();
+        cluster.require("node2", "crm_resource -r lamp --move -N node3 --force");
+        may("ben", "crm_resource", "-r", "lamp", "--meta", "-p", "target-role", "-v", "Started");
+        lamps.awaitActive("node1:lantern.white", "node3:lamp.ultramarine");
 
-        assertThat(may(lamps, "ben", "cibsecret", "get", "lamp", "colour")).isEqualTo("ultramarine\n");
-        mayNot(FORBIDDEN, lamps, "ana", "cibsecret", "get", "lamp", "colour");
-        assertThat(lamps.ask("cibadmin", "-Q")).contains("lrm://").doesNotContain("ultramarine");
-        assertThat(lamps.bed().nodes()).allSatisfy(node -> assertThat(lamps.bed()
+        assertThat(may("ben", "cibsecret", "get", "lamp", "color")).isEqualTo("ultramarine\n");
+        mayNot(FORBIDDEN, "ana", "cibsecret", "get", "lamp", "color");
+        assertThat(cluster.require("node2", "cibadmin -Q")).contains("lrm://").doesNotContain("ultramarine");
+        assertThat(cluster.bed().nodes()).allSatisfy(node -> assertThat(cluster.bed()
                         .exec(
                                 node,
                                 "grep",

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.Shared;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 
 /** Debian's snmptrapd, aiosmtpd and nginx are told everything once, though the coordinator dies before it has. */
@@ -54,24 +56,23 @@ class AlertsIT {
     private Path work;
 
     @Test
-    void whatTheCoordinatorCouldNotTellAnyMoreIsToldByTheNext() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster cluster = PlainCluster.start("alerts", 3);
-                Servers servers = new Servers(cluster.bed()::onClient, work)) {
+    void whatTheCoordinatorCouldNotTellAnyMoreIsToldByTheNext(@Shared TestCluster cluster) throws IOException {
+        try (Servers servers = new Servers(cluster.bed()::onClient, work)) {
             Bed bed = cluster.bed();
             listen(servers);
             cluster.configure("alerts", ALERTS.replace("HOST", bed.addresses().client()));
-            cluster.load(1);
+            IdleResources.load(cluster, 1);
             allAreTold(servers, "r0 runs on");
-            String first = found("Current DC: (\\w+)", cluster.status("node1")).get(0);
+            String first =
+                    found("Current DC: (\\w+)", cluster.status().text("node1")).get(0);
             List<String> others =
                     bed.nodes().stream().filter(n -> !n.equals(first)).toList();
 
             // The moment between an event and its message lasts, as the coordinator cannot reach the servers.
-            await().atMost(SOON).until(() -> cluster.ask(first, "ss -Htn state established dport = :25")
+            await().atMost(SOON).until(() -> cluster.require(first, "ss -Htn state established dport = :25")
                     .isBlank());
-            cluster.ask(first, "ip route add blackhole " + bed.addresses().client());
-            cluster.ask(first, "crm_resource -r r0 --meta -p target-role -v Stopped && crm_resource --wait");
+            cluster.require(first, "ip route add blackhole " + bed.addresses().client());
+            cluster.require(first, "crm_resource -r r0 --meta -p target-role -v Stopped && crm_resource --wait");
             bed.powerCut(first);
 
             allAreTold(servers, "r0 stopped on");

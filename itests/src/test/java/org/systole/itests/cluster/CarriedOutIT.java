@@ -2,8 +2,7 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.systole.itests.cluster.ClusterUnderTest.SOON;
+import static org.systole.itests.fixture.TestCluster.LONG_LIMIT;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +11,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.MarkerResources;
+import org.systole.itests.fixture.TestCluster;
+import org.systole.testbed.Programs;
 
 /** What plans say is what a cluster does, judged by the files and calls of agents and by the power strip. */
 @Tag("cluster")
@@ -23,7 +25,7 @@ class CarriedOutIT {
             """
             <clone id="lamps"><meta_attributes id="lamps-m"><nvpair id="lamps-p" name="promotable" value="true"/>
             <nvpair id="lamps-n" name="notify" value="true"/><nvpair id="lamps-x" name="clone-max" value="2"/>
-            </meta_attributes><primitive id="lamp" class="ocf" provider="test" type="Errand"><operations>
+            </meta_attributes><primitive id="lamp" class="ocf" provider="test" type="Marker"><operations>
             <op id="lamp-p" name="monitor" interval="1s" timeout="20s" role="Promoted" on-fail="demote"/>
             </operations></primitive></clone>
             """;
@@ -31,10 +33,39 @@ class CarriedOutIT {
     private static final String ROAMERS =
             """
             <clone id="roamers"><meta_attributes id="roamers-m"><nvpair id="roamers-x" name="clone-max" value="1"/>
-            </meta_attributes><primitive id="roamer" class="ocf" provider="test" type="Errand">
+            </meta_attributes><primitive id="roamer" class="ocf" provider="test" type="Marker">
             <meta_attributes id="roamer-m"><nvpair id="roamer-g" name="allow-migrate" value="true"/></meta_attributes>
             </primitive></clone>
             """;
+
+    private TestCluster cluster;
+    private MarkerResources markers;
+
+    /** Adds both in one change, so that nothing starts on another node first. */
+    private void create(String resources, String constraints) {
+        String both = "<configuration><resources>" + resources + "</resources><constraints>" + constraints
+                + "</constraints></configuration>";
+        await().atMost(LONG_LIMIT).untilAsserted(() -> {
+            Programs.Ended created = cluster.bed().exec("node1", "cibadmin", "-M", "-c", "-X", both);
+            assertThat(created.exit()).as(created.text()).isZero();
+        });
+    }
+
+    /** A resource that prefers this node, with a monitor each second and these other operations. */
+    private void create(String id, String node, String onFail, String operations) {
+        create(
+                "<primitive id='" + id + "' class='ocf' provider='test' type='Marker'><operations><op id='" + id
+                        + "-m' name='monitor' interval='1s' timeout='20s' on-fail='" + onFail + "'/>" + operations
+                        + "</operations></primitive>",
+                likes(id + "-l", id, node, "score='5000'"));
+    }
+
+    private void awaitAccess(String file) {
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(cluster.bed().inside("node3", "/var/lib/systole/" + file))
+                        .content()
+                        .isEqualToIgnoringNewLines("given"));
+    }
 
     private static String likes(String id, String resource, String node, String more) {
         return "<rsc_location id='" + id + "' rsc='" + resource + "' node='" + node + "' " + more + "/>";
@@ -42,140 +73,141 @@ class CarriedOutIT {
 
     @Test
     void whatPlansSayIsWhatNodesDo() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (Errands errands = Errands.start("carried-out")) {
-            errands.create(
-                    "found", "node5", "restart", "<op id='found-s' name='monitor' interval='2s' role='Stopped'/>");
-            errands.create(ROAMERS, likes("r-5", "roamers", "node5", "score='5000'"));
-            whatWasStartedByHandIsStopped(errands);
-            whatIsPredictedIsDone(errands);
-            aCopyMigrates(errands);
-            failuresAreAnsweredAsConfigured(errands);
-            aPromotedCopyIsDemotedAndTheOthersAreTold(errands);
-            aNodeIsLeftOrFenced(errands);
-            aNodeIsSwitchedOnByADeviceThatIsAddedAndByOneThatChanges(errands);
+        ClusterSpec spec = MarkerResources.withAgent(ClusterSpec.ofExample(3).withoutObservers());
+        try (TestCluster started = TestCluster.start("carried-out", spec)) {
+            cluster = started;
+            markers = new MarkerResources(cluster, "node1");
+            create("found", "node3", "restart", "<op id='found-s' name='monitor' interval='2s' role='Stopped'/>");
+            create(ROAMERS, likes("r-3", "roamers", "node3", "score='5000'"));
+            whatWasStartedByHandIsStopped();
+            whatIsPredictedIsDone();
+            aCopyMigrates();
+            failuresAreAnsweredAsConfigured();
+            aPromotedCopyIsDemotedAndTheOthersAreTold();
+            aNodeIsLeftOrFenced();
+            aNodeIsSwitchedOnByADeviceThatIsAddedAndByOneThatChanges();
         }
     }
 
-    private static void whatWasStartedByHandIsStopped(Errands errands) {
-        errands.awaitOn("found", "node5");
-        errands.startByHand("found", "node3");
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(errands.calls("node3", "found")).contains("stop"));
-        errands.awaitOn("found", "node5");
+    private void whatWasStartedByHandIsStopped() throws IOException {
+        markers.awaitOn("found", "node3");
+        markers.startManually("found", "node1");
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(markers.calls("node1", "found")).contains("stop"));
+        markers.awaitOn("found", "node3");
     }
 
     /**
      * The running cluster, the document saved from it and a dry run speak of the same plan, which is then carried out.
      */
-    private static void whatIsPredictedIsDone(Errands errands) {
+    private void whatIsPredictedIsDone() {
         // A prediction holds only while nothing else changes.
-        await().atMost(SOON).untilAsserted(() -> assertThat(errands.ask("crm_mon", "-1"))
-                .contains("Online: [ node1 node2 node3 node4 node5 ]"));
-        errands.ask("crm_resource", "--wait");
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(cluster.require("node1", "crm_mon -1"))
+                .contains("Online: [ node1 node2 node3 ]"));
+        cluster.require("node1", "crm_resource --wait");
         String saved = "/var/lib/systole/saved.xml";
-        await().atMost(SOON)
+        await().atMost(LONG_LIMIT)
                 .untilAsserted(
                         () -> { // results of monitors may come in between
-                            errands.ask("sh", "-c", "cibadmin -Q > " + saved);
-                            assertThat(errands.ask("crm_simulate", "-x", saved, "-S", "-d", "node5"))
-                                    .contains("found", "node5")
-                                    .isEqualTo(errands.ask("crm_simulate", "-L", "-S", "-d", "node5"));
+                            cluster.require("node1", "cibadmin -Q > " + saved);
+                            assertThat(cluster.require("node1", "crm_simulate -x " + saved + " -S -d node3"))
+                                    .contains("found", "node3")
+                                    .isEqualTo(cluster.require("node1", "crm_simulate -L -S -d node3"));
                         });
 
-        String said = errands.ask("crm_standby", "-N", "node5", "-v", "on", "--dry-run");
-        Matcher place = Pattern.compile("found: node5 -> (node\\d)").matcher(said);
+        String said = cluster.require("node1", "crm_standby -N node3 -v on --dry-run");
+        Matcher place = Pattern.compile("found: node3 -> (node\\d)").matcher(said);
         assertThat(place.find()).as(said).isTrue();
-        errands.ask("crm_standby", "-N", "node5", "-v", "on");
-        errands.awaitOn("found", place.group(1));
-        errands.ask("crm_standby", "-N", "node5", "-D");
-        errands.awaitOn("found", "node5");
+        cluster.require("node1", "crm_standby -N node3 -v on");
+        markers.awaitOn("found", place.group(1));
+        cluster.require("node1", "crm_standby -N node3 -D");
+        markers.awaitOn("found", "node3");
     }
 
-    private static void aCopyMigrates(Errands errands) {
-        errands.awaitOn("roamer", "node5");
-        errands.create("", likes("r-4", "roamers", "node4", "score='10000'"));
+    private void aCopyMigrates() {
+        markers.awaitOn("roamer", "node3");
+        create("", likes("r-2", "roamers", "node2", "score='10000'"));
         // the stop that ended an earlier journey may come late
-        await().atMost(SOON).untilAsserted(() -> assertThat(errands.order("roamer"))
-                .endsWith("node5 migrate_to", "node4 migrate_from", "node5 stop"));
-        errands.awaitOn("roamer", "node4");
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(markers.order("roamer"))
+                .endsWith("node3 migrate_to", "node2 migrate_from", "node3 stop"));
+        markers.awaitOn("roamer", "node2");
     }
 
-    private static void failuresAreAnsweredAsConfigured(Errands errands) {
+    private void failuresAreAnsweredAsConfigured() throws IOException {
         for (String answer : new String[] {"ignore", "block", "stop", "restart"}) {
-            errands.create(answer, "node5", answer, "");
+            create(answer, "node3", answer, "");
         }
         for (String answer : new String[] {"ignore", "block", "stop", "restart"}) {
-            errands.awaitOn(answer, "node5");
-            errands.breakOn(answer, "node5");
+            markers.awaitOn(answer, "node3");
+            markers.breakOn(answer, "node3");
         }
-        errands.awaitLooks("ignore", "node5");
-        errands.awaitLooks("block", "node5");
-        await().atMost(SOON).untilAsserted(() -> assertThat(errands.order("restart"))
-                .containsExactly("node5 start", "node5 stop", "node5 start"));
-        errands.awaitOn("stop");
-        assertThat(errands.order("stop")).containsExactly("node5 start", "node5 stop");
-        assertThat(errands.order("ignore")).containsExactly("node5 start");
+        markers.awaitMonitors("ignore", "node3");
+        markers.awaitMonitors("block", "node3");
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(markers.order("restart"))
+                .containsExactly("node3 start", "node3 stop", "node3 start"));
+        markers.awaitOn("stop");
+        assertThat(markers.order("stop")).containsExactly("node3 start", "node3 stop");
+        assertThat(markers.order("ignore")).containsExactly("node3 start");
 
         // what is ignored still does as it is told, and what is blocked does not
         for (String answer : new String[] {"block", "ignore"}) {
-            errands.ask("crm_resource", "-r", answer, "--meta", "-p", "target-role", "-v", "Stopped");
+            cluster.require("node1", "crm_resource -r " + answer + " --meta -p target-role -v Stopped");
         }
-        errands.awaitOn("ignore");
-        assertThat(errands.order("block")).containsExactly("node5 start");
+        markers.awaitOn("ignore");
+        assertThat(markers.order("block")).containsExactly("node3 start");
     }
 
-    private static void aPromotedCopyIsDemotedAndTheOthersAreTold(Errands errands) {
-        errands.create(
+    private void aPromotedCopyIsDemotedAndTheOthersAreTold() throws IOException {
+        create(
                 LAMPS,
-                likes("lamps-4", "lamps", "node4", "score='5000'")
-                        + likes("lamps-5", "lamps", "node5", "score='5000'")
-                        + likes("lamps-p5", "lamps", "node5", "role='Promoted' score='100'"));
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(errands.file("node5", "lamp")).hasContent("promoted"));
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(errands.calls("node4", "lamp")).contains("notify post promote node5"));
-        int before = errands.order("lamp").size();
-        errands.breakOn("lamp", "node5");
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(errands.order("lamp").stream().skip(before))
+                likes("lamps-2", "lamps", "node2", "score='5000'")
+                        + likes("lamps-3", "lamps", "node3", "score='5000'")
+                        + likes("lamps-p3", "lamps", "node3", "role='Promoted' score='100'"));
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(markers.file("node3", "lamp")).hasContent("promoted"));
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(markers.calls("node2", "lamp")).contains("notify post promote node3"));
+        int before = markers.order("lamp").size();
+        markers.breakOn("lamp", "node3");
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(markers.order("lamp").stream().skip(before))
                         .containsSubsequence(
-                                "node4 notify pre demote node5", "node5 demote", "node4 notify post demote node5"));
-        assertThat(errands.order("lamp").stream().skip(before)).doesNotContain("node5 stop");
+                                "node2 notify pre demote node3", "node3 demote", "node2 notify post demote node3"));
+        assertThat(markers.order("lamp").stream().skip(before)).doesNotContain("node3 stop");
     }
 
-    private static void aNodeIsSwitchedOnByADeviceThatIsAddedAndByOneThatChanges(Errands errands) {
-        errands.create(access("one"), "");
-        errands.awaitContent("node5", "access-one", "given");
-        errands.create(access("two"), "");
-        errands.awaitContent("node5", "access-two", "given");
-        errands.awaitContent("node5", "access-one", "given");
+    private void aNodeIsSwitchedOnByADeviceThatIsAddedAndByOneThatChanges() {
+        create(access("one"), "");
+        awaitAccess("access-one");
+        create(access("two"), "");
+        awaitAccess("access-two");
+        awaitAccess("access-one");
     }
 
-    /** A device that gives node5 access to disks. */
+    /** A device that gives node3 access to disks. */
     private static String access(String disks) {
         return "<primitive id='access' class='stonith' type='fence_access'><instance_attributes id='access-a'>"
-                + "<nvpair id='access-h' name='pcmk_host_list' value='node5'/><nvpair id='access-d' name='devices' value='"
+                + "<nvpair id='access-h' name='pcmk_host_list' value='node3'/><nvpair id='access-d' name='devices' value='"
                 + disks + "'/></instance_attributes></primitive>";
     }
 
-    private static void aNodeIsLeftOrFenced(Errands errands) {
-        errands.create("standby", "node5", "standby", "");
-        errands.awaitOn("standby", "node5");
-        errands.breakOn("standby", "node5");
-        await().atMost(SOON).untilAsserted(() -> assertThat(errands.where("found"))
+    private void aNodeIsLeftOrFenced() throws IOException {
+        create("standby", "node3", "standby", "");
+        markers.awaitOn("standby", "node3");
+        markers.breakOn("standby", "node3");
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(markers.where("found"))
                 .as("all that can leaves the node")
                 .hasSize(1)
-                .doesNotContain("node5"));
-        assertThat(errands.ask("crm_mon", "-1"))
-                .contains("Node node5: standby (on-fail)", "FAILED node5 (disabled, blocked)");
-        assertThat(errands.bed().powerEvents()).noneMatch(e -> !e.on());
+                .doesNotContain("node3"));
+        assertThat(cluster.require("node1", "crm_mon -1"))
+                .contains("Node node3: standby (on-fail)", "FAILED node3 (disabled, blocked)");
+        assertThat(cluster.bed().powerEvents()).noneMatch(e -> !e.on());
 
-        errands.create("fence", "node4", "fence", "");
-        errands.awaitOn("fence", "node4");
-        errands.breakOn("fence", "node4");
-        await().atMost(SOON).untilAsserted(() -> assertThat(errands.bed().powerEvents())
-                .anyMatch(e -> !e.on() && e.node().equals("node4")));
-        assertThat(errands.calls("node4", "fence")).doesNotContain("stop");
+        create("fence", "node2", "fence", "");
+        markers.awaitOn("fence", "node2");
+        markers.breakOn("fence", "node2");
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(cluster.bed().powerEvents())
+                .anyMatch(e -> !e.on() && e.node().equals("node2")));
+        assertThat(markers.calls("node2", "fence")).doesNotContain("stop");
     }
 }

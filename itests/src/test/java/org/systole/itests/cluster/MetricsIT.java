@@ -1,8 +1,8 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.RelayedFenceDevice;
+import org.systole.itests.fixture.Shared;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.StoryCluster;
@@ -24,8 +27,25 @@ class MetricsIT {
     private static final Duration EVERY = Duration.ofMillis(500);
     private static final int LOOKS_WITHOUT_QUORUM = 6;
 
+    private static final String RESOURCES =
+            """
+            <group id="server0">%s%s</group><group id="server1">%s%s</group>
+            <primitive id="power" class="stonith" type="fence_relay"><instance_attributes id="power-a">
+              <nvpair id="power-map" name="pcmk_host_map" value="node1:plug-node1;node2:plug-node2;node3:plug-node3"/>
+            </instance_attributes></primitive>"""
+                    .formatted(
+                            marker("server0_address"),
+                            marker("server0_daemon"),
+                            marker("server1_address"),
+                            marker("server1_daemon"));
+
     /** Every series that was there once. */
     private final Set<String> seen = new TreeSet<>();
+
+    private static String marker(String id) {
+        return "<primitive id='" + id + "' class='ocf' provider='test' type='Marker'><operations><op id='" + id
+                + "-m' name='monitor' interval='5s'/></operations></primitive>";
+    }
 
     private static Programs.Ended ask(Bed bed, String path) {
         return bed.exec(LIMIT, "node1", "curl", "-sS", "-m", "10", "http://127.0.0.1:9664" + path);
@@ -69,21 +89,22 @@ class MetricsIT {
     }
 
     private void awaitSaid(Bed bed, String line) throws InterruptedException {
-        assertThat(StoryCluster.await(ClusterUnderTest.SOON, EVERY, () -> says(bed, line)))
+        assertThat(StoryCluster.await(TestCluster.LONG_LIMIT, EVERY, () -> says(bed, line)))
                 .as(line)
                 .isTrue();
     }
 
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    void noSeriesDisappearsAndNoScrapeFails() throws InterruptedException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (StoryCluster cluster = StoryCluster.create("metrics", "cib-pvfs2.xml", List.of())) {
-            Bed bed = cluster.bed();
-            cluster.startAll();
-            assertThat(cluster.awaitAllServed(ClusterUnderTest.SOON)).isTrue();
+    void noSeriesDisappearsAndNoScrapeFails(@Shared TestCluster cluster) throws InterruptedException, IOException {
+        Bed bed = cluster.bed();
+        RelayedFenceDevice device = new RelayedFenceDevice(bed, bed::powerCut, bed::boot);
+        try (device) {
+            cluster.require("node1", "crm_attribute -n no-quorum-policy -v freeze");
+            cluster.configure("resources", RESOURCES);
+            cluster.require("node1", "crm_resource --wait");
             assertThat(StoryCluster.await(
-                            ClusterUnderTest.SOON,
+                            TestCluster.LONG_LIMIT,
                             EVERY,
                             () -> ask(bed, "/health/ready").exit() == 0))
                     .as("the port is opened")
@@ -91,7 +112,7 @@ class MetricsIT {
             awaitSaid(bed, "ha_cluster_corosync_quorate 1.0");
 
             // Nobody has a majority, so nobody is fenced.
-            bed.split(List.of(List.of("node1", "node2"), List.of("node3", "node4"), List.of("node5")));
+            bed.split(List.of(List.of("node1"), List.of("node2"), List.of("node3")));
             awaitSaid(bed, "ha_cluster_corosync_quorate 0.0");
             for (int look = 0; look < LOOKS_WITHOUT_QUORUM; look++) {
                 assertThat(says(bed, "systole_quorum_margin -1.0")).isTrue();
@@ -102,10 +123,12 @@ class MetricsIT {
             bed.heal();
             awaitSaid(bed, "ha_cluster_corosync_quorate 1.0");
             assertThat(StoryCluster.await(
-                            ClusterUnderTest.SOON,
+                            TestCluster.LONG_LIMIT,
                             EVERY,
                             () -> says(bed, "systole_resource_running{resource=\"server1_address\"} 1.0")))
                     .isTrue();
+            cluster.status().awaitAllOnline();
+            cluster.configure("resources", "");
         }
     }
 }
