@@ -2,7 +2,7 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.systole.itests.cluster.ClusterUnderTest.SOON;
+import static org.systole.itests.fixture.TestCluster.LONG_LIMIT;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.PlugInBuilder;
 import org.systole.testbed.Bed;
 
@@ -43,28 +45,31 @@ class AgentsComeAndGoIT {
     void aResourceRunsWhereItsAgentIsAndIsLeftAloneWhereItsAgentWasTaken() throws Exception {
         Path first = new PlugInBuilder(work).hello("1.0.0");
         Path second = new PlugInBuilder(work).hello("1.1.0");
-        try (ClusterUnderTest test = ClusterUnderTest.start("agents", List.of())) {
-            Bed bed = test.bed();
+        try (TestCluster cluster = TestCluster.start("agents", ClusterSpec.ofExample(5))) {
+            ConfigurationWriter writer = ConfigurationWriter.start(cluster);
+            Bed bed = cluster.bed();
             for (String node : List.of("node1", "node2")) {
                 drop(bed, node, first);
             }
             create(bed);
 
             // refused on node3 with the reason, and placed elsewhere
-            await().atMost(SOON).untilAsserted(() -> assertThat(where(bed)).containsAnyOf("node1", "node2"));
+            await().atMost(LONG_LIMIT)
+                    .untilAsserted(() -> assertThat(where(bed)).containsAnyOf("node1", "node2"));
             assertThat(where(bed)).hasSize(1);
-            await().atMost(SOON)
+            await().atMost(LONG_LIMIT)
                     .untilAsserted(() -> assertThat(why(bed)).contains("node node3 has no agent ocf:demo:Hello"));
 
             // it comes to node3: the resource moves there
             drop(bed, "node3", first);
-            await().atMost(SOON).untilAsserted(() -> assertThat(where(bed)).containsExactly("node3"));
+            await().atMost(LONG_LIMIT)
+                    .untilAsserted(() -> assertThat(where(bed)).containsExactly("node3"));
             assertThat(bed.inside("node3", FILE)).hasContent("1.0.0");
 
             // it is taken away under the running resource
             Files.delete(bed.inside("node3", "/var/lib/systole/deploy/hello.jar"));
-            await().atMost(SOON).untilAsserted(() -> assertThat(why(bed)).contains("agent missing on node3"));
-            await().during(Duration.ofSeconds(4)).atMost(SOON).untilAsserted(() -> assertThat(where(bed))
+            await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(why(bed)).contains("agent missing on node3"));
+            await().during(Duration.ofSeconds(4)).atMost(LONG_LIMIT).untilAsserted(() -> assertThat(where(bed))
                     .containsExactly("node3"));
             String status = ask(bed, "crm_mon", "-1", "-r", "-f");
             assertThat(status).contains("Started node3").doesNotContain("FAILED", "fail-count=", "UNCLEAN");
@@ -72,12 +77,13 @@ class AgentsComeAndGoIT {
 
             // a newer version comes: monitors go on, and see that the file is gone
             drop(bed, "node3", second);
-            await().during(Duration.ofSeconds(3)).atMost(SOON).untilAsserted(() -> assertThat(bed.inside("node3", FILE))
-                    .hasContent("1.0.0"));
+            await().during(Duration.ofSeconds(3))
+                    .atMost(LONG_LIMIT)
+                    .untilAsserted(() -> assertThat(bed.inside("node3", FILE)).hasContent("1.0.0"));
             Files.delete(bed.inside("node3", FILE));
-            await().atMost(SOON)
+            await().atMost(LONG_LIMIT)
                     .untilAsserted(() -> assertThat(bed.inside("node3", FILE)).hasContent("1.1.0"));
-            test.assertUnharmed("node1");
+            writer.assertUnharmed("node1");
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.PowerUnit;
@@ -29,26 +30,21 @@ class AutomationIT {
 
     @Test
     void thePlaybookBuildsAClusterAndThenChangesNothing() throws IOException {
-        try (QuickstartCluster cluster = new QuickstartCluster("automation")) {
-            Bed bed = cluster.bed;
+        try (TestCluster cluster = TestCluster.prepare("automation", QuickstartSteps.spec())) {
+            QuickstartSteps steps = new QuickstartSteps(cluster);
+            Bed bed = cluster.bed();
             machines = new PacemakerCluster(bed);
             machines.prepare();
             bed.nodes().forEach(node -> machines.require(node, "rm -rf /var/lib/systole/*"));
             run("cp -r /opt/systole/examples/ansible /var/tmp");
             Path inventory = bed.inside("node1", "/var/tmp/ansible/inventory.ini");
-            Files.writeString(
-                    inventory,
-                    Files.readString(inventory)
-                            .replace("192.0.2.100", cluster.story.address(0))
-                            .replace("192.0.2.11", bed.addresses().node(1))
-                            .replace("192.0.2.12", bed.addresses().node(2))
-                            .replace("198.51.100.100", bed.addresses().strip()));
+            Files.writeString(inventory, steps.withOwnAddresses(Files.readString(inventory)));
             Files.writeString(
                     inventory.resolveSibling("secrets.yml"),
                     "cluster_key: " + UUID.randomUUID() + "\nstrip_community: " + PowerUnit.COMMUNITY);
 
             run(PLAY);
-            cluster.awaitHealthy();
+            steps.awaitHealthy();
             assertThat(run("crm_resource --locate -r address")).contains("is running on");
             String versions = run("systole config history");
 

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +14,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Programs;
 
 /** Nodes that have much to do, or whose machine has no time for them. */
@@ -49,12 +50,11 @@ class BusyNodesIT {
             esac
             """;
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
 
     @BeforeEach
     void start() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        cluster = PlainCluster.start("busy-nodes", 3, PlainCluster.agent("Wild", WILD));
+        cluster = TestCluster.start("busy-nodes", ClusterSpec.empty(3).withAgent("test/Wild", WILD));
     }
 
     @AfterEach
@@ -77,24 +77,22 @@ class BusyNodesIT {
     }
 
     private void loadAtOnce(int count) throws IOException {
-        List<String> before = cluster.views();
-        cluster.load(count);
-        await().atMost(SOON.multipliedBy(2))
-                .pollInterval(Duration.ofSeconds(3))
-                .untilAsserted(() -> assertThat(cluster.started("node1")).hasSize(count));
+        List<String> before = cluster.status().views();
+        IdleResources.load(cluster, count);
+        await().atMost(SOON.multipliedBy(2)).pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> assertThat(
+                        IdleResources.started(cluster, "node1"))
+                .hasSize(count));
         nobodyLeft(before);
     }
 
     private void nobodyLeft(List<String> before) throws IOException {
-        assertThat(cluster.views())
-                .as("nobody left the view%s", cluster.lastWords())
-                .isEqualTo(before);
+        assertThat(cluster.status().views()).as("nobody left the view").isEqualTo(before);
     }
 
     /** A Java machine stops all its threads now and then, and waits for the one that has no processor. */
     @Test
     void aNodeWhoseServiceRunsWildIsNotLostWhileItIsAskedForTheFirstTime() throws IOException {
-        List<String> before = cluster.views();
+        List<String> before = cluster.status().views();
         cluster.configure("resources", "<primitive id='r0' class='ocf' provider='test' type='Wild'/>");
         await().atMost(SOON).until(() -> wild("node1") || wild("node2") || wild("node3"));
         String node =
@@ -110,7 +108,9 @@ class BusyNodesIT {
         });
 
         nobodyLeft(before);
-        assertThat(cluster.ask(node, "ps -L -o ni= -p $(pgrep -x java)").lines().map(String::strip))
+        assertThat(cluster.require(node, "ps -L -o ni= -p $(pgrep -x java)")
+                        .lines()
+                        .map(String::strip))
                 .as("the nice values of the node's threads")
                 .containsOnly("-15");
         assertThat(over.resolveSibling("wild")).as("that of its service").hasContent("0");
@@ -132,10 +132,10 @@ class BusyNodesIT {
     }
 
     private void besideBusyProcesses(Duration time) throws IOException {
-        cluster.load(20);
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(cluster.started("node1")).hasSize(20));
-        List<String> before = cluster.views();
+        IdleResources.load(cluster, 20);
+        await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node1"))
+                .hasSize(20));
+        List<String> before = cluster.status().views();
 
         String busy =
                 "for i in $(seq 50); do (while :; do :; done) & done; sleep " + time.toSeconds() + "; kill $(jobs -p)";
@@ -145,26 +145,26 @@ class BusyNodesIT {
                 .isZero();
 
         nobodyLeft(before);
-        assertThat(cluster.started("node1")).hasSize(20);
+        assertThat(IdleResources.started(cluster, "node1")).hasSize(20);
     }
 
     /** Fencing is off here, so that nobody ends the node in the meantime. */
     @Test
     void aNodeThatDidNotRunForAWhileComesBackInTheSameProcess() throws IOException {
-        cluster.load(20);
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(cluster.started("node1")).hasSize(20));
-        List<Long> process = cluster.jvms("node3");
+        IdleResources.load(cluster, 20);
+        await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node1"))
+                .hasSize(20));
+        List<Long> process = cluster.pids("node3", "java");
 
         cluster.bed().pause("node3");
-        await().atMost(SOON).until(() -> !cluster.online("node1").contains("node3"));
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(cluster.started("node1")).hasSize(20));
+        await().atMost(SOON).until(() -> !cluster.status().online("node1").contains("node3"));
+        await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node1"))
+                .hasSize(20));
         cluster.bed().resume("node3");
 
-        await().atMost(BACK).until(() -> cluster.online("node1").contains("node3"));
-        assertThat(cluster.jvms("node3")).isEqualTo(process);
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(cluster.started("node3")).hasSize(20));
+        await().atMost(BACK).until(() -> cluster.status().online("node1").contains("node3"));
+        assertThat(cluster.pids("node3", "java")).isEqualTo(process);
+        await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node3"))
+                .hasSize(20));
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.systole.itests.cluster.FedCluster.Medium;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 
 /** A node catches up on megabytes of changes while CPU time is scarce. The other nodes must not suffer. */
@@ -37,19 +37,19 @@ class CatchUpIT {
     @ParameterizedTest
     @EnumSource(names = {"MCAST", "UCAST"})
     void aResumedNodeDoesNotOverloadTheOthers(Medium medium) throws IOException {
-        try (FedCluster fed = FedCluster.start("catch-up-" + medium, 5, medium)) {
-            PlainCluster cluster = fed.cluster();
-            Bed bed = fed.bed();
-            fed.countOnWatchdogs();
-            fed.allFeed();
+        try (TestCluster cluster = TestCluster.start("catch-up-" + medium, WatchdogFiles.spec(5, medium))) {
+            WatchdogFiles watchdogs = new WatchdogFiles(cluster);
+            Bed bed = cluster.bed();
+            watchdogs.enableFencing();
+            watchdogs.awaitAllFed();
             bed.pause(PAUSED);
             bed.detachPort(PAUSED);
-            fed.feedTogether(OTHERS);
-            cluster.ask(
+            watchdogs.awaitOnlineAndFed(OTHERS);
+            cluster.require(
                     "node1",
                     "for n in $(seq %d); do crm_attribute -q -n large -v $(printf %%0%dd $n); done"
                             .formatted(CHANGES, CHANGE_BYTES));
-            cluster.ask("node1", "crm_attribute -n last -v reached");
+            cluster.require("node1", "crm_attribute -n last -v reached");
             List<String> earlier = disruptions(cluster);
             long before = sentBytes(bed);
 
@@ -69,27 +69,27 @@ class CatchUpIT {
                         return hasCaughtUp(bed);
                     });
             System.out.printf("%s: the other nodes sent %d bytes%n", medium, sentBytes(bed) - before);
-            fed.allFeed();
+            watchdogs.awaitAllFed();
             assertThat(disruptions(cluster)).isSubsetOf(earlier);
         }
     }
 
     /** Each node has its own limit, as on separate machines. */
-    private static void limitCpu(PlainCluster cluster, String node, int percent) throws IOException {
-        long pid = cluster.jvms(node).get(0);
+    private static void limitCpu(TestCluster cluster, String node, int percent) throws IOException {
+        long pid = cluster.pid(node, "java");
         ControlGroup group = cluster.bed().adopt(new ControlGroup("cpu", "systole-test-" + pid));
         group.limitCpu(percent);
         group.add(pid);
     }
 
     private static boolean hasCaughtUp(Bed bed) {
-        return bed.exec(FedCluster.SOON, PAUSED, "crm_attribute", "-G", "-n", "last")
+        return bed.exec(WatchdogFiles.LIMIT, PAUSED, "crm_attribute", "-G", "-n", "last")
                 .output()
                 .contains("reached");
     }
 
     /** The log lines in which another node stops feeding its watchdog, steps down, or loses another node. */
-    private static List<String> disruptions(PlainCluster cluster) {
+    private static List<String> disruptions(TestCluster cluster) {
         return OTHERS.stream()
                 .flatMap(node -> cluster.console(node).stream())
                 .filter(line -> line.contains("SY-1508")

@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.MarkerResources;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.StoryCluster;
 
@@ -75,44 +77,48 @@ class ClientsIT {
     @Test
     @Timeout(value = 25, unit = TimeUnit.MINUTES)
     void doTheirWholeWork() throws IOException, InterruptedException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         assumeTrue(
                 missing().isEmpty(),
                 () -> "skipped: " + missing()
                         + " is not here; apt-get install crmsh pcs prometheus-hacluster-exporter");
-        try (Errands errands = Errands.start("clients")) {
-            runSession(errands, Path.of("/"), 12);
+        try (TestCluster cluster = start("clients")) {
+            runSession(cluster, Path.of("/"), 12);
         }
     }
 
-    static void runSession(Errands errands, Path root, int release) throws IOException, InterruptedException {
-        Path packages = errands.bed().inside("node1", "/var/lib/dpkg");
+    static TestCluster start(String name) throws IOException {
+        return TestCluster.start(
+                name, MarkerResources.withAgent(ClusterSpec.ofExample(5).withoutObservers()));
+    }
+
+    static void runSession(TestCluster cluster, Path root, int release) throws IOException, InterruptedException {
+        Path packages = cluster.bed().inside("node1", "/var/lib/dpkg");
         Programs.run(List.of("cp", "-a", root.resolve("var/lib/dpkg").toString(), packages.toString()));
-        type(errands, INSTALLED);
-        String before = type(errands, INVENTORY);
-        type(errands, "systole clients");
-        await().atMost(ClusterUnderTest.SOON).untilAsserted(() -> assertThat(type(errands, "crm_mon -1"))
+        type(cluster, INSTALLED);
+        String before = type(cluster, INVENTORY);
+        type(cluster, "systole clients");
+        await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(type(cluster, "crm_mon -1"))
                 .contains("[ node1 node2 node3 node4 node5 ]"));
 
         List<String> wrong = new ArrayList<>();
         for (Line line : session(release)) {
-            String said = type(errands, line.typed());
+            String said = type(cluster, line.typed());
             for (String effect : line.effects()) {
-                if (!holds(errands, effect, said)) {
+                if (!holds(cluster, effect, said)) {
                     wrong.add(line.typed() + "\nnot so: " + effect + "\n" + said);
                 }
             }
         }
         assertThat(wrong).isEmpty();
 
-        assertThat(type(errands, INVENTORY)).contains("/usr/sbin/crm_mon.pacemaker");
-        type(errands, "systole clients --remove");
-        assertThat(type(errands, INVENTORY)).isEqualTo(before);
+        assertThat(type(cluster, INVENTORY)).contains("/usr/sbin/crm_mon.pacemaker");
+        type(cluster, "systole clients --remove");
+        assertThat(type(cluster, INVENTORY)).isEqualTo(before);
     }
 
     /** As an administrator's shell does, with the clients where Debian puts them. */
-    static String type(Errands errands, String typed) {
-        return errands.bed()
+    static String type(TestCluster cluster, String typed) {
+        return cluster.bed()
                 .exec(LONGEST, "node1", "bash", "-c", "cd /var/tmp/session 2> /dev/null; " + PATH + typed)
                 .text();
     }
@@ -120,34 +126,35 @@ class ClientsIT {
     private static final String PATH = "export TERM=dumb PATH=/usr/sbin:/usr/bin:/sbin:/bin:/opt/systole/bin\n";
 
     /** What is printed is there at once; the cluster may need a while. */
-    private static boolean holds(Errands errands, String effect, String said) throws InterruptedException {
+    private static boolean holds(TestCluster cluster, String effect, String said) throws InterruptedException {
         String[] words = effect.split(" ", 2);
         if (words[0].equals("says")) {
             return words[1].equals("nothing") ? said.isBlank() : said.contains(words[1]);
         }
-        return StoryCluster.await(SOON, LOOK_EVERY, () -> came(errands, words[0], words[1]));
+        return StoryCluster.await(SOON, LOOK_EVERY, () -> came(cluster, words[0], words[1]));
     }
 
-    private static boolean came(Errands errands, String word, String rest) {
+    private static boolean came(TestCluster cluster, String word, String rest) {
         return switch (word) {
-            case "has" -> found(errands, rest) == 0;
-            case "lacks" -> found(errands, rest) == NO_SUCH_OBJECT;
-            case "fenced" -> errands.bed().powerEvents().stream()
+            case "has" -> found(cluster, rest) == 0;
+            case "lacks" -> found(cluster, rest) == NO_SUCH_OBJECT;
+            case "fenced" -> cluster.bed().powerEvents().stream()
                     .anyMatch(event -> !event.on() && event.node().equals(rest));
-            default -> isRun(errands, word, rest);
+            default -> isRun(cluster, word, rest);
         };
     }
 
-    private static int found(Errands errands, String xpath) {
-        return errands.bed()
+    private static int found(TestCluster cluster, String xpath) {
+        return cluster.bed()
                 .command(SOON, "node1", List.of("cibadmin", "-Q", "-A", xpath))
                 .exit();
     }
 
-    private static boolean isRun(Errands errands, String errand, String place) {
-        List<String> where = errands.where(errand);
+    private static boolean isRun(TestCluster cluster, String errand, String place) {
+        MarkerResources markers = new MarkerResources(cluster, "node1");
+        List<String> where = markers.where(errand);
         if (place.startsWith("promoted on ")) {
-            return isPromoted(errands.file(place.substring(12), errand));
+            return isPromoted(markers.file(place.substring(12), errand));
         }
         return switch (place) {
             case "anywhere" -> where.size() == 1;

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.time.Duration;
@@ -11,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.NodeProcess;
 import org.systole.testbed.Programs;
@@ -28,10 +29,10 @@ class ClonedMachineIT {
 
     @Test
     void aCloneDoesNotProveThatTheOriginalIsOff() throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (StoryCluster cluster = StoryCluster.create("cloned-machine")) {
+        try (TestCluster prepared = TestCluster.prepare("cloned-machine", ClusterSpec.ofExample(5))) {
+            StoryCluster cluster = prepared.example();
             Bed bed = cluster.bed();
-            cluster.startAll();
+            prepared.startNodes();
             assertThat(cluster.awaitAllServed(LIMIT)).isTrue();
             String original = cluster.serving(0).orElseThrow();
             String observer = cluster.serving(1).orElseThrow();

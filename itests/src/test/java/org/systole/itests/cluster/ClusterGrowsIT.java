@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +17,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.NodeProcess;
 import org.systole.testbed.watch.Watcher;
 
@@ -37,7 +37,7 @@ class ClusterGrowsIT {
 
     private final List<String> members = new ArrayList<>(List.of("node1", "node2", "node3"));
     private final Set<Integer> acknowledged = new ConcurrentSkipListSet<>();
-    private PlainCluster cluster;
+    private TestCluster cluster;
     private String address;
     /** How often whoever had the address was taken away. */
     private int taken;
@@ -48,8 +48,8 @@ class ClusterGrowsIT {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void nothingIsLostAndNothingIsDouble() throws IOException, InterruptedException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started = PlainCluster.start("growth", LEAST, MOST - LEAST)) {
+        try (TestCluster started =
+                TestCluster.start("growth", ClusterSpec.empty(LEAST).withSpareMachines(MOST - LEAST))) {
             cluster = started;
             address = cluster.bed().addresses().virtual(1);
             cluster.configure(
@@ -109,7 +109,7 @@ class ClusterGrowsIT {
     }
 
     private List<Integer> written() {
-        return WRITTEN.matcher(cluster.ask(asked, "cibadmin -Q -o crm_config"))
+        return WRITTEN.matcher(cluster.require(asked, "cibadmin -Q -o crm_config"))
                 .results()
                 .map(found -> Integer.valueOf(found.group(1)))
                 .toList();
@@ -126,9 +126,9 @@ class ClusterGrowsIT {
     }
 
     private void joins(String node) {
-        Matcher token = TOKEN.matcher(cluster.ask(asked, "systole invite"));
+        Matcher token = TOKEN.matcher(cluster.require(asked, "systole invite"));
         assertThat(token.find()).isTrue();
-        cluster.ask(node, "systole join " + token.group(1));
+        cluster.require(node, "systole join " + token.group(1));
         cluster.bed().startNode(node);
         members.add(node);
         awaitMembers();
@@ -139,7 +139,7 @@ class ClusterGrowsIT {
         awaitMembers(); // the newest member may still be reading the log
         await().atMost(SOON).until(() -> holder(watcher).isPresent());
         taken += holder(watcher).filter(node::equals).isPresent() ? 1 : 0;
-        cluster.ask(asked, "systole drain " + node);
+        cluster.require(asked, "systole drain " + node);
         await().atMost(SOON).until(() -> cluster.bed()
                 .nodeProcess(node)
                 .filter(NodeProcess::isAlive)
@@ -153,18 +153,18 @@ class ClusterGrowsIT {
 
     private void cutCoordinator(Watcher watcher) {
         await().atMost(SOON).until(() -> holder(watcher).isPresent());
-        String coordinator = cluster.ask(asked, "crmadmin -D -q").strip();
+        String coordinator = cluster.require(asked, "crmadmin -D -q").strip();
         asked = members.stream().filter(n -> !n.equals(coordinator)).findFirst().orElseThrow();
         taken += holder(watcher).filter(coordinator::equals).isPresent() ? 1 : 0;
         cluster.bed().powerCut(coordinator);
-        await().atMost(SOON).until(() -> !cluster.online(asked).contains(coordinator));
+        await().atMost(SOON).until(() -> !cluster.status().online(asked).contains(coordinator));
         cluster.bed().boot(coordinator);
         cluster.bed().startNode(coordinator);
         awaitMembers();
     }
 
     private void awaitMembers() {
-        await().atMost(SOON).until(() -> cluster.online(asked).equals(new TreeSet<>(members)));
-        await().atMost(SOON).until(() -> cluster.ask(asked, "cibadmin -Q").contains("have-quorum=\"1\""));
+        await().atMost(SOON).until(() -> cluster.status().online(asked).equals(new TreeSet<>(members)));
+        await().atMost(SOON).until(() -> cluster.require(asked, "cibadmin -Q").contains("have-quorum=\"1\""));
     }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.itests.browser.Browser;
 import org.systole.itests.browser.ConsoleUser;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.DemoAccess;
 import org.systole.testbed.story.PowerUnit;
@@ -27,26 +28,28 @@ import org.systole.testbed.story.PowerUnit;
 @Tag("cluster")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ConsoleFormsIT {
-    private QuickstartCluster cluster;
+    private TestCluster cluster;
+    private QuickstartSteps steps;
     private ConsoleUser user;
     private DemoAccess access;
 
     @Test
     void formsBuildAServiceThatSurvivesAPowerCut(@TempDir Path work) throws Exception {
-        try (QuickstartCluster started = new QuickstartCluster("console-forms")) {
+        try (TestCluster started = TestCluster.prepare("console-forms", QuickstartSteps.spec())) {
             cluster = started;
-            cluster.start();
-            access = DemoAccess.open(cluster.bed);
+            steps = new QuickstartSteps(cluster);
+            steps.createCluster();
+            access = DemoAccess.open(cluster.bed());
             awaitInterfaces();
             try (Browser browser = Browser.start(work, ConsoleFormsIT::withoutOtherHosts, Map.of())) {
                 user = new ConsoleUser(browser);
                 browser.open(access.console());
-                await().atMost(QuickstartCluster.LIMIT).ignoreExceptions().until(() -> user.text()
+                await().atMost(QuickstartSteps.LIMIT).ignoreExceptions().until(() -> user.text()
                         .contains("Nodes online"));
                 user.logIn(DemoAccess.USER, access.password()).sees("demo (administrator)");
                 build(390);
                 user.click("Overview").click("web").click("Stop").execute();
-                cluster.run("node1", "crm_resource --wait");
+                steps.run("node1", "crm_resource --wait");
                 user.click("web")
                         .click("Delete")
                         .execute()
@@ -60,9 +63,9 @@ class ConsoleFormsIT {
                 editsTheSettings();
                 aViewerCannotChangeAnything();
 
-                cluster.bed.powerCut("node1");
+                cluster.bed().powerCut("node1");
 
-                cluster.awaitWebServer("node2");
+                steps.awaitWebServer("node2");
                 user.sees("Connected to node2").sees("vera (viewer)");
                 awaitInterfaces();
             }
@@ -76,7 +79,7 @@ class ConsoleFormsIT {
 
     @SuppressWarnings("BanJNDI") // the server is this test's own
     private void awaitInterfaces() {
-        await().atMost(QuickstartCluster.LIMIT)
+        await().atMost(QuickstartSteps.LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptions()
                 .untilAsserted(() -> {
@@ -105,16 +108,16 @@ class ConsoleFormsIT {
                 .click("stonith:fence_apc_snmp")
                 .fill("Name", "power")
                 .fill("Nodes", "node1:1;node2:2")
-                .fill("ip", cluster.bed.addresses().strip())
+                .fill("ip", cluster.bed().addresses().strip())
                 .fill("community", PowerUnit.COMMUNITY)
                 .inspect("fence-form", width);
         assertThat(user.click("Preview").sees("systole stonith create power").text())
                 .doesNotContain(PowerUnit.COMMUNITY);
         user.click("Execute").sees("The test passed.").click("×");
-        webForm("web", cluster.story.address(0)).inspect("web-form", width);
+        webForm("web", cluster.example().address(0)).inspect("web-form", width);
         user.click("Preview").sees("systole batch").inspect("web-preview", width);
         user.execute();
-        cluster.awaitWebServer("node1");
+        steps.awaitWebServer("node1");
         user.click("Fencing").sees("power").inspect("fencing", width);
         assertThat(user.click("Logs")
                         .sees("Create web")
@@ -140,8 +143,8 @@ class ConsoleFormsIT {
     }
 
     private void invalidInputChangesNothing() {
-        String before = cluster.run("node1", "cibadmin -Q -o configuration");
-        webForm("web", cluster.story.address(1))
+        String before = steps.run("node1", "cibadmin -Q -o configuration");
+        webForm("web", cluster.example().address(1))
                 .click("Preview")
                 .sees("already in use")
                 .cannotClick("Execute")
@@ -151,12 +154,12 @@ class ConsoleFormsIT {
                 .sees("<b>it's</b> of other-address is not a numeric IP address")
                 .cannotClick("Execute")
                 .click("Cancel");
-        assertThat(cluster.run("node1", "cibadmin -Q -o configuration")).isEqualTo(before);
+        assertThat(steps.run("node1", "cibadmin -Q -o configuration")).isEqualTo(before);
     }
 
     private void theOtherGuidesGiveValidPlans() {
         guide("NFS export", "nfs")
-                .fill("IP address", cluster.story.address(2))
+                .fill("IP address", cluster.example().address(2))
                 .fill("Shared disk", "LABEL=label2")
                 .fill("Mount point", "/san/2")
                 .fill("Exported directory", "export")
@@ -165,7 +168,7 @@ class ConsoleFormsIT {
                 .sees("start nfs-export")
                 .click("Cancel");
         guide("IP address", "pair")
-                .fill("IP address", cluster.story.address(2))
+                .fill("IP address", cluster.example().address(2))
                 .click("Preview")
                 .execute();
         guide("File system", "pair")
@@ -174,16 +177,16 @@ class ConsoleFormsIT {
                 .click("Preview")
                 .execute();
         guide("PVFS2 server", "files")
-                .fill("IP address", cluster.story.address(1))
+                .fill("IP address", cluster.example().address(1))
                 .fill("Shared disk", "LABEL=label1")
                 .fill("Mount point", "/san/1")
                 .fill("Alias", "virtual2")
                 .fill("Initialize an empty disk", "yes")
                 .click("Preview")
                 .execute();
-        await().atMost(QuickstartCluster.LIMIT)
-                .until(() -> cluster.story.serving(1).isPresent());
-        cluster.awaitHealthy();
+        await().atMost(QuickstartSteps.LIMIT)
+                .until(() -> cluster.example().serving(1).isPresent());
+        steps.awaitHealthy();
     }
 
     private void editsRestartsAndBans() throws IOException, InterruptedException {
@@ -193,19 +196,19 @@ class ConsoleFormsIT {
                 .fill("pcmk_host_map", "node2:2;node1:1")
                 .click("Preview")
                 .execute();
-        assertThat(cluster.run("node1", "cibadmin -Q")).contains("node2:2;node1:1", PowerUnit.COMMUNITY);
-        String process = cluster.run("node1", "cat /run/nginx.pid");
+        assertThat(steps.run("node1", "cibadmin -Q")).contains("node2:2;node1:1", PowerUnit.COMMUNITY);
+        String process = steps.run("node1", "cat /run/nginx.pid");
         user.click("web").click("Restart").execute();
-        assertThat(cluster.run("node1", "cat /run/nginx.pid")).isNotEqualTo(process);
+        assertThat(steps.run("node1", "cat /run/nginx.pid")).isNotEqualTo(process);
         user.click("web").click("Ban").execute();
-        cluster.awaitWebServer("node2");
+        steps.awaitWebServer("node2");
         user.click("web").click("Clear move or ban").execute();
-        cluster.awaitWebServer("node1");
+        steps.awaitWebServer("node1");
         user.click("node1").sees("web-address").click("×");
     }
 
     private void editsTheSettings() throws IOException, InterruptedException {
-        cluster.run("node1", "systole resource create helper Dummy --wait");
+        steps.run("node1", "systole resource create helper Dummy --wait");
         user.sees("helper")
                 .click("Settings")
                 .click("Add clone")
@@ -248,7 +251,7 @@ class ConsoleFormsIT {
                 .execute()
                 .sees("batch-limit")
                 .inspect("settings", 1280);
-        assertThat(cluster.run("node1", "systole config export"))
+        assertThat(steps.run("node1", "systole config export"))
                 .contains(
                         "clone: helper-clone",
                         "location-pair-node2",
@@ -260,7 +263,7 @@ class ConsoleFormsIT {
         user.inspect("settings", 390);
         user.browser().look(1280, 900, false);
         user.click("Remove").sees("constraint delete location-web-node1").execute();
-        assertThat(cluster.run("node1", "systole constraint list")).doesNotContain("location-web-node1");
+        assertThat(steps.run("node1", "systole constraint list")).doesNotContain("location-web-node1");
     }
 
     private void aViewerCannotChangeAnything() throws IOException, InterruptedException {

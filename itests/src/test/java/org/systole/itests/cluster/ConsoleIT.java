@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.itests.browser.Browser;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 
 /**
@@ -39,18 +40,16 @@ class ConsoleIT {
     @TempDir
     private Path work;
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
     private Browser browser;
     private OtherScreens screens;
 
     @Test
     void anOperatorSeesActsAndGoesOnWhenTheNodeBehindThePageDies() throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started = PlainCluster.start(
+        try (TestCluster started = TestCluster.start(
                 "console",
-                3,
-                base -> Files.writeString(
-                        base.resolve("management.conf"), "console.address=0.0.0.0\njolokia.port=0\njmx.port=0\n"))) {
+                ClusterSpec.empty(3)
+                        .withFile("management.conf", "console.address=0.0.0.0\njolokia.port=0\njmx.port=0\n"))) {
             cluster = started;
             configure();
             Bed bed = cluster.bed();
@@ -95,7 +94,7 @@ class ConsoleIT {
 
     /** Where everything runs, as crm_mon says. */
     private Map<String, String> running() {
-        return STARTED.matcher(cluster.status("node2"))
+        return STARTED.matcher(cluster.status().text("node2"))
                 .results()
                 .collect(Collectors.toMap(m -> m.group(1), m -> m.group(2), (a, b) -> a + b, TreeMap::new));
     }
@@ -203,10 +202,10 @@ class ConsoleIT {
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(running()).hasSize(9).doesNotContainValue("node3"));
         awaitShown("document.getElementById('problems').textContent.includes('Node node3 is standby')");
-        assertThat(cluster.ask("node1", "cat /var/lib/systole/var/log/audit.log"))
+        assertThat(cluster.require("node1", "cat /var/lib/systole/var/log/audit.log"))
                 .contains("user=admin way=web command=\"systole standby node3\"");
         browser.ask("document.getElementById('dialog').close(); return 0");
-        cluster.ask("node1", "crm_attribute -n cluster-name -v '" + CLUSTER + "'");
+        cluster.require("node1", "crm_attribute -n cluster-name -v '" + CLUSTER + "'");
         awaitShown("document.getElementById('cluster').textContent === '" + CLUSTER + "'");
     }
 
@@ -229,7 +228,7 @@ class ConsoleIT {
             servers.start("nginx", 8080, "/usr/sbin/nginx -p $PWD -e stderr -c nginx.conf");
             browser.open("http://127.0.0.1:8080/");
             awaitShown("location.port === '8080' && document.querySelectorAll('#matrix tbody tr').length > 0");
-            cluster.ask("node2", "crm_attribute -n cluster-name -v proxied");
+            cluster.require("node2", "crm_attribute -n cluster-name -v proxied");
             awaitShown("document.getElementById('cluster').textContent === 'proxied'");
             awaitShown("performance.getEntriesByType('resource').some(asked => asked.name.endsWith('brief=yes'))");
         }

@@ -2,9 +2,9 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.systole.itests.cluster.FedCluster.COUNTED_ON;
-import static org.systole.itests.cluster.FedCluster.DEADTIME;
-import static org.systole.itests.cluster.FedCluster.SOON;
+import static org.systole.itests.cluster.WatchdogFiles.DEADTIME;
+import static org.systole.itests.cluster.WatchdogFiles.LIMIT;
+import static org.systole.itests.cluster.WatchdogFiles.MARGIN;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.systole.itests.cluster.FedCluster.Medium;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
@@ -28,8 +29,8 @@ import org.systole.testbed.Programs;
 @Tag("cluster")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class CutOffIT {
-    private FedCluster fed;
-    private PlainCluster cluster;
+    private WatchdogFiles watchdogs;
+    private TestCluster cluster;
     private Bed bed;
 
     @AfterEach
@@ -50,14 +51,16 @@ class CutOffIT {
         bed.split(List.of(List.of("node3", "node4", "node5"), List.of("node1")));
         Instant cut = Instant.now();
 
-        await("node1 knows").atMost(SOON).until(() -> cluster.status("node1").contains("WITHOUT quorum"));
+        await("node1 knows")
+                .atMost(LIMIT)
+                .until(() -> cluster.status().text("node1").contains("WITHOUT quorum"));
         assertThat(Duration.between(cut, Instant.now()))
                 .as("node1 did not know")
-                .isLessThan(COUNTED_ON);
-        fed.starvesInTime("node1", cut);
-        fed.feeds("node3");
+                .isLessThan(MARGIN);
+        watchdogs.assertFeedingStopsInTime("node1", cut);
+        watchdogs.awaitFed("node3");
         bed.heal();
-        fed.allFeed();
+        watchdogs.awaitAllFed();
     }
 
     /** It misses one message and cannot ask for it, so it takes in no later one: not that it was given up either. */
@@ -65,17 +68,19 @@ class CutOffIT {
     void oneHearsEverybodyAndNobodyHearsIt() throws IOException {
         start("mute", Medium.MCAST);
 
-        cluster.ask("node4", "tc qdisc add dev eth0 root pfifo limit 0");
+        cluster.require("node4", "tc qdisc add dev eth0 root pfifo limit 0");
         Instant cut = Instant.now();
         bed.detachPort("node4");
-        cluster.ask("node1", "crm_attribute -n missed -v yes");
+        cluster.require("node1", "crm_attribute -n missed -v yes");
         bed.plug("node4");
 
-        fed.starvesInTime("node4", cut);
-        await("node4 knows").atMost(SOON).until(() -> cluster.status("node4").contains("WITHOUT quorum"));
-        fed.feeds("node3");
-        cluster.ask("node4", "tc qdisc del dev eth0 root");
-        fed.allFeed();
+        watchdogs.assertFeedingStopsInTime("node4", cut);
+        await("node4 knows")
+                .atMost(LIMIT)
+                .until(() -> cluster.status().text("node4").contains("WITHOUT quorum"));
+        watchdogs.awaitFed("node3");
+        cluster.require("node4", "tc qdisc del dev eth0 root");
+        watchdogs.awaitAllFed();
     }
 
     /** They follow its views as long as it is the first of theirs, and it repeats what they seem not to have got. */
@@ -85,7 +90,7 @@ class CutOffIT {
         List<String> others = bed.nodes().subList(1, 5);
 
         Programs.require(bed.onSwitch(List.of("tc", "qdisc", "add", "dev", "p1", "root", "pfifo", "limit", "0")));
-        fed.starvesInTime("node1", Instant.now());
+        watchdogs.assertFeedingStopsInTime("node1", Instant.now());
 
         awaitOnline("node2", "node2", "node3", "node4", "node5");
         assertThat(others).allSatisfy(node -> assertThat(cluster.console(node))
@@ -106,11 +111,11 @@ class CutOffIT {
         bed.startNode("node5");
         awaitOnline("node2", "node1", "node2", "node4", "node5");
         // So much is said meanwhile that nobody keeps what it has missed.
-        cluster.ask("node1", "for n in $(seq 100); do crm_attribute -q -n much -v $(printf %060000d $n); done");
+        cluster.require("node1", "for n in $(seq 100); do crm_attribute -q -n much -v $(printf %060000d $n); done");
         bed.plug("node3");
         bed.resume("node3");
 
-        fed.allFeed();
+        watchdogs.awaitAllFed();
     }
 
     /** It goes by the last configuration that it knows, by which nobody counts on its watchdog. */
@@ -118,22 +123,24 @@ class CutOffIT {
     @Tag("gate")
     void watchdogsAreCountedOnWhileOneIsCutOffAlready() throws IOException {
         start("counted-late", 3, Medium.MCAST);
-        fed.allFeed();
-        cluster.load(3);
-        cluster.ask("node1", "crm_attribute -n stonith-enabled -v true && crm_resource --wait");
+        watchdogs.awaitAllFed();
+        IdleResources.load(cluster, 3);
+        cluster.require("node1", "crm_attribute -n stonith-enabled -v true && crm_resource --wait");
         bed.detachPort("node3");
-        await().atMost(SOON).until(() -> cluster.status("node1").contains("UNCLEAN"));
+        await().atMost(LIMIT).until(() -> cluster.status().text("node1").contains("UNCLEAN"));
 
-        fed.countOnWatchdogs();
+        watchdogs.enableFencing();
 
-        await().atMost(SOON)
+        await().atMost(LIMIT)
                 .until(() -> said().contains("Watchdog fencing cannot be used")
-                        || !cluster.status("node1").contains("UNCLEAN"));
-        fed.feeds("node3");
-        assertThat(cluster.status("node1")).as("node3 feeds on, and is not off").contains("node3: UNCLEAN");
+                        || !cluster.status().text("node1").contains("UNCLEAN"));
+        watchdogs.awaitFed("node3");
+        assertThat(cluster.status().text("node1"))
+                .as("node3 feeds on, and is not off")
+                .contains("node3: UNCLEAN");
         assertThat(said()).contains("node3 was lost before it received stonith-watchdog-timeout");
         bed.plug("node3");
-        fed.allFeed();
+        watchdogs.awaitAllFed();
     }
 
     /** What the two that are left have to say; only the coordinator knows why it waits. */
@@ -143,19 +150,19 @@ class CutOffIT {
     }
 
     private void awaitOnline(String asked, String... nodes) {
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(cluster.online(asked)).containsExactlyInAnyOrder(nodes));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(cluster.status().online(asked)).containsExactlyInAnyOrder(nodes));
     }
 
     private void start(String name, Medium medium) throws IOException {
         start(name, 5, medium);
-        fed.countOnWatchdogs();
-        fed.allFeed();
+        watchdogs.enableFencing();
+        watchdogs.awaitAllFed();
     }
 
     private void start(String name, int nodes, Medium medium) throws IOException {
-        fed = FedCluster.start(name, nodes, medium);
-        cluster = fed.cluster();
-        bed = fed.bed();
+        cluster = TestCluster.start(name, WatchdogFiles.spec(nodes, medium));
+        watchdogs = new WatchdogFiles(cluster);
+        bed = cluster.bed();
     }
 }

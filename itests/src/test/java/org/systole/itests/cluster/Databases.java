@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.systole.itests.fixture.TestCluster;
 
 /**
  * PostgreSQL on two of three nodes, kept by {@code ocf:heartbeat:pgsql}: one copy is promoted, the other receives every
@@ -41,12 +42,12 @@ final class Databases implements AutoCloseable {
             wal_receiver_timeout = 10s
             """;
 
-    private final PlainCluster cluster;
+    private final TestCluster cluster;
     private final String address;
     private final Path committed;
     private final Process client;
 
-    private Databases(PlainCluster cluster, Path directory) throws IOException {
+    private Databases(TestCluster cluster, Path directory) throws IOException {
         this.cluster = cluster;
         this.address = cluster.bed().addresses().virtual(0);
         this.committed = Files.createFile(directory.resolve("committed"));
@@ -60,22 +61,22 @@ final class Databases implements AutoCloseable {
     }
 
     /** Prepares and starts them on a cluster that runs nothing yet. */
-    static Databases start(PlainCluster cluster, Path directory) throws IOException {
+    static Databases start(TestCluster cluster, Path directory) throws IOException {
         return new Databases(cluster, directory);
     }
 
     private void prepare() throws IOException {
         for (String node : List.of("node1", "node2")) {
-            cluster.ask(node, "rm -rf " + HOME + "; install -d -o postgres -m 700 " + HOME + " " + HOME + "/tmp");
+            cluster.require(node, "rm -rf " + HOME + "; install -d -o postgres -m 700 " + HOME + " " + HOME + "/tmp");
         }
-        cluster.ask("node1", postgres("initdb -A trust --no-sync -D " + HOME + "/data"));
+        cluster.require("node1", postgres("initdb -A trust --no-sync -D " + HOME + "/data"));
         Path data = cluster.bed().inside("node1", HOME + "/data");
         append(data.resolve("postgresql.conf"), SETTINGS);
         append(data.resolve("pg_hba.conf"), "host all,replication all 10.0.0.0/8 trust\n");
-        cluster.ask("node1", postgres("pg_ctl -w -D " + HOME + "/data -l " + HOME + "/log start"));
-        cluster.ask("node1", "psql -h /tmp -U postgres -c 'create table committed (number int primary key)'");
+        cluster.require("node1", postgres("pg_ctl -w -D " + HOME + "/data -l " + HOME + "/log start"));
+        cluster.require("node1", "psql -h /tmp -U postgres -c 'create table committed (number int primary key)'");
         copy("node2", cluster.bed().addresses().node(1));
-        cluster.ask("node1", postgres("pg_ctl -w -D " + HOME + "/data stop"));
+        cluster.require("node1", postgres("pg_ctl -w -D " + HOME + "/data stop"));
     }
 
     private static void append(Path file, String text) throws IOException {
@@ -88,8 +89,8 @@ final class Databases implements AutoCloseable {
 
     /** What an operator does before a copy that fell behind may take part again. */
     private void copy(String node, String from) {
-        cluster.ask(node, "rm -rf " + HOME + "/data " + HOME + "/tmp/PGSQL.lock");
-        cluster.ask(
+        cluster.require(node, "rm -rf " + HOME + "/data " + HOME + "/tmp/PGSQL.lock");
+        cluster.require(
                 node,
                 postgres("pg_basebackup --no-sync -c fast -X stream -U postgres -h " + from + " -D " + HOME + "/data"));
     }
@@ -133,7 +134,7 @@ final class Databases implements AutoCloseable {
                 <rsc_order id="before" first="databases" first-action="demote" then="address" then-action="stop"
                   symmetrical="false" score="0"/>
                 """);
-        cluster.ask("node1", "crm_resource -r databases --meta -d target-role");
+        cluster.require("node1", "crm_resource -r databases --meta -d target-role");
     }
 
     /** Each number is written down once its commit is acknowledged. */
@@ -144,7 +145,7 @@ final class Databases implements AutoCloseable {
     }
 
     private String promoted(String seenFrom) {
-        Matcher found = PROMOTED.matcher(cluster.status(seenFrom));
+        Matcher found = PROMOTED.matcher(cluster.status().text(seenFrom));
         return found.find() ? found.group(1) : "";
     }
 
@@ -156,7 +157,7 @@ final class Databases implements AutoCloseable {
     private void awaitBoth() {
         await().atMost(SOON).untilAsserted(() -> {
             String primary = promoted("node3");
-            assertThat(primary).as(cluster.status("node3")).isNotEmpty();
+            assertThat(primary).as(cluster.status().text("node3")).isNotEmpty();
             assertThat(cluster.bed()
                             .exec("node3", "crm_attribute", "-N", other(primary), "-n", "db-data-status", "-Gq")
                             .output())
@@ -175,9 +176,9 @@ final class Databases implements AutoCloseable {
 
     private void awaitCommits(int more) {
         int before = committed().size();
-        await().atMost(SOON)
-                .untilAsserted(() ->
-                        assertThat(committed()).as(cluster.status("node3")).hasSizeGreaterThanOrEqualTo(before + more));
+        await().atMost(SOON).untilAsserted(() -> assertThat(committed())
+                .as(cluster.status().text("node3"))
+                .hasSizeGreaterThanOrEqualTo(before + more));
     }
 
     /** Cuts the power of the promoted copy, sees the other take over without a loss, and takes the old one back. */
@@ -186,7 +187,7 @@ final class Databases implements AutoCloseable {
         String old = promoted("node3");
         cluster.bed().powerCut(old);
         await().atMost(SOON).untilAsserted(() -> assertThat(promoted("node3"))
-                .as(cluster.status("node3"))
+                .as(cluster.status().text("node3"))
                 .isEqualTo(other(old)));
         awaitCommits(10);
         assertNothingIsLost(other(old));
@@ -201,7 +202,7 @@ final class Databases implements AutoCloseable {
     private void assertNothingIsLost(String node) {
         Set<Integer> acknowledged = committed();
         Set<Integer> there =
-                new TreeSet<>(cluster.ask(node, "psql -At -h /tmp -U postgres -c 'select number from committed'")
+                new TreeSet<>(cluster.require(node, "psql -At -h /tmp -U postgres -c 'select number from committed'")
                         .lines()
                         .map(Integer::valueOf)
                         .toList());

@@ -1,13 +1,11 @@
 package org.systole.itests.cluster;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.TestCluster;
 
 /**
  * Runs the commands of {@link ClientsIT} with Debian 13's clients. These two are the longest cluster tests, and only
@@ -35,12 +33,11 @@ class Debian13ClientsIT {
     @Test
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void debian13ClientsWork() throws IOException, InterruptedException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         Debian13 debian = Debian13.build();
-        try (Errands errands = Errands.start("clients-13")) {
-            debian.install(errands.bed(), "node1");
-            ClientsIT.type(errands, SYSTEMCTL);
-            ClientsIT.runSession(errands, debian.root(), 13);
+        try (TestCluster cluster = ClientsIT.start("clients-13")) {
+            debian.install(cluster.bed(), "node1");
+            ClientsIT.type(cluster, SYSTEMCTL);
+            ClientsIT.runSession(cluster, debian.root(), 13);
         }
     }
 }

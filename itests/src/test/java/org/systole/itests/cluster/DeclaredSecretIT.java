@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.DemoBundle;
-import org.systole.testbed.Bed;
 
 /** A plug-in on node1 declares {@code site_code} secret. A viewer asks node2, which never had the plug-in. */
 @Tag("cluster")
@@ -31,15 +31,14 @@ class DeclaredSecretIT {
     @TempDir
     private Path work;
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
 
     @Test
     void theValueIsMaskedOnEveryNodeAlsoAfterThePlugInIsGone() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         Path jar = DemoBundle.build(work, "FileNotifier");
-        try (PlainCluster started = PlainCluster.start("declared-secret", 3)) {
+        try (TestCluster started = TestCluster.start("declared-secret", ClusterSpec.empty(3))) {
             cluster = started;
-            cluster.ask("node1", "echo 'correct horse battery' | systole user add vic viewer");
+            cluster.require("node1", "echo 'correct horse battery' | systole user add vic viewer");
             Files.writeString(cluster.bed().inside("node2", "/var/tmp/login"), "user = \"vic:correct horse battery\"");
             cluster.configure(
                     "alerts",
@@ -54,15 +53,15 @@ class DeclaredSecretIT {
                     .untilAsserted(() -> assertThat(asViewer("cibadmin", "-Q")).contains(MASKED));
             Files.delete(cluster.bed().inside("node1", JAR));
 
-            cluster.ask("node2", "cibadmin -M -X \"" + PAIR.formatted(VALUE + "-2") + "\"");
-            cluster.ask("node3", "cibadmin -M -X \"" + PAIR.formatted("***") + "\"");
-            assertThat(cluster.ask("node3", "cibadmin -Q"))
+            cluster.require("node2", "cibadmin -M -X \"" + PAIR.formatted(VALUE + "-2") + "\"");
+            cluster.require("node3", "cibadmin -M -X \"" + PAIR.formatted("***") + "\"");
+            assertThat(cluster.require("node3", "cibadmin -Q"))
                     .as("an administrator")
                     .contains(VALUE + "-2");
             assertThat(asViewer("systole", "history", "audit"))
                     .contains("site_code")
                     .doesNotContain(VALUE);
-            assertThat(cluster.ask("node2", "cd /var/tmp; systole report --output r.tgz >&2; tar -xzOf r.tgz"))
+            assertThat(cluster.require("node2", "cd /var/tmp; systole report --output r.tgz >&2; tar -xzOf r.tgz"))
                     .contains(MASKED)
                     .doesNotContain(VALUE);
             assertThat(asViewer("cibadmin", "-Q")).contains(MASKED).doesNotContain(VALUE);
@@ -75,8 +74,9 @@ class DeclaredSecretIT {
                 cluster.bed().inside("node2", "/var/tmp/request"),
                 "{\"type\":\"exec\",\"mbean\":\"org.systole:type=Cluster\",\"operation\":\"run\",\"arguments\":" + words
                         + "}");
-        return cluster.ask(
-                        "node2", "curl -s -K /var/tmp/login -d @/var/tmp/request http://127.0.0.1:8778/jolokia/; true")
+        return cluster.require(
+                        "node2",
+                        "curl -s -K /var/tmp/login -d @/var/tmp/request http://127.0.0.1:8778/jolokia/ || true")
                 .replace("\\\"", "\"");
     }
 }

@@ -1,7 +1,7 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.systole.itests.cluster.ClusterUnderTest.SOON;
+import static org.systole.itests.fixture.TestCluster.LONG_LIMIT;
 
 import java.io.IOException;
 import java.util.List;
@@ -10,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.story.StoryCluster;
 
 /**
@@ -22,24 +24,26 @@ class FailuresIT {
     private static final java.time.Duration DEAF = java.time.Duration.ofSeconds(60);
 
     @Test
-    void theCoordinatorLosesItsPower() throws InterruptedException {
-        try (ClusterUnderTest test = ClusterUnderTest.start("coordinator-cut", List.of())) {
-            losePower(test, test.coordinator());
+    void theCoordinatorLosesItsPower() throws InterruptedException, IOException {
+        try (TestCluster cluster = TestCluster.start("coordinator-cut", ClusterSpec.ofExample(5))) {
+            ConfigurationWriter writer = ConfigurationWriter.start(cluster);
+            losePower(cluster, writer, cluster.status().awaitCoordinator());
         }
     }
 
     @Test
     void anotherNodeLosesItsPower() throws InterruptedException, IOException {
-        try (ClusterUnderTest test = ClusterUnderTest.start("follower-cut", List.of())) {
-            String victim = test.follower();
-            String coordinator = test.coordinator();
-            NightReport night = new NightReport(test.bed(), coordinator);
-            losePower(test, victim);
+        try (TestCluster cluster = TestCluster.start("follower-cut", ClusterSpec.ofExample(5))) {
+            ConfigurationWriter writer = ConfigurationWriter.start(cluster);
+            String victim = follower(cluster);
+            String coordinator = cluster.status().awaitCoordinator();
+            NightReport night = new NightReport(cluster.bed(), coordinator);
+            losePower(cluster, writer, victim);
             night.assertToldInAFewLines(victim);
             night.assertTells(victim, "fencing  " + victim, "SY-1005 " + victim, "CURRENT STATUS");
             night.assertPlansCanBeMadeAgain();
 
-            List<String> others = test.bed().nodes().stream()
+            List<String> others = cluster.bed().nodes().stream()
                     .filter(node -> !node.equals(coordinator) && !node.equals(victim))
                     .limit(2)
                     .toList();
@@ -48,93 +52,101 @@ class FailuresIT {
         }
     }
 
-    private static void losePower(ClusterUnderTest test, String victim) throws InterruptedException {
-        test.awaitChanges(5);
-        test.bed().powerCut(victim);
-        test.avoid(victim);
-        awaitFenced(test, victim);
-        test.assertUnharmed(other(victim));
-        assertThat(test.cluster().served()).doesNotContainValue(victim);
+    private static void losePower(TestCluster cluster, ConfigurationWriter writer, String victim)
+            throws InterruptedException {
+        writer.awaitChanges(5);
+        cluster.bed().powerCut(victim);
+        writer.avoid(victim);
+        awaitFenced(cluster, victim);
+        writer.assertUnharmed(other(victim));
+        assertThat(cluster.example().served()).doesNotContainValue(victim);
     }
 
     @Test
-    void aCableIsPulledOut() throws InterruptedException {
-        try (ClusterUnderTest test = ClusterUnderTest.start("unplugged", List.of("keepalive 1", "deadtime 4"))) {
-            String victim = test.follower();
-            test.awaitChanges(5);
-            test.bed().unplug(victim);
-            test.avoid(victim);
-            awaitFenced(test, victim);
-            test.assertUnharmed(other(victim));
-            assertThat(test.cluster().served()).doesNotContainValue(victim);
+    void aCableIsPulledOut() throws InterruptedException, IOException {
+        try (TestCluster cluster =
+                TestCluster.start("unplugged", ClusterSpec.ofExample(5).withSettings("keepalive 1", "deadtime 4"))) {
+            ConfigurationWriter writer = ConfigurationWriter.start(cluster);
+            String victim = follower(cluster);
+            writer.awaitChanges(5);
+            cluster.bed().unplug(victim);
+            writer.avoid(victim);
+            awaitFenced(cluster, victim);
+            writer.assertUnharmed(other(victim));
+            assertThat(cluster.example().served()).doesNotContainValue(victim);
         }
     }
 
     @Test
-    void aFrozenNodeIsFenced() throws InterruptedException {
-        try (ClusterUnderTest test = ClusterUnderTest.start("frozen", List.of("keepalive 1", "deadtime 3"))) {
-            String victim = test.follower();
-            test.awaitChanges(5);
-            test.avoid(victim);
-            test.bed().pause(victim);
-            awaitFenced(test, victim);
-            test.assertUnharmed(other(victim));
+    void aFrozenNodeIsFenced() throws InterruptedException, IOException {
+        try (TestCluster cluster =
+                TestCluster.start("frozen", ClusterSpec.ofExample(5).withSettings("keepalive 1", "deadtime 3"))) {
+            ConfigurationWriter writer = ConfigurationWriter.start(cluster);
+            String victim = follower(cluster);
+            writer.awaitChanges(5);
+            writer.avoid(victim);
+            cluster.bed().pause(victim);
+            awaitFenced(cluster, victim);
+            writer.assertUnharmed(other(victim));
         }
     }
 
     @Test
     @Tag("soak")
-    void aFrozenNodeThatCannotBeFencedWakesAfterThreeDeadtimes() throws InterruptedException {
-        try (ClusterUnderTest test = ClusterUnderTest.start("woken", List.of("keepalive 1", "deadtime 3"))) {
-            String victim = test.follower();
-            int group = test.bed().number(victim) - 1;
-            test.awaitChanges(5);
-            test.avoid(victim);
-            test.cluster().power().order("dead");
-            test.bed().pause(victim);
-            boolean moved = StoryCluster.await(java.time.Duration.ofSeconds(9), () -> !test.cluster()
+    void aFrozenNodeThatCannotBeFencedWakesAfterThreeDeadtimes() throws InterruptedException, IOException {
+        try (TestCluster cluster =
+                TestCluster.start("woken", ClusterSpec.ofExample(5).withSettings("keepalive 1", "deadtime 3"))) {
+            ConfigurationWriter writer = ConfigurationWriter.start(cluster);
+            String victim = follower(cluster);
+            int group = cluster.bed().number(victim) - 1;
+            writer.awaitChanges(5);
+            writer.avoid(victim);
+            cluster.example().power().order("dead");
+            cluster.bed().pause(victim);
+            boolean moved = StoryCluster.await(java.time.Duration.ofSeconds(9), () -> !cluster.example()
                     .watcher()
-                    .holder(test.cluster().address(group))
+                    .holder(cluster.example().address(group))
                     .equals(Optional.of(victim)));
             assertThat(moved)
                     .as("nothing of a node that may still run starts elsewhere")
                     .isFalse();
-            test.bed().resume(victim);
-            test.awaitChanges(2);
-            test.cluster().power().order("alive");
-            test.assertUnharmed(other(victim));
+            cluster.bed().resume(victim);
+            writer.awaitChanges(2);
+            cluster.example().power().order("alive");
+            writer.assertUnharmed(other(victim));
         }
     }
 
     /** The strip is deaf for a minute while a node is really dead: nothing moves on a guess, and then it does. */
     @Test
-    void nothingMovesWhileTheFencingDeviceIsDeadAndThenItDoes() throws InterruptedException {
-        try (ClusterUnderTest test = ClusterUnderTest.start("deaf-strip", List.of())) {
-            String victim = test.follower();
-            int group = test.bed().number(victim) - 1;
-            test.awaitChanges(5);
-            test.avoid(victim);
-            test.cluster().power().order("dead");
+    void nothingMovesWhileTheFencingDeviceIsDeadAndThenItDoes() throws InterruptedException, IOException {
+        try (TestCluster cluster = TestCluster.start("deaf-strip", ClusterSpec.ofExample(5))) {
+            ConfigurationWriter writer = ConfigurationWriter.start(cluster);
+            String victim = follower(cluster);
+            int group = cluster.bed().number(victim) - 1;
+            writer.awaitChanges(5);
+            writer.avoid(victim);
+            cluster.example().power().order("dead");
             long deaf = System.nanoTime();
-            test.bed().powerCut(victim);
+            cluster.bed().powerCut(victim);
 
-            boolean moved = StoryCluster.await(DEAF, () -> startsElsewhere(test, group, victim, deaf));
+            boolean moved = StoryCluster.await(DEAF, () -> startsElsewhere(cluster, group, victim, deaf));
             assertThat(moved)
                     .as("nothing starts elsewhere while nobody can say that %s is off", victim)
                     .isFalse();
 
-            test.cluster().power().order("alive");
+            cluster.example().power().order("alive");
             long back = System.nanoTime();
-            awaitFenced(test, victim);
-            assertThat(StoryCluster.await(SOON, () -> startsElsewhere(test, group, victim, deaf)))
+            awaitFenced(cluster, victim);
+            assertThat(StoryCluster.await(LONG_LIMIT, () -> startsElsewhere(cluster, group, victim, deaf)))
                     .as(
                             "then the group of %s is taken over; %s",
-                            victim, test.cluster().status(other(victim)))
+                            victim, cluster.example().status(other(victim)))
                     .isTrue();
             System.out.printf(
                     "the strip answered again: fenced after %.1f s, the address elsewhere after %.1f s%n",
-                    seconds(back, fenced(test, victim)), seconds(back, taken(test, group, victim)));
-            test.assertUnharmed(other(victim));
+                    seconds(back, fenced(cluster, victim)), seconds(back, taken(cluster, group, victim)));
+            writer.assertUnharmed(other(victim));
         }
     }
 
@@ -142,24 +154,24 @@ class FailuresIT {
         return (to - from) / 1e9;
     }
 
-    private static long fenced(ClusterUnderTest test, String victim) {
-        return test.bed().powerEvents().stream()
+    private static long fenced(TestCluster cluster, String victim) {
+        return cluster.bed().powerEvents().stream()
                 .filter(event -> event.node().equals(victim) && !event.on())
                 .findFirst()
                 .orElseThrow()
                 .nanos();
     }
 
-    private static boolean startsElsewhere(ClusterUnderTest test, int group, String victim, long since) {
-        return test.cluster().watcher().changes().stream()
+    private static boolean startsElsewhere(TestCluster cluster, int group, String victim, long since) {
+        return cluster.example().watcher().changes().stream()
                 .filter(change -> change.nanos() >= since)
-                .filter(change -> change.thing().contains(test.cluster().address(group)))
+                .filter(change -> change.thing().contains(cluster.example().address(group)))
                 .anyMatch(change -> change.to().stream().anyMatch(node -> !node.equals(victim)));
     }
 
-    private static long taken(ClusterUnderTest test, int group, String victim) {
-        return test.cluster().watcher().changes().stream()
-                .filter(change -> change.thing().contains(test.cluster().address(group)))
+    private static long taken(TestCluster cluster, int group, String victim) {
+        return cluster.example().watcher().changes().stream()
+                .filter(change -> change.thing().contains(cluster.example().address(group)))
                 .filter(change -> change.to().stream().anyMatch(node -> !node.equals(victim)))
                 .reduce((a, b) -> b)
                 .orElseThrow()
@@ -167,26 +179,32 @@ class FailuresIT {
     }
 
     @Test
-    void aJvmIsKilledUnderItsServices() throws InterruptedException {
-        try (ClusterUnderTest test = ClusterUnderTest.start("jvm-killed", List.of())) {
-            String victim = test.follower();
-            test.awaitChanges(5);
-            test.avoid(victim);
-            test.bed().killJvm(victim);
-            awaitFenced(test, victim);
-            test.assertUnharmed(other(victim));
+    void aJvmIsKilledUnderItsServices() throws InterruptedException, IOException {
+        try (TestCluster cluster = TestCluster.start("jvm-killed", ClusterSpec.ofExample(5))) {
+            ConfigurationWriter writer = ConfigurationWriter.start(cluster);
+            String victim = follower(cluster);
+            writer.awaitChanges(5);
+            writer.avoid(victim);
+            cluster.bed().killJvm(victim);
+            awaitFenced(cluster, victim);
+            writer.assertUnharmed(other(victim));
         }
+    }
+
+    /** A node that runs a server and is not the coordinator. */
+    private static String follower(TestCluster cluster) {
+        return cluster.status().awaitCoordinator().equals("node2") ? "node3" : "node2";
     }
 
     private static String other(String victim) {
         return victim.equals("node1") ? "node4" : "node1";
     }
 
-    private static void awaitFenced(ClusterUnderTest test, String victim) throws InterruptedException {
-        boolean fenced = StoryCluster.await(SOON, () -> test.bed().powerEvents().stream()
+    private static void awaitFenced(TestCluster cluster, String victim) throws InterruptedException {
+        boolean fenced = StoryCluster.await(LONG_LIMIT, () -> cluster.bed().powerEvents().stream()
                 .anyMatch(event -> event.node().equals(victim) && !event.on()));
         assertThat(fenced)
-                .as("%s is fenced; %s", victim, test.cluster().status(other(victim)))
+                .as("%s is fenced; %s", victim, cluster.example().status(other(victim)))
                 .isTrue();
     }
 }

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.story.PowerUnit;
 import org.systole.testbed.story.StoryCluster;
@@ -47,15 +48,15 @@ class FencingEnabledIT {
     }
 
     private static void aCutOffNodeIsFencedFirst(String name, String text, String replacement) throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (StoryCluster cluster = StoryCluster.create(name)) {
+        try (TestCluster prepared = TestCluster.prepare(name, ClusterSpec.ofExample(5))) {
+            StoryCluster cluster = prepared.example();
             Bed bed = cluster.bed();
             for (String node : bed.nodes()) {
                 Path cib = bed.inside(node, "/var/lib/systole/cib.xml");
                 assertThat(cib).content().contains(text, "value=\"freeze\"");
                 Files.writeString(cib, Files.readString(cib).replace(text, replacement));
             }
-            cluster.startAll();
+            prepared.startNodes();
             await().atMost(LIMIT).until(() -> cluster.served().size() == cluster.groups());
             String victim = await().atMost(LIMIT)
                     .until(() -> cluster.serving(0), Optional::isPresent)

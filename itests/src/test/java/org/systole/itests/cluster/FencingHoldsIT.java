@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,11 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.RelayedFenceDevice;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.StoryCluster;
@@ -29,23 +29,19 @@ class FencingHoldsIT {
     /** Several times the dwell of the devices, after which a reboot would switch the node on. */
     private static final Duration PAST_DWELL = Duration.ofSeconds(4);
 
-    @BeforeEach
-    void needsATestBed() {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-    }
-
     @Test
     void aFabricFencingLastsUntilTheNodeHasRebooted() throws Exception {
-        try (StoryCluster cluster = StoryCluster.create("fabric-fencing");
+        try (TestCluster prepared = TestCluster.prepare("fabric-fencing", ClusterSpec.ofExample(5));
                 RelayedFenceDevice ports =
-                        new RelayedFenceDevice(cluster.bed(), cluster.bed()::detachPort, cluster.bed()::plug)) {
+                        new RelayedFenceDevice(prepared.bed(), prepared.bed()::detachPort, prepared.bed()::plug)) {
+            StoryCluster cluster = prepared.example();
             Bed bed = cluster.bed();
             String map = bed.nodes().stream()
                     .map(node -> node + ":" + RelayedFenceDevice.plug(node))
                     .collect(Collectors.joining(";"));
             String provides =
                     "<meta_attributes id='ports-m'>" + pair("ports", "provides", "unfencing") + "</meta_attributes>";
-            String victim = start(cluster, device("ports", pair("ports", "pcmk_host_map", map), provides));
+            String victim = start(prepared, device("ports", pair("ports", "pcmk_host_map", map), provides));
 
             String heir = freezeUntilRecovered(cluster, victim);
             bed.resume(victim);
@@ -76,9 +72,10 @@ class FencingHoldsIT {
 
     @Test
     void aDeviceSwitchesItsOwnPlugOffAlthoughAnUnknownPlugReadsAsOff() throws Exception {
-        try (StoryCluster cluster = StoryCluster.create("own-plug");
+        try (TestCluster prepared = TestCluster.prepare("own-plug", ClusterSpec.ofExample(5));
                 RelayedFenceDevice power =
-                        new RelayedFenceDevice(cluster.bed(), cluster.bed()::powerCut, cluster.bed()::boot)) {
+                        new RelayedFenceDevice(prepared.bed(), prepared.bed()::powerCut, prepared.bed()::boot)) {
+            StoryCluster cluster = prepared.example();
             String devices = cluster.bed().nodes().stream()
                     .map(node -> device(
                             "power-" + node,
@@ -87,7 +84,7 @@ class FencingHoldsIT {
                                     + pair(node, "missing_as_off", "1"),
                             ""))
                     .collect(Collectors.joining());
-            String victim = start(cluster, devices);
+            String victim = start(prepared, devices);
             List<ProcessHandle> processes = cluster.bed().processesOf(victim);
 
             freezeUntilRecovered(cluster, victim);
@@ -109,7 +106,8 @@ class FencingHoldsIT {
     }
 
     /** Starts the example with these devices in place of its own, and returns the node that serves the first group. */
-    private static String start(StoryCluster cluster, String devices) throws IOException {
+    private static String start(TestCluster prepared, String devices) throws IOException {
+        StoryCluster cluster = prepared.example();
         for (String node : cluster.bed().nodes()) {
             Path cib = cluster.bed().inside(node, "/var/lib/systole/cib.xml");
             Files.writeString(
@@ -118,7 +116,7 @@ class FencingHoldsIT {
                             .replaceAll("(?s)<primitive [^>]*class=\"stonith\".*?</primitive>", "")
                             .replace("</resources>", devices + "</resources>"));
         }
-        cluster.startAll();
+        prepared.startNodes();
         await().atMost(LIMIT).until(() -> cluster.served().size() == cluster.groups());
         return await().atMost(LIMIT)
                 .until(() -> cluster.serving(0), serving -> serving.isPresent())

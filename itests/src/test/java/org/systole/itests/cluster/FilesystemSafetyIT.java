@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Programs;
 
 /** Three nodes see the same disks. The kernel's mount tables show that no two of them mount one. */
@@ -32,13 +32,12 @@ class FilesystemSafetyIT {
     @TempDir
     static Path images;
 
-    private static PlainCluster cluster;
+    private static TestCluster cluster;
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         assumeFalse(System.getProperty("java.home").startsWith("/home/"), "the nodes need /home for their Java");
-        cluster = PlainCluster.start("filesystem-safety", 3);
+        cluster = TestCluster.start("filesystem-safety", ClusterSpec.empty(3));
     }
 
     @AfterAll
@@ -68,17 +67,18 @@ class FilesystemSafetyIT {
                         " score='1'><rule id='r' score='INFINITY'>"
                                 + "<expression id='e' attribute='attached' operation='defined'/></rule>");
         for (String node : cluster.bed().nodes()) {
-            cluster.ask(node, "crm_attribute -l reboot -N " + node + " -n attached -v yes");
+            cluster.require(node, "crm_attribute -l reboot -N " + node + " -n attached -v yes");
         }
         await().atMost(SOON)
-                .until(() -> cluster.ask("node1", "cibadmin -Q -o status").split("name=\"attached\"", -1).length == 4);
+                .until(() ->
+                        cluster.require("node1", "cibadmin -Q -o status").split("name=\"attached\"", -1).length == 4);
         cluster.configure("resources", clone.formatted(whereAttached, "filer:/none", "nonesuch"));
 
         await().atMost(SOON).until(() -> {
             assertThat(holders(disk)).isEmpty();
-            return cluster.status("node1").contains("is in a clone");
+            return cluster.status().text("node1").contains("is in a clone");
         });
-        cluster.ask("node1", "crm_resource --wait");
+        cluster.require("node1", "crm_resource --wait");
         assertThat(holders(disk)).isEmpty();
         assertThat(Programs.require(List.of("dumpe2fs", "-h", disk))).containsPattern("Mount count: +0\n");
     }
@@ -88,51 +88,51 @@ class FilesystemSafetyIT {
         String disk = sharedDisk("home");
         for (String node : cluster.bed().nodes()) {
             // In its own mount namespace, a node has the machine's /home bound there.
-            cluster.ask(node, "mkdir -p /home; mount --make-rprivate /; ! mountpoint -q /home || umount -l /home");
-            cluster.ask(node, "cd /home; setsid sleep 3000 <&- >&- 2>&- & echo $! > /run/bystander");
+            cluster.require(node, "mkdir -p /home; mount --make-rprivate /; ! mountpoint -q /home || umount -l /home");
+            cluster.require(node, "cd /home; setsid sleep 3000 <&- >&- 2>&- & echo $! > /run/bystander");
         }
         cluster.configure("resources", filesystem("home", parameters("p", disk, "/home", "ext4")));
         await().atMost(SOON).until(() -> holders(disk).size() == 1);
         String first = holders(disk).get(0);
         String second = first.equals("node1") ? "node2" : "node1";
-        cluster.ask(first, "cd /home; echo kept > file; setsid sleep 3000 <&- >&- 2>&- &");
+        cluster.require(first, "cd /home; echo kept > file; setsid sleep 3000 <&- >&- 2>&- &");
 
-        cluster.ask("node1", "crm_resource -r home --move --node " + second);
+        cluster.require("node1", "crm_resource -r home --move --node " + second);
         await().atMost(SOON).until(() -> holders(disk).contains(second));
 
         assertThat(holders(disk)).containsExactly(second);
-        assertThat(cluster.ask(second, "cat /home/file").strip()).isEqualTo("kept");
-        assertThat(cluster.ask(first, "readlink /proc/$(cat /run/bystander)/cwd")
+        assertThat(cluster.require(second, "cat /home/file").strip()).isEqualTo("kept");
+        assertThat(cluster.require(first, "readlink /proc/$(cat /run/bystander)/cwd")
                         .strip())
                 .isEqualTo("/home");
 
-        cluster.ask("node1", "crm_resource -r home --clear; crm_resource -r home --meta -p target-role -v Stopped");
-        await().atMost(SOON).until(() -> cluster.status("node1").matches("(?s).*home\\s[^\n]*Stopped.*"));
-        cluster.ask("node1", "crm_resource --wait");
+        cluster.require("node1", "crm_resource -r home --clear; crm_resource -r home --meta -p target-role -v Stopped");
+        await().atMost(SOON).until(() -> cluster.status().text("node1").matches("(?s).*home\\s[^\n]*Stopped.*"));
+        cluster.require("node1", "crm_resource --wait");
         assertThat(holders(disk)).isEmpty();
     }
 
     @Test
     void neverMountsADiskThatTheSystemOfAnotherNodeHas() throws IOException {
         String disk = sharedDisk("system");
-        cluster.ask("node1", "mkdir -p /boot; mount --make-rprivate /; mount " + disk + " /boot");
+        cluster.require("node1", "mkdir -p /boot; mount --make-rprivate /; mount " + disk + " /boot");
         String expiry = "<meta_attributes id='meta'><nvpair id='expiry' name='failure-timeout' value='2s'/>"
                 + "</meta_attributes>";
 
         assertThatThrownBy(() -> cluster.configure(
                         "resources", filesystem("system", expiry + parameters("s", disk, "/var/data", "ext4"))))
                 .hasMessageContaining("outside the cluster");
-        cluster.ask("node1", "cibadmin -R -o resources -x /var/tmp/section.xml --force");
+        cluster.require("node1", "cibadmin -R -o resources -x /var/tmp/section.xml --force");
 
-        await().atMost(SOON).until(() -> cluster.status("node1").contains("is a system mount point"));
+        await().atMost(SOON).until(() -> cluster.status().text("node1").contains("is a system mount point"));
         // The failure expires several times meanwhile. The superblock counts even a brief mount.
         await().during(Duration.ofSeconds(10))
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> Programs.require(List.of("dumpe2fs", "-h", disk)).matches("(?s).*Mount count: +1\n.*"));
         assertThat(holders(disk)).containsExactly("node1");
 
-        cluster.ask("node1", "umount /boot; crm_resource --cleanup -r system");
-        await().atMost(SOON).until(() -> cluster.status("node1").matches("(?s).*system\\s[^\n]*Started.*"));
+        cluster.require("node1", "umount /boot; crm_resource --cleanup -r system");
+        await().atMost(SOON).until(() -> cluster.status().text("node1").matches("(?s).*system\\s[^\n]*Started.*"));
         assertThat(holders(disk)).hasSize(1);
     }
 
@@ -140,7 +140,7 @@ class FilesystemSafetyIT {
     void neverMountsOneDiskThatTwoResourcesNameDifferently() throws IOException {
         String disk = sharedDisk("aliased");
         for (String node : cluster.bed().nodes()) {
-            cluster.ask(node, "ln -s " + disk + " /dev/alias");
+            cluster.require(node, "ln -s " + disk + " /dev/alias");
         }
         String disabled = "<meta_attributes id='%1$s-meta'><nvpair id='%1$s-role' name='target-role'"
                 + " value='Stopped'/></meta_attributes>";
@@ -149,10 +149,10 @@ class FilesystemSafetyIT {
                 filesystem("node1-fs", disabled.formatted("a") + parameters("a", disk, "/var/a", "ext4"))
                         + filesystem(
                                 "node2-fs", disabled.formatted("b") + parameters("b", "/dev/alias", "/var/b", "ext4")));
-        cluster.ask("node1", "crm_resource -r node1-fs --move -N node1; crm_resource -r node2-fs --move -N node2");
-        cluster.ask("node1", "crm_resource --wait");
+        cluster.require("node1", "crm_resource -r node1-fs --move -N node1; crm_resource -r node2-fs --move -N node2");
+        cluster.require("node1", "crm_resource --wait");
 
-        cluster.ask("node1", "cibadmin --delete-all --force --xpath '//primitive/meta_attributes'");
+        cluster.require("node1", "cibadmin --delete-all --force --xpath '//primitive/meta_attributes'");
 
         await().atMost(SOON).until(() -> {
             assertThat(holders(disk)).hasSizeLessThan(2);
@@ -166,11 +166,12 @@ class FilesystemSafetyIT {
         String first = holders(disk).get(0);
         String second = first.equals("node1") ? "node2" : "node1";
 
-        cluster.ask("node1", "crm_resource -r " + first + "-fs --meta -p target-role -v Stopped");
+        cluster.require("node1", "crm_resource -r " + first + "-fs --meta -p target-role -v Stopped");
 
         await().atMost(SOON).until(() -> holders(disk).contains(second));
         assertThat(holders(disk)).containsExactly(second);
-        cluster.ask("node1", "crm_resource -r " + second + "-fs --meta -p target-role -v Stopped; crm_resource --wait");
+        cluster.require(
+                "node1", "crm_resource -r " + second + "-fs --meta -p target-role -v Stopped; crm_resource --wait");
         cluster.configure("constraints", "");
     }
 
@@ -181,7 +182,7 @@ class FilesystemSafetyIT {
                 Programs.require(List.of("losetup", "-f", "--show", image)).strip();
         LOOP_DEVICES.add(device);
         for (String node : cluster.bed().nodes()) {
-            cluster.ask(node, "mknod " + device + " b 7 " + device.substring("/dev/loop".length()));
+            cluster.require(node, "mknod " + device + " b 7 " + device.substring("/dev/loop".length()));
         }
         return device;
     }

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -10,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.NodeProcess;
 import org.systole.testbed.Programs;
@@ -25,11 +26,6 @@ import org.systole.testbed.story.StoryCluster;
 class HalfDeadNodesIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String RAFT = "/var/lib/systole/var/raft";
-
-    @BeforeEach
-    void needsNamespaces() {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-    }
 
     private static String status(Bed bed, String node) {
         return bed.exec(node, "systole", "status").output();
@@ -47,12 +43,13 @@ class HalfDeadNodesIT {
     @Test
     @SuppressWarnings("try") // the resource is the fault
     void theCoordinatorsDiskHangs() throws IOException {
-        try (StoryCluster cluster = StoryCluster.create("hanging-disk")) {
+        try (TestCluster prepared = TestCluster.prepare("hanging-disk", ClusterSpec.ofExample(5))) {
+            StoryCluster cluster = prepared.example();
             Bed bed = cluster.bed();
             for (String node : bed.nodes()) {
                 FrozenDirectory.prepare(bed, node, RAFT);
             }
-            cluster.startAll();
+            prepared.startNodes();
             awaitAllServed(cluster);
             String victim = await().atMost(LIMIT)
                     .until(() -> cluster.coordinator("node1"), Optional::isPresent)
@@ -83,10 +80,11 @@ class HalfDeadNodesIT {
     }
 
     @Test
-    void aNodeIsRestoredFromASnapshot() {
-        try (StoryCluster cluster = StoryCluster.create("restored-node")) {
+    void aNodeIsRestoredFromASnapshot() throws IOException {
+        try (TestCluster prepared = TestCluster.prepare("restored-node", ClusterSpec.ofExample(5))) {
+            StoryCluster cluster = prepared.example();
             Bed bed = cluster.bed();
-            cluster.startAll();
+            prepared.startNodes();
             awaitAllServed(cluster);
             String victim = await().atMost(LIMIT)
                     .until(() -> cluster.serving(0), Optional::isPresent)
@@ -125,33 +123,36 @@ class HalfDeadNodesIT {
     @Test
     @SuppressWarnings("try") // the resource is the fault
     void noThreadCanBeStarted() throws IOException {
-        try (PlainCluster cluster = PlainCluster.start("no-threads", 3)) {
-            String victim = cluster.status("node1").contains("Current DC: node3") ? "node2" : "node3";
+        try (TestCluster cluster = TestCluster.start("no-threads", ClusterSpec.empty(3))) {
+            String victim = cluster.status().text("node1").contains("Current DC: node3") ? "node2" : "node3";
             NodeProcess process = cluster.bed().nodeProcess(victim).orElseThrow();
 
-            try (ThreadLimit limit = new ThreadLimit(cluster.jvms(victim).get(0))) {
-                cluster.load(3);
+            try (ThreadLimit limit = new ThreadLimit(cluster.pid(victim, "java"))) {
+                IdleResources.load(cluster, 3);
                 await().atMost(LIMIT).until(() -> !process.isAlive());
             }
 
             assertThat(process.exitValue()).hasValue(71);
             assertThat(cluster.console(victim)).anyMatch(line -> line.contains("SY-1913"));
-            await().atMost(LIMIT).until(() -> cluster.started("node1").size() == 3);
+            await().atMost(LIMIT)
+                    .until(() -> IdleResources.started(cluster, "node1").size() == 3);
         }
     }
 
     @Test
     void aNodeLosesPowerDuringMaintenance() throws IOException {
-        try (PlainCluster cluster = PlainCluster.start("absent-in-maintenance", 3)) {
+        try (TestCluster cluster = TestCluster.start("absent-in-maintenance", ClusterSpec.empty(3))) {
             Bed bed = cluster.bed();
-            cluster.load(3);
-            await().atMost(LIMIT).until(() -> cluster.started("node1").size() == 3);
+            IdleResources.load(cluster, 3);
+            await().atMost(LIMIT)
+                    .until(() -> IdleResources.started(cluster, "node1").size() == 3);
             run(bed, "node1", "crm_attribute -n maintenance-mode -v true");
 
             bed.powerCut("node3");
 
             for (String node : List.of("node1", "node2")) {
-                await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.status(node))
+                await().atMost(LIMIT).untilAsserted(() -> assertThat(
+                                cluster.status().text(node))
                         .contains("partition with quorum", "node3: UNCLEAN (offline)", "node3 (UNCLEAN, unmanaged)"));
                 assertThat(status(bed, node)).contains("online 2/3").containsPattern("r\\d +unknown.* +node3");
             }
@@ -159,30 +160,34 @@ class HalfDeadNodesIT {
             bed.boot("node3");
             bed.startNode("node3");
             await().atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(cluster.status("node1")).contains("Online: [ node1 node2 node3 ]"));
+                    .untilAsserted(
+                            () -> assertThat(cluster.status().text("node1")).contains("Online: [ node1 node2 node3 ]"));
         }
     }
 
     @Test
     void quorumIsLost() throws IOException {
-        try (PlainCluster cluster = PlainCluster.start("lost-quorum", 3)) {
+        try (TestCluster cluster = TestCluster.start("lost-quorum", ClusterSpec.empty(3))) {
             Bed bed = cluster.bed();
-            cluster.load(3);
-            await().atMost(LIMIT).until(() -> cluster.started("node1").size() == 3);
+            IdleResources.load(cluster, 3);
+            await().atMost(LIMIT)
+                    .until(() -> IdleResources.started(cluster, "node1").size() == 3);
             assertThat(status(bed, "node1")).doesNotContain("no quorum");
 
             bed.powerCut("node2");
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.status("node1"))
-                    .contains("OFFLINE: [ node2 ]", "Started node1", "Started node3")
-                    .doesNotContain("Stopped", "Starting"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(cluster.status().text("node1"))
+                            .contains("OFFLINE: [ node2 ]", "Started node1", "Started node3")
+                            .doesNotContain("Stopped", "Starting"));
             String nextIfLost = status(bed, "node1");
-            String dryRun = cluster.ask("node1", "systole drain node3 --dry-run");
+            String dryRun = cluster.require("node1", "systole drain node3 --dry-run");
             bed.powerCut("node3");
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.status("node1"))
-                    .contains("Current DC: NONE - partition WITHOUT quorum", "node3: UNCLEAN (offline)")
-                    .contains("Online: [ node1 ]")
-                    .doesNotContain("Started node1"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(cluster.status().text("node1"))
+                            .contains("Current DC: NONE - partition WITHOUT quorum", "node3: UNCLEAN (offline)")
+                            .contains("Online: [ node1 ]")
+                            .doesNotContain("Started node1"));
             assertThat(status(bed, "node1"))
                     .contains("NO QUORUM   online 1/3", "coordinator none")
                     .containsPattern("r\\d +unknown +node3")

@@ -1,8 +1,7 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.systole.itests.cluster.ClusterUnderTest.SOON;
+import static org.systole.itests.fixture.TestCluster.LONG_LIMIT;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
 import org.systole.testbed.story.StoryCluster;
 
 /** A node with another key than the others stays out, both sides say why, and with the right key it is taken in. */
@@ -27,7 +25,6 @@ class KeysIT {
 
     @Test
     void aNodeWithAWrongKeyStaysOutUntilItHasTheRightOne() throws IOException, InterruptedException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         try (StoryCluster cluster = StoryCluster.create("keys", "cib-pvfs2.xml", List.of("initdead 180"))) {
             Path keys = cluster.bed().inside(STRANGER, "/var/lib/systole/authkeys");
             String right = Files.readString(keys);
@@ -37,10 +34,10 @@ class KeysIT {
 
             cluster.startAll();
 
-            assertThat(StoryCluster.await(SOON, () -> says(cluster, "node1") && says(cluster, STRANGER)))
+            assertThat(StoryCluster.await(LONG_LIMIT, () -> says(cluster, "node1") && says(cluster, STRANGER)))
                     .as("both sides say why: %s", console(cluster, STRANGER))
                     .isTrue();
-            assertThat(StoryCluster.await(SOON, () -> online(cluster).equals(OTHERS)))
+            assertThat(StoryCluster.await(LONG_LIMIT, () -> online(cluster).equals(OTHERS)))
                     .as(cluster.status("node1"))
                     .isTrue();
             assertThat(console(cluster, STRANGER)).doesNotContain("\tat ");
@@ -49,8 +46,10 @@ class KeysIT {
             Files.writeString(keys, right);
             cluster.bed().startNode(STRANGER);
 
-            assertThat(cluster.awaitAllServed(SOON)).as(cluster.status("node1")).isTrue();
-            assertThat(StoryCluster.await(SOON, () -> online(cluster).contains(STRANGER)))
+            assertThat(cluster.awaitAllServed(LONG_LIMIT))
+                    .as(cluster.status("node1"))
+                    .isTrue();
+            assertThat(StoryCluster.await(LONG_LIMIT, () -> online(cluster).contains(STRANGER)))
                     .as(cluster.status("node1"))
                     .isTrue();
             assertThat(cluster.doublings()).isEmpty();

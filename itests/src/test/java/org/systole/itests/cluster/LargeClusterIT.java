@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -14,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 
 /** So many nodes that most of them do not hear each other's keepalives. */
 @Tag("cluster")
@@ -25,12 +25,11 @@ class LargeClusterIT {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final Duration MANY_DEADTIMES = Duration.ofSeconds(15);
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
 
     @Test
     void everyPartKnowsItsMembersAndAllFindEachOtherAgain() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started = PlainCluster.start("large", 9)) {
+        try (TestCluster started = TestCluster.start("large", ClusterSpec.empty(9))) {
             cluster = started;
             List<String> all = cluster.bed().nodes();
             await().atMost(SOON).until(() -> all.stream()
@@ -57,13 +56,11 @@ class LargeClusterIT {
 
     @Test
     void heartbeatsOfTwoNetworksGoToTheLookoutsUntilSomethingIsAmiss() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started =
-                PlainCluster.start("lookouts", 9, (bed, haCf) -> NetworksIT.twoNetworks(bed, haCf, false))) {
+        try (TestCluster started = TestCluster.start("lookouts", NetworksIT.twoNetworks(9, false))) {
             cluster = started;
             List<String> all = cluster.bed().nodes();
             allAreOnlineAndStay(all);
-            List<String> before = cluster.views();
+            List<String> before = cluster.status().views();
             String victim = await().atMost(SOON)
                     .until(this::resting, nodes -> nodes.size() == 6)
                     .get(0);
@@ -71,16 +68,16 @@ class LargeClusterIT {
             cluster.bed().detachPort(victim);
             await().atMost(SOON).untilAsserted(() -> assertThat(all)
                     .allSatisfy(node -> assertThat(status(node)).contains("messages use another network")));
-            cluster.ask(victim, "crm_attribute -n seen -v yes");
+            cluster.require(victim, "crm_attribute -n seen -v yes");
             // An outage shorter than deadtime counts as a pause, which delays the early detection checked below.
             await().during(NetworksIT.DEADTIME.plusSeconds(2))
                     .atMost(SOON)
-                    .untilAsserted(() -> assertThat(cluster.views()).isEqualTo(before));
+                    .untilAsserted(() -> assertThat(cluster.status().views()).isEqualTo(before));
             cluster.bed().plug(victim);
             await().atMost(SOON).until(this::resting, nodes -> nodes.size() == 6);
             await().atMost(SOON).untilAsserted(() -> assertThat(all).allSatisfy(node -> assertThat(status(node))
                     .doesNotContain("has lost the connection between", "large")));
-            assertThat(cluster.views()).as("nobody left the view").isEqualTo(before);
+            assertThat(cluster.status().views()).as("nobody left the view").isEqualTo(before);
 
             cluster.bed().powerCut(victim);
             List<String> others =
@@ -104,7 +101,7 @@ class LargeClusterIT {
     private Map<String, Long> datagrams() {
         Map<String, Long> sent = new TreeMap<>();
         for (String node : cluster.bed().nodes()) {
-            String count = cluster.ask(node, "awk '/^Udp: [0-9]/ {print $5}' /proc/net/snmp");
+            String count = cluster.require(node, "awk '/^Udp: [0-9]/ {print $5}' /proc/net/snmp");
             sent.put(node, Long.valueOf(count.strip()));
         }
         return sent;
@@ -117,13 +114,13 @@ class LargeClusterIT {
 
     private void allAreOnlineAndStay(List<String> nodes) throws IOException {
         see(nodes);
-        await().atMost(SOON)
-                .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(cluster.online(nodes.get(0))).hasSameElementsAs(nodes));
-        List<String> before = cluster.views();
+        await().atMost(SOON).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
+                        cluster.status().online(nodes.get(0)))
+                .hasSameElementsAs(nodes));
+        List<String> before = cluster.status().views();
         await().during(MANY_DEADTIMES)
                 .atMost(MANY_DEADTIMES.multipliedBy(2))
-                .untilAsserted(() -> assertThat(cluster.views()).isEqualTo(before));
+                .untilAsserted(() -> assertThat(cluster.status().views()).isEqualTo(before));
     }
 
     private void see(List<String> part) {

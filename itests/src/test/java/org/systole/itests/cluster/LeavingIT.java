@@ -2,8 +2,7 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.systole.itests.cluster.ClusterUnderTest.SOON;
+import static org.systole.itests.fixture.TestCluster.LONG_LIMIT;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,9 +14,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.Fencing;
+import org.systole.itests.fixture.MarkerResources;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.story.PowerUnit;
-import org.systole.testbed.story.Workspace;
 
 /**
  * Nodes leave: all at once, one whose services wait for it, and all by command. The judges are what the agents wrote
@@ -47,76 +48,65 @@ class LeavingIT {
 
     @Test
     void servicesStopInOrderOrWaitForTheirNodeAndNobodyIsFenced() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        Workspace workspace = Workspace.find();
-        try (Lamps site = Lamps.create(workspace, "leaving");
-                PowerUnit strip = PowerUnit.start(site.bed(), workspace)) {
-            site.prepare();
-            for (String node : site.bed().nodes()) {
-                site.install(node, "test/Clerk", AGENT);
-                site.start(node);
-            }
-            site.awaitOnline();
-            configure(site);
-            awaitRunning(site, "node1:db", "node2:web", "node3:mail");
+        ClusterSpec spec = MarkerResources.withAgent(ClusterSpec.empty(3))
+                .withAgent("test/Clerk", AGENT)
+                .withFencing(Fencing.POWER_STRIP);
+        try (TestCluster cluster = TestCluster.start("leaving", spec)) {
+            configure(cluster);
+            awaitRunning(cluster, "node1:db", "node2:web", "node3:mail");
 
-            int before = book(site).size();
+            int before = book(cluster).size();
             // as somebody does who goes from one to the next: each has time to move its services
-            site.bed().nodes().forEach(node -> site.bed().exec(node, "sh", "-c", "kill $(pidof java); sleep 0.4"));
-            awaitEnd(site);
-            assertThat(book(site).stream().skip(before))
+            cluster.bed().nodes().forEach(node -> cluster.bed()
+                    .exec(node, "sh", "-c", "kill $(pidof java); sleep 0.4"));
+            awaitEnd(cluster);
+            assertThat(book(cluster).stream().skip(before))
                     .as("web needs db")
                     .containsExactlyInAnyOrder("stop web", "stop db", "stop mail")
                     .containsSubsequence("stop web", "stop db");
 
-            site.bed().nodes().forEach(site::start);
-            site.awaitOnline();
-            awaitRunning(site, "node1:db", "node2:web", "node3:mail");
+            cluster.bed().nodes().forEach(cluster::startSoftware);
+            cluster.status().awaitAllOnline();
+            awaitRunning(cluster, "node1:db", "node2:web", "node3:mail");
 
-            site.ask("crm_attribute", "-n", "shutdown-lock", "-v", "true");
-            before = book(site).size();
-            site.stop("node1");
-            awaitRunning(site, "node3:mail");
+            cluster.require("node2", "crm_attribute -n shutdown-lock -v true");
+            before = book(cluster).size();
+            cluster.stopSoftware("node1");
+            awaitRunning(cluster, "node3:mail");
             // what is new starts, so the cluster has looked at what is to be done since
-            site.create("lamp", "red");
-            await().atMost(SOON).until(() -> site.ask("crm_mon", "-1").contains("lamp\t(ocf:test:Lamp):\t Started"));
-            assertThat(site.ask("crm_mon", "-1", "-r")).contains("db\t(ocf:test:Clerk):\t Stopped node1 (LOCKED)");
-            assertThat(book(site).stream().skip(before)).containsExactly("stop web", "stop db");
-            site.start("node1");
-            awaitRunning(site, "node1:db", "node2:web", "node3:mail");
+            new MarkerResources(cluster, "node2").create("lamp", "red");
+            await().atMost(LONG_LIMIT)
+                    .until(() -> cluster.require("node2", "crm_mon -1").contains("lamp\t(ocf:test:Marker):\t Started"));
+            assertThat(cluster.require("node2", "crm_mon -1 -r"))
+                    .contains("db\t(ocf:test:Clerk):\t Stopped node1 (LOCKED)");
+            assertThat(book(cluster).stream().skip(before)).containsExactly("stop web", "stop db");
+            cluster.startSoftware("node1");
+            awaitRunning(cluster, "node1:db", "node2:web", "node3:mail");
 
-            site.stop("node1");
-            awaitRunning(site, "node3:mail");
-            site.ask("crm_resource", "--refresh", "-r", "db", "-N", "node1");
-            await().atMost(SOON)
-                    .until(() -> running(site).containsAll(List.of("node2:web", "node3:mail"))
-                            && running(site).stream().anyMatch(r -> r.endsWith(":db")));
+            cluster.stopSoftware("node1");
+            awaitRunning(cluster, "node3:mail");
+            cluster.require("node2", "crm_resource --refresh -r db -N node1");
+            await().atMost(LONG_LIMIT)
+                    .until(() -> running(cluster).containsAll(List.of("node2:web", "node3:mail"))
+                            && running(cluster).stream().anyMatch(r -> r.endsWith(":db")));
 
-            int last = book(site).size();
-            site.ask("systole", "drain", "--all");
-            awaitEnd(site);
-            assertThat(book(site).stream().skip(last))
+            int last = book(cluster).size();
+            cluster.require("node2", "systole drain --all");
+            awaitEnd(cluster);
+            assertThat(book(cluster).stream().skip(last))
                     .containsExactlyInAnyOrder("stop web", "stop db", "stop mail")
                     .containsSubsequence("stop web", "stop db");
-            assertThat(strip.journal())
+            assertThat(cluster.powerStrip().journal())
                     .extracting(PowerUnit.Entry::text)
                     .noneMatch(text -> text.startsWith("off") || text.startsWith("set"));
         }
     }
 
-    private static void configure(Lamps site) {
-        site.ask(
-                "cibadmin",
-                "-M",
-                "-c",
-                "-X",
+    private static void configure(TestCluster cluster) {
+        cluster.require(
+                "node2",
                 """
-                <configuration><crm_config><cluster_property_set id="options">
-                <nvpair id="fencing" name="stonith-enabled" value="true"/></cluster_property_set></crm_config>
-                <resources><primitive id="strip" class="stonith" type="fence_apc_snmp"><instance_attributes id="s">
-                <nvpair id="s-ip" name="ip" value="%s"/><nvpair id="s-c" name="community" value="%s"/>
-                <nvpair id="s-m" name="pcmk_host_map" value="node1:1;node2:2;node3:3"/>
-                </instance_attributes></primitive>
+                cibadmin -M -c -X '<configuration><resources>
                 <primitive id="db" class="ocf" provider="test" type="Clerk"/>
                 <primitive id="web" class="ocf" provider="test" type="Clerk"/>
                 <primitive id="mail" class="ocf" provider="test" type="Clerk"/></resources>
@@ -125,16 +115,15 @@ class LeavingIT {
                 <rsc_location id="home-mail" rsc="mail" node="node3" score="100"/>
                 <rsc_order id="first" first="db" then="web"/></constraints><rsc_defaults><meta_attributes id="d">
                 <nvpair id="d-s" name="resource-stickiness" value="10"/></meta_attributes></rsc_defaults>
-                </configuration>
-                """
-                        .formatted(site.bed().addresses().strip(), PowerUnit.COMMUNITY));
+                </configuration>'
+                """);
     }
 
     /** Everything that started or stopped on any node, in order of time. */
-    private static List<String> book(Lamps site) throws IOException {
+    private static List<String> book(TestCluster cluster) throws IOException {
         List<String> lines = new ArrayList<>();
-        for (String node : site.bed().nodes()) {
-            Path book = site.bed().inside(node, BOOK);
+        for (String node : cluster.bed().nodes()) {
+            Path book = cluster.bed().inside(node, BOOK);
             if (Files.exists(book)) {
                 lines.addAll(Files.readAllLines(book));
             }
@@ -145,11 +134,11 @@ class LeavingIT {
                 .toList();
     }
 
-    private static List<String> running(Lamps site) {
+    private static List<String> running(TestCluster cluster) {
         List<String> all = new ArrayList<>();
-        for (String node : site.bed().nodes()) {
+        for (String node : cluster.bed().nodes()) {
             String[] names =
-                    site.bed().inside(node, "/var/tmp").toFile().list((directory, name) -> name.startsWith("runs."));
+                    cluster.bed().inside(node, "/var/tmp").toFile().list((directory, name) -> name.startsWith("runs."));
             for (String name : names == null ? new String[0] : names) {
                 all.add(node + ":" + name.substring("runs.".length()));
             }
@@ -157,16 +146,17 @@ class LeavingIT {
         return all;
     }
 
-    private static void awaitRunning(Lamps site, String... expected) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(running(site)).containsExactlyInAnyOrder(expected));
+    private static void awaitRunning(TestCluster cluster, String... expected) {
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(running(cluster)).containsExactlyInAnyOrder(expected));
     }
 
     /** All processes end by themselves, soon and in peace. */
-    private static void awaitEnd(Lamps site) {
+    private static void awaitEnd(TestCluster cluster) {
         await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(site.bed().nodes()).allSatisfy(node -> assertThat(
-                                site.bed().nodeProcess(node).orElseThrow().exitValue())
+                .untilAsserted(() -> assertThat(cluster.bed().nodes()).allSatisfy(node -> assertThat(
+                                cluster.bed().nodeProcess(node).orElseThrow().exitValue())
                         .hasValue(0)));
-        assertThat(running(site)).isEmpty();
+        assertThat(running(cluster)).isEmpty();
     }
 }

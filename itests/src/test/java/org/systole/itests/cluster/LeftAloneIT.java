@@ -1,15 +1,15 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
-import org.systole.testbed.story.Workspace;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.MarkerResources;
+import org.systole.itests.fixture.TestCluster;
 
 /** A remote node and a bundle are configured where a service runs, on hosts that have Pacemaker's agent. */
 @Tag("cluster")
@@ -28,37 +28,32 @@ class LeftAloneIT {
 
     @Test
     void aServiceRunsOnBesideWhatTheClusterLeavesAlone() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (Lamps lamps = Lamps.create(Workspace.find(), "left-alone")) {
-            lamps.prepare();
-            for (String node : lamps.bed().nodes()) {
-                lamps.install(node, "pacemaker/remote", AGENT);
-                lamps.start(node);
-            }
-            lamps.awaitOnline();
+        ClusterSpec spec = MarkerResources.withAgent(ClusterSpec.empty(3)).withAgent("pacemaker/remote", AGENT);
+        try (TestCluster cluster = TestCluster.start("left-alone", spec)) {
+            MarkerResources lamps = new MarkerResources(cluster, "node2");
             lamps.create("lamp", "red");
-            lamps.awaitLit("node1:lamp.red");
-            assertThat(lamps.ask("crm_resource", "--list-agents", "ocf:pacemaker"))
+            lamps.awaitActive("node1:lamp.red");
+            assertThat(cluster.require("node2", "crm_resource --list-agents ocf:pacemaker"))
                     .contains("remote");
 
-            assertThat(configure(lamps, "<primitive id='far' class='ocf' provider='pacemaker' type='remote'/>"))
+            assertThat(configure(cluster, "<primitive id='far' class='ocf' provider='pacemaker' type='remote'/>"))
                     .doesNotContain("left-alone");
-            assertThat(configure(lamps, "<bundle id='store'><podman image='store:1' replicas='2'/></bundle>"))
+            assertThat(configure(cluster, "<bundle id='store'><podman image='store:1' replicas='2'/></bundle>"))
                     .contains("warning [left-alone] <bundle id=\"store\">");
 
             lamps.change("lamp", "blue");
-            lamps.awaitLit("node1:lamp.blue");
-            assertThat(lamps.ask("crm_mon", "-1", "-r"))
+            lamps.awaitActive("node1:lamp.blue");
+            assertThat(cluster.require("node2", "crm_mon -1 -r"))
                     .contains("Stopped (the worker is not connected)", "Stopped (bundles are not managed)")
                     .doesNotContain("Failed");
-            assertThat(lamps.bed().nodes())
-                    .allSatisfy(
-                            node -> assertThat(lamps.bed().inside(node, ASKED)).doesNotExist());
+            assertThat(cluster.bed().nodes())
+                    .allSatisfy(node ->
+                            assertThat(cluster.bed().inside(node, ASKED)).doesNotExist());
         }
     }
 
-    private static String configure(Lamps lamps, String resource) {
-        return lamps.bed()
+    private static String configure(TestCluster cluster, String resource) {
+        return cluster.bed()
                 .exec("node1", "cibadmin", "-C", "-o", "resources", "-X", resource)
                 .text(); // what is said to people stands on the standard error
     }

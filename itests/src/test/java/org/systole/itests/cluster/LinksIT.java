@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.page.Page;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
@@ -31,17 +33,17 @@ class LinksIT {
     private static final String NEW = "fedcba9876543210fedcba9876543210fedcba98";
     private static final String DIFFERENCE = "authkeys differs between the nodes";
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
 
     @Test
     void nothingMovesWhateverIsDoneToTheLinks() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started = PlainCluster.start("links", 3, LinksIT::twoKindsOfAddresses)) {
+        try (TestCluster started =
+                TestCluster.start("links", ClusterSpec.empty(3).prepare(LinksIT::twoKindsOfAddresses))) {
             cluster = started;
-            cluster.load(3);
-            await().atMost(SOON)
-                    .untilAsserted(() -> assertThat(cluster.started("node1")).hasSize(3));
-            List<String> before = cluster.views();
+            IdleResources.load(cluster, 3);
+            await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node1"))
+                    .hasSize(3));
+            List<String> before = cluster.status().views();
             aNetworkIsLostForAWhile();
             packetsOnTheFirstNetwork(1400); // a switch passes less than the devices say
             String old = Files.readString(file("node3"));
@@ -55,8 +57,8 @@ class LinksIT {
             }
             await().atMost(SOON).untilAsserted(() -> assertThat(status("node3")).doesNotContain("drops packets"));
 
-            assertThat(cluster.views()).as("nobody left the view").isEqualTo(before);
-            assertThat(cluster.started("node3")).hasSize(3);
+            assertThat(cluster.status().views()).as("nobody left the view").isEqualTo(before);
+            assertThat(IdleResources.started(cluster, "node3")).hasSize(3);
             aNodeWithTheOldKeyStaysOutUntilItHasTheNewOne(old);
             assertThat(console("node1") + console("node3")).doesNotContain(NEW);
         }
@@ -71,23 +73,26 @@ class LinksIT {
                 .replace("$(openssl rand -hex 20)", NEW)
                 .lines()
                 .toList();
-        cluster.bed().nodes().forEach(node -> cluster.ask(node, lines.get(1)));
+        cluster.bed().nodes().forEach(node -> cluster.require(node, lines.get(1)));
         lines.stream().skip(2).forEach(step -> onEveryNode(lines.get(0) + " && " + step));
     }
 
-    private static String twoKindsOfAddresses(Bed bed, String haCf) {
-        bed.nodes().forEach(node -> bed.exec(node, "sh", "-c", ONLY_IPV6));
-        return haCf.replaceAll(
-                "(?m)^mcast .*$",
-                "mcast eth0 FF12:0::0077 3335 1 0\nmcast eth1 "
-                        + bed.addresses().multicast() + " 3335 1 0");
+    private static void twoKindsOfAddresses(Bed bed, String node) throws IOException {
+        bed.exec(node, "sh", "-c", ONLY_IPV6);
+        ClusterSpec.editSettings(
+                bed,
+                node,
+                haCf -> haCf.replaceAll(
+                        "(?m)^mcast .*$",
+                        "mcast eth0 FF12:0::0077 3335 1 0\nmcast eth1 "
+                                + bed.addresses().multicast() + " 3335 1 0"));
     }
 
     private void aNetworkIsLostForAWhile() {
         cluster.bed().detachPort("node3");
         await().atMost(SOON).untilAsserted(() -> assertThat(status("node3"))
                 .contains("eth0 has lost the connection between node3"));
-        cluster.ask("node3", "crm_attribute -n seen -v yes");
+        cluster.require("node3", "crm_attribute -n seen -v yes");
         cluster.bed().plug("node3");
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(status("node3")).doesNotContain("has lost the connection between"));
@@ -102,8 +107,8 @@ class LinksIT {
                     .untilAsserted(() -> assertThat(status(node)).contains("eth0 drops packets of 1500 bytes"));
         }
         Files.writeString(cluster.bed().inside("node1", "/var/tmp/large.xml"), large);
-        cluster.ask("node1", "cibadmin -C -o crm_config -x /var/tmp/large.xml");
-        cluster.ask("node1", "cibadmin -D -o crm_config -X \"<cluster_property_set id='large'/>\"");
+        cluster.require("node1", "cibadmin -C -o crm_config -x /var/tmp/large.xml");
+        cluster.require("node1", "cibadmin -D -o crm_config -X \"<cluster_property_set id='large'/>\"");
     }
 
     private void packetsOnTheFirstNetwork(int size) {
@@ -115,12 +120,12 @@ class LinksIT {
 
     /** While the first node has it and the others do not, all of them say so. */
     private void onEveryNode(String command) {
-        cluster.ask("node1", command);
+        cluster.require("node1", command);
         for (String node : cluster.bed().nodes()) {
             await().atMost(SOON).untilAsserted(() -> assertThat(status(node)).contains(DIFFERENCE));
         }
-        cluster.ask("node2", command);
-        cluster.ask("node3", command);
+        cluster.require("node2", command);
+        cluster.require("node3", command);
         for (String node : cluster.bed().nodes()) {
             await().atMost(SOON).untilAsserted(() -> assertThat(status(node)).doesNotContain(DIFFERENCE));
         }
@@ -129,15 +134,15 @@ class LinksIT {
     private void aNodeWithTheOldKeyStaysOutUntilItHasTheNewOne(String old) throws IOException {
         String current = Files.readString(file("node3"));
         cluster.bed().killJvm("node3");
-        await().atMost(SOON).until(() -> !cluster.online("node1").contains("node3"));
+        await().atMost(SOON).until(() -> !cluster.status().online("node1").contains("node3"));
         Files.writeString(file("node3"), old);
         cluster.bed().startNode("node3");
         await().atMost(SOON).untilAsserted(() -> assertThat(console("node3"))
                 .contains("are encrypted with key number 2, which this node does not have (it has [1]"));
-        assertThat(cluster.online("node1")).doesNotContain("node3");
+        assertThat(cluster.status().online("node1")).doesNotContain("node3");
 
         Files.writeString(file("node3"), current);
-        await().atMost(SOON).until(() -> cluster.online("node1").contains("node3"));
+        await().atMost(SOON).until(() -> cluster.status().online("node1").contains("node3"));
     }
 
     private Path file(String node) {

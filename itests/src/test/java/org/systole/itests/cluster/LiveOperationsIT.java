@@ -2,14 +2,12 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.systole.itests.cluster.ClusterUnderTest.SOON;
+import static org.systole.itests.fixture.TestCluster.LONG_LIMIT;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.StoryCluster;
@@ -69,17 +69,9 @@ class LiveOperationsIT {
 
     @BeforeEach
     void start() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        cluster = StoryCluster.create("live-operations", "cib-pvfs2.xml", List.of());
+        cluster = TestCluster.start("live-operations", ClusterSpec.ofExample(5).withAgent("test/Recorder", SCRIPT))
+                .example();
         bed = cluster.bed();
-        for (String node : bed.nodes()) {
-            Path script = bed.inside(node, BASE + "/ocf/resource.d/test/Recorder");
-            Files.createDirectories(script.getParent());
-            Files.writeString(script, SCRIPT);
-            Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
-            Files.writeString(bed.inside(node, BASE + "/agent-ocf.conf"), "ocf_root = " + BASE + "/ocf\nsystemctl =\n");
-        }
-        cluster.startAll();
     }
 
     @AfterEach
@@ -101,9 +93,9 @@ class LiveOperationsIT {
         ask("crm_resource", "-r", "light", "--set-parameter", "colour", "-v", "blue");
 
         awaitCall(node, "reload-agent light colour=blue");
-        await().atMost(SOON).untilAsserted(() -> assertThat(bed.inside(node, BASE + "/light"))
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(bed.inside(node, BASE + "/light"))
                 .hasContent("blue"));
-        await().atMost(SOON).untilAsserted(() -> assertThat(calls(node)).endsWith("monitor light colour=blue"));
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(calls(node)).endsWith("monitor light colour=blue"));
         assertThat(calls(node)).noneMatch(c -> c.startsWith("stop light")).containsOnlyOnce("start light colour=red");
         assertThat(calls(node).stream().filter(c -> c.startsWith("reload-agent")))
                 .hasSize(1);
@@ -121,11 +113,11 @@ class LiveOperationsIT {
         create("<clone id='lamps'><meta_attributes id='lamps-m'><nvpair id='lamps-n' name='notify' value='true'/>"
                 + "</meta_attributes><primitive id='lamp' class='ocf' provider='test' type='Recorder'/></clone>");
         for (String node : bed.nodes()) {
-            await().atMost(SOON).untilAsserted(() -> assertThat(bed.inside(node, BASE + "/lamp"))
+            await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(bed.inside(node, BASE + "/lamp"))
                     .as(() -> ask("crm_mon", "-1", "-r", "-f"))
                     .exists());
         }
-        await().atMost(SOON)
+        await().atMost(LONG_LIMIT)
                 .untilAsserted(() -> assertThat(calls("node1")).anyMatch(c -> c.startsWith("notify post start")));
 
         ask("crm_standby", "-N", "node5", "-v", "on");
@@ -163,7 +155,7 @@ class LiveOperationsIT {
         awaitCall(first, "monitor guest colour=");
 
         ask("crm_standby", "-N", first, "-v", "on");
-        await().atMost(SOON).untilAsserted(() -> assertThat(calls(first)).endsWith("stop guest colour="));
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(calls(first)).endsWith("stop guest colour="));
         String second = awaitRunning("guest");
         awaitCall(second, "monitor guest colour=");
 
@@ -189,7 +181,7 @@ class LiveOperationsIT {
             write(bed.inside(node, BASE + "/lost"), "");
         }
         ask("crm_standby", "-N", second, "-v", "on");
-        await().atMost(SOON).untilAsserted(() -> assertThat(order("guest"))
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(order("guest"))
                 .filteredOn(c -> c.contains(" start "))
                 .hasSize(2));
         String third = awaitRunning("guest");
@@ -213,19 +205,19 @@ class LiveOperationsIT {
         String first = awaitRunning("guest");
         write(bed.inside(first, BASE + "/hold"), "");
         ask("crm_standby", "-N", first, "-v", "on");
-        await().atMost(SOON).until(() -> !target(first).isEmpty());
+        await().atMost(LONG_LIMIT).until(() -> !target(first).isEmpty());
         String target = target(first);
 
         bed.powerCut(target);
-        await("it is fenced, and its machine is up again").atMost(SOON).until(() -> switched(target, true) == 1);
+        await("it is fenced, and its machine is up again").atMost(LONG_LIMIT).until(() -> switched(target, true) == 1);
         assertThat(switched(target, false)).isEqualTo(1);
         write(bed.inside(target, BASE + "/guest"), "arrived");
         erase(bed.inside(first, BASE + "/hold"));
 
-        await().atMost(SOON).untilAsserted(() -> assertThat(order("guest"))
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(order("guest"))
                 .filteredOn(c -> c.contains(" start "))
                 .hasSize(2));
-        await().atMost(SOON).until(() -> switched(target, false) == 2);
+        await().atMost(LONG_LIMIT).until(() -> switched(target, false) == 2);
         assertThat(order("guest"))
                 .containsSubsequence(first + " migrate_to guest " + first + "-" + target, first + " stop guest colour=")
                 .last()
@@ -308,7 +300,7 @@ class LiveOperationsIT {
 
     private String awaitRunning(String resource) {
         List<String> found = new ArrayList<>();
-        await().atMost(SOON).untilAsserted(() -> {
+        await().atMost(LONG_LIMIT).untilAsserted(() -> {
             found.clear();
             bed.nodes().stream()
                     .filter(n -> Files.exists(bed.inside(n, BASE + "/" + resource)))
@@ -319,7 +311,7 @@ class LiveOperationsIT {
     }
 
     private void awaitCall(String node, String call) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(calls(node)).contains(call));
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(calls(node)).contains(call));
     }
 
     /** What the script was called for on the node, in order, without the times. */

@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.page.Block;
 import org.systole.itests.page.Page;
-import org.systole.testbed.Bed;
 import org.systole.testbed.story.StoryCluster;
 
 /**
@@ -93,14 +93,14 @@ class MigratingPageIT {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void everyWayEndsWithTheServicesRunning() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         for (String program : List.of("/usr/sbin/crm", "/usr/sbin/pcs")) {
             assumeTrue(Files.isExecutable(Path.of(program)), () -> "skipped: " + program + " is not here");
         }
-        try (FiveHosts hosts = FiveHosts.unpack("migrating-page")) {
+        try (TestCluster cluster = TestCluster.prepare("migrating-page", PageHosts.spec())) {
+            PageHosts hosts = PageHosts.withArchive(cluster);
             List<String> nodes = hosts.names().subList(0, 3);
             for (String node : nodes) {
-                hosts.ask(node, OLD_CLUSTER);
+                hosts.require(node, OLD_CLUSTER);
                 hosts.append(
                         node,
                         "/etc/hosts",
@@ -112,32 +112,32 @@ class MigratingPageIT {
                 for (int block : way.getValue()) {
                     type(hosts, nodes, PAGE.blocks().get(block));
                 }
-                nodes.parallelStream().forEach(hosts::startSystole);
+                nodes.parallelStream().forEach(cluster::startSoftware);
                 hosts.await(
                         way.getKey(),
                         () -> StoryCluster.online(hosts.status("node1")).size() == nodes.size()
                                 && hosts.status("node1").matches("(?s).*web\\t.*Started node[1-3].*"));
-                assertThat(hosts.ask("node1", "/usr/sbin/pcs status")).contains("web\t(ocf:heartbeat:Dummy)");
+                assertThat(hosts.require("node1", "/usr/sbin/pcs status")).contains("web\t(ocf:heartbeat:Dummy)");
                 type(hosts, nodes, PAGE.blocks().get(BACK));
-                hosts.names().forEach(node -> hosts.ask(node, "rm -rf /var/lib/systole /var/tmp/cib.xml"));
+                hosts.names().forEach(node -> hosts.require(node, "rm -rf /var/lib/systole /var/tmp/cib.xml"));
             }
         }
     }
 
-    private static String here(FiveHosts hosts, String text) {
+    private static String here(PageHosts hosts, String text) {
         String typed = text;
-        for (Map.Entry<String, String> printed : hosts.instead().entrySet()) {
+        for (Map.Entry<String, String> printed : hosts.replacements().entrySet()) {
             typed = typed.replace(printed.getKey(), printed.getValue());
         }
         return typed;
     }
 
-    private static void type(FiveHosts hosts, List<String> nodes, Block block) {
+    private static void type(PageHosts hosts, List<String> nodes, Block block) {
         String typed = here(hosts, block.commands());
         for (String node : block.where().equals("node1") ? List.of("node1") : nodes) {
             // /usr/sbin of this machine is under that of the node
-            hosts.ask(node, "grep -q ' /usr/sbin overlay ' /proc/mounts");
-            hosts.ask(node, "export TERM=dumb PATH=/run/old:$PATH\n" + typed);
+            hosts.require(node, "grep -q ' /usr/sbin overlay ' /proc/mounts");
+            hosts.require(node, "export TERM=dumb PATH=/run/old:$PATH\n" + typed);
         }
         if (block.where().equals("node1")) {
             hosts.copyFromNode1("/var/tmp/cib.xml");

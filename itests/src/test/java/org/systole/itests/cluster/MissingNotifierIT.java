@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,8 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.DemoBundle;
-import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
 /** A notifier is deployed on one node, which is not the coordinator. */
@@ -31,16 +32,16 @@ class MissingNotifierIT {
     @TempDir
     private Path work;
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
 
     @Test
     void theNodeThatHasItDeliversTestsAndRealEvents() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         Path jar = DemoBundle.build(work, "FileNotifier");
-        try (PlainCluster started = PlainCluster.start("missing-notifier", 3)) {
+        try (TestCluster started = TestCluster.start("missing-notifier", ClusterSpec.empty(3))) {
             cluster = started;
             cluster.configure("alerts", ALERT);
-            Matcher dc = Pattern.compile("Current DC: (\\w+)").matcher(cluster.status("node1"));
+            Matcher dc = Pattern.compile("Current DC: (\\w+)")
+                    .matcher(cluster.status().text("node1"));
             assertThat(dc.find()).isTrue();
             String coordinator = dc.group(1);
             List<String> others = cluster.bed().nodes().stream()
@@ -57,17 +58,17 @@ class MissingNotifierIT {
             await().atMost(SOON)
                     .until(() -> cluster.console(owner).stream().anyMatch(line -> line.contains("file is available")));
             for (String node : cluster.bed().nodes()) {
-                assertThat(cluster.ask(node, "systole notify test")).contains("delivered by " + owner);
+                assertThat(cluster.require(node, "systole notify test")).contains("delivered by " + owner);
             }
             assertThat(events(owner))
                     .filteredOn(line -> line.startsWith("test."))
                     .hasSize(3);
 
-            cluster.load(1);
+            IdleResources.load(cluster, 1);
             arrives(owner, "r0 runs on");
             cluster.bed().powerCut(third);
             arrives(owner, third + " is ");
-            assertThat(cluster.status(owner)).contains("Current DC: " + coordinator);
+            assertThat(cluster.status().text(owner)).contains("Current DC: " + coordinator);
             assertThat(events(owner)).map(line -> line.split(" ", 2)[0]).doesNotHaveDuplicates();
         }
     }

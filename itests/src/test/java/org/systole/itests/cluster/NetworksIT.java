@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 
 /**
@@ -27,20 +29,18 @@ class NetworksIT {
     private static final String TOLD = "/var/tmp/told";
     private static final String PROGRAM = "/etc/systole/tell";
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
 
     @ParameterizedTest
     @ValueSource(strings = {"mcast", "ucast"})
     void eitherNetworkMayBeLostAndADeadNodeIsNoticedSoon(String medium) throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started = PlainCluster.start(
-                "networks-" + medium, 3, (bed, haCf) -> twoNetworks(bed, haCf, medium.equals("mcast")))) {
+        try (TestCluster started = TestCluster.start("networks-" + medium, twoNetworks(3, medium.equals("mcast")))) {
             cluster = started;
             tellInAFile();
-            cluster.load(3);
-            await().atMost(SOON)
-                    .untilAsserted(() -> assertThat(cluster.started("node1")).hasSize(3));
-            List<String> before = cluster.views();
+            IdleResources.load(cluster, 3);
+            await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node1"))
+                    .hasSize(3));
+            List<String> before = cluster.status().views();
 
             Bed bed = cluster.bed();
             bed.detachSecondPort("node3");
@@ -50,28 +50,21 @@ class NetworksIT {
             String first = "the network of " + bed.addresses().node(1);
             assertLostAndFound(medium.equals("mcast") ? "eth0" : first, "messages use another network");
 
-            assertThat(cluster.views()).as("nobody left the view").isEqualTo(before);
-            assertThat(cluster.started("node3")).hasSize(3);
+            assertThat(cluster.status().views()).as("nobody left the view").isEqualTo(before);
+            assertThat(IdleResources.started(cluster, "node3")).hasSize(3);
             loseANode();
         }
     }
 
-    static String twoNetworks(Bed bed, String haCf, boolean multicast) {
-        String group = bed.addresses().multicast();
-        StringBuilder lines = new StringBuilder("physical\ndeadtime " + DEADTIME.toSeconds() + "\nudpport 3335\n");
-        if (multicast) {
-            lines.append("mcast eth0 " + group + " 3335 1 0\nmcast eth1 " + group + " 3335 1 0\n");
-        }
-        for (int node = 1; node <= bed.nodes().size() && !multicast; node++) {
-            lines.append("ucast eth0 " + bed.addresses().node(node) + "\n");
-            lines.append("ucast eth1 " + bed.addresses().management(node) + "\n");
-        }
-        return haCf.replaceAll("(?m)^(mcast|deadtime) .*\n", "") + lines;
+    static ClusterSpec twoNetworks(int nodes, boolean multicast) {
+        return (multicast ? Medium.TWO_MCAST : Medium.TWO_UCAST)
+                .spec(nodes)
+                .withSettings("deadtime " + DEADTIME.toSeconds());
     }
 
     private void tellInAFile() throws IOException {
         for (String node : cluster.bed().nodes()) {
-            cluster.ask(
+            cluster.require(
                     node,
                     "printf '#!/bin/sh\\necho \"$SYSTOLE_EVENT_KIND $SYSTOLE_EVENT_TITLE\" >> " + TOLD + "\\n' > "
                             + PROGRAM + "; chmod 700 " + PROGRAM);
@@ -91,7 +84,7 @@ class NetworksIT {
         }
         await().atMost(SOON).untilAsserted(() -> assertThat(told()).contains("network.lost " + network));
         while (System.nanoTime() - lost < DEADTIME.plusSeconds(3).toNanos()) {
-            cluster.ask("node3", "crm_attribute -n seen -v " + System.nanoTime());
+            cluster.require("node3", "crm_attribute -n seen -v " + System.nanoTime());
         }
         cluster.bed().plug("node3");
         await().atMost(SOON)
@@ -118,7 +111,7 @@ class NetworksIT {
         await("all networks are trusted again").pollDelay(Duration.ofSeconds(6)).until(() -> true);
         long cut = System.nanoTime();
         cluster.bed().powerCut("node3");
-        await().atMost(SOON).until(() -> !cluster.online("node1").contains("node3"));
+        await().atMost(SOON).until(() -> !cluster.status().online("node1").contains("node3"));
         Duration took = Duration.ofNanos(System.nanoTime() - cut);
         System.out.println("a node without power was given up after " + took.toMillis() + " ms");
         assertThat(took).isLessThan(DEADTIME.dividedBy(2));

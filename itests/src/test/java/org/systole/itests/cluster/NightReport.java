@@ -2,7 +2,7 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.systole.itests.cluster.ClusterUnderTest.SOON;
+import static org.systole.itests.fixture.TestCluster.LONG_LIMIT;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,11 +80,11 @@ final class NightReport {
     /** Most of the others go as well: what is left has no quorum. */
     void loseQuorum(List<String> others) {
         others.forEach(bed::powerCut);
-        await().atMost(SOON).until(() -> ask("systole status || true").contains("NO QUORUM"));
+        await().atMost(LONG_LIMIT).until(() -> ask("systole status || true").contains("NO QUORUM"));
     }
 
     private String ask(String command) {
-        var ended = bed.exec(SOON, node, "bash", "-c", "mkdir -p " + PLACE + "; cd " + PLACE + "; " + command);
+        var ended = bed.exec(LONG_LIMIT, node, "bash", "-c", "mkdir -p " + PLACE + "; cd " + PLACE + "; " + command);
         assertThat(ended.exit()).as("%s: %s", command, ended.text()).isZero();
         return ended.text();
     }

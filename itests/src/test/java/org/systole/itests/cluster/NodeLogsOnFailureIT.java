@@ -17,6 +17,8 @@ import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 
 /** Runs cluster tests that fail on purpose, and reads their failures as a report would print them. */
 @Tag("cluster")
@@ -26,8 +28,8 @@ class NodeLogsOnFailureIT {
     static class FailsInSetUp {
         @BeforeAll
         static void start() throws IOException {
-            try (PlainCluster cluster = PlainCluster.start("fails-in-set-up", 2)) {
-                assertThat(cluster.online("node1")).isEmpty();
+            try (TestCluster cluster = TestCluster.start("fails-in-set-up", ClusterSpec.empty(2))) {
+                assertThat(cluster.status().online("node1")).isEmpty();
             }
         }
 
@@ -39,11 +41,11 @@ class NodeLogsOnFailureIT {
 
     /** Its cluster is still running when the failure is reported. */
     static class FailsWithSharedCluster {
-        private static PlainCluster cluster;
+        private static TestCluster cluster;
 
         @BeforeAll
         static void start() throws IOException {
-            cluster = PlainCluster.start("fails-with-shared-cluster", 1);
+            cluster = TestCluster.start("fails-with-shared-cluster", ClusterSpec.empty(1));
         }
 
         @AfterAll
@@ -53,7 +55,7 @@ class NodeLogsOnFailureIT {
 
         @Test
         void fails() {
-            assertThat(cluster.online("node1")).isEmpty();
+            assertThat(cluster.status().online("node1")).isEmpty();
         }
     }
 

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,8 +15,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.page.Page;
-import org.systole.testbed.Bed;
 import org.systole.testbed.NodeProcess;
 import org.systole.testbed.Programs;
 
@@ -33,10 +34,10 @@ class NodesComeAndGoIT {
      */
     private static final List<String> PAGE = Page.of("how-to/operations.md").commands();
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
 
     private String invitation(String node) {
-        Matcher token = TOKEN.matcher(cluster.ask(node, PAGE.get(0)));
+        Matcher token = TOKEN.matcher(cluster.require(node, PAGE.get(0)));
         assertThat(token.find()).isTrue();
         return token.group(1);
     }
@@ -47,10 +48,10 @@ class NodesComeAndGoIT {
     }
 
     private void joins(String node, String by) {
-        cluster.ask(node, join(invitation(by)));
+        cluster.require(node, join(invitation(by)));
         cluster.bed().startNode(node);
-        await().atMost(SOON).until(() -> cluster.online(by).contains(node));
-        awaitVoters(by, cluster.online(by).size());
+        await().atMost(SOON).until(() -> cluster.status().online(by).contains(node));
+        awaitVoters(by, cluster.status().online(by).size());
     }
 
     /** As the log of the node says. */
@@ -71,17 +72,17 @@ class NodesComeAndGoIT {
     /** Power goes, the cluster gets on, and the machine is taken out of it for good. */
     private void goes(String node, String by) {
         cluster.bed().powerCut(node);
-        await().atMost(SOON).until(() -> !cluster.online(by).contains(node));
+        await().atMost(SOON).until(() -> !cluster.status().online(by).contains(node));
         await().atMost(SOON)
                 .until(() -> cluster.bed()
                                 .exec(by, "bash", "-c", PAGE.get(2).replace("node1", node))
                                 .exit()
                         == 0);
-        awaitVoters(by, cluster.online(by).size());
+        awaitVoters(by, cluster.status().online(by).size());
     }
 
     private long starts() {
-        return STARTS.matcher(cluster.ask("node5", "cibadmin -Q -o status"))
+        return STARTS.matcher(cluster.require("node5", "cibadmin -Q -o status"))
                 .results()
                 .count();
     }
@@ -89,33 +90,34 @@ class NodesComeAndGoIT {
     @Test
     @Timeout(600)
     void newMachinesReplaceAllThatBeganTheCluster() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started = PlainCluster.start("nodes", 3, 2)) {
+        try (TestCluster started =
+                TestCluster.start("nodes", ClusterSpec.empty(3).withSpareMachines(2))) {
             cluster = started;
             cluster.configure(
                     "rsc_defaults",
                     "<meta_attributes id='d'><nvpair id='d-s' name='resource-stickiness' value='100'/></meta_attributes>");
-            cluster.load(1);
-            await().atMost(SOON).until(() -> cluster.started("node3").size() == 1);
-            String where = cluster.ask("node3", "crm_resource --locate -r r0 --quiet");
+            IdleResources.load(cluster, 1);
+            await().atMost(SOON)
+                    .until(() -> IdleResources.started(cluster, "node3").size() == 1);
+            String where = cluster.require("node3", "crm_resource --locate -r r0 --quiet");
 
             String used = invitation("node2");
-            cluster.ask("node4", join(used));
+            cluster.require("node4", join(used));
             assertThat(cluster.bed().exec("node5", "bash", "-c", join(used)).exit())
                     .as("a token is good for one machine")
                     .isEqualTo(69);
             cluster.bed().startNode("node4");
-            await().atMost(SOON).until(() -> cluster.online("node2").contains("node4"));
+            await().atMost(SOON).until(() -> cluster.status().online("node2").contains("node4"));
             awaitVoters("node2", 4);
             joins("node5", "node4");
-            assertThat(cluster.ask("node3", "crm_resource --locate -r r0 --quiet"))
+            assertThat(cluster.require("node3", "crm_resource --locate -r r0 --quiet"))
                     .as("nothing moves for a new node")
                     .isEqualTo(where);
             assertThat(starts()).isEqualTo(1);
             for (String node : cluster.bed().nodes()) {
                 await(node)
                         .atMost(SOON)
-                        .until(() -> cluster.ask(node, "grep '^node' /var/lib/systole/ha.cf")
+                        .until(() -> cluster.require(node, "grep '^node' /var/lib/systole/ha.cf")
                                         .lines()
                                         .count()
                                 == 5);
@@ -125,21 +127,22 @@ class NodesComeAndGoIT {
                 goes(old, "node4");
             }
             Set<String> left = new TreeSet<>(Set.of("node4", "node5"));
-            await().atMost(SOON).until(() -> cluster.online("node5").equals(left));
-            await().atMost(SOON).until(() -> cluster.started("node5").size() == 1);
+            await().atMost(SOON).until(() -> cluster.status().online("node5").equals(left));
+            await().atMost(SOON)
+                    .until(() -> IdleResources.started(cluster, "node5").size() == 1);
 
             cluster.bed().startNode("node1");
             String said = "node1: this cluster's nodes are [node4, node5]";
             await().atMost(SOON).until(() -> Files.readString(
                             cluster.bed().nodeProcess("node1").orElseThrow().console())
                     .contains(said));
-            assertThat(cluster.online("node5")).isEqualTo(left);
+            assertThat(cluster.status().online("node5")).isEqualTo(left);
             cluster.bed().killAll("node1");
             cluster.bed().boot("node1");
             Programs.Ended again = cluster.bed().exec("node1", "bash", "-c", join(invitation("node5")));
             assertThat(again.exit()).isEqualTo(73);
             assertThat(again.text()).contains("ha.cf already exists");
-            cluster.ask("node1", "mv /var/lib/systole/ha.cf /var/lib/systole/ha.cf.old");
+            cluster.require("node1", "mv /var/lib/systole/ha.cf /var/lib/systole/ha.cf.old");
             joins("node1", "node5");
 
             timesChange();
@@ -150,19 +153,19 @@ class NodesComeAndGoIT {
 
     private void timesChange() {
         String[] typed = PAGE.get(6).split("\n");
-        cluster.ask("node5", typed[1]);
+        cluster.require("node5", typed[1]);
         String said = "keepalive=400ms deadtime=4";
         await().atMost(SOON)
-                .until(() -> cluster.ask("node1", typed[2])
+                .until(() -> cluster.require("node1", typed[2])
                                 .lines()
                                 .filter(line -> line.endsWith(said))
                                 .count()
                         == 3);
         for (String node : List.of("node1", "node4", "node5")) {
-            assertThat(cluster.ask(node, "grep -E '^(keepalive|deadtime)' /var/lib/systole/ha.cf"))
+            assertThat(cluster.require(node, "grep -E '^(keepalive|deadtime)' /var/lib/systole/ha.cf"))
                     .contains("keepalive 400ms", "deadtime 4");
         }
-        assertThat(cluster.online("node1")).as("nobody was lost by it").hasSize(3);
+        assertThat(cluster.status().online("node1")).as("nobody was lost by it").hasSize(3);
     }
 
     private void anotherTakesThePlaceOfNode4() throws IOException {
@@ -171,7 +174,7 @@ class NodesComeAndGoIT {
                 .as("it is no machine to replace while it runs")
                 .contains("drain it first");
         cluster.bed().powerCut("node4");
-        await().atMost(SOON).until(() -> !cluster.online("node5").contains("node4"));
+        await().atMost(SOON).until(() -> !cluster.status().online("node5").contains("node4"));
         AtomicReference<String> printed = new AtomicReference<>("");
         await().atMost(SOON).until(() -> {
             Programs.Ended ended = cluster.bed().exec("node5", "bash", "-c", PAGE.get(3));
@@ -182,26 +185,26 @@ class NodesComeAndGoIT {
         Matcher token = TOKEN.matcher(printed.get());
         assertThat(token.find()).isTrue();
         cluster.bed().boot("node2");
-        cluster.ask("node2", "systemctl() { :; }; set -e\n" + PAGE.get(4).replace("TOKEN", token.group(1)));
-        assertThat(cluster.ask("node5", "cibadmin -Q -o constraints")).contains("node=\"node2\"");
+        cluster.require("node2", "systemctl() { :; }; set -e\n" + PAGE.get(4).replace("TOKEN", token.group(1)));
+        assertThat(cluster.require("node5", "cibadmin -Q -o constraints")).contains("node=\"node2\"");
         cluster.bed().startNode("node2");
-        await().atMost(SOON).until(() -> cluster.online("node5").equals(Set.of("node1", "node2", "node5")));
+        await().atMost(SOON).until(() -> cluster.status().online("node5").equals(Set.of("node1", "node2", "node5")));
         awaitVoters("node5", 3);
-        await().atMost(SOON).until(() -> cluster.ask("node5", "crm_resource --locate -r r0 --quiet")
+        await().atMost(SOON).until(() -> cluster.require("node5", "crm_resource --locate -r r0 --quiet")
                 .strip()
                 .matches("node[125]"));
     }
 
     private void node2OnlyVotes() {
-        cluster.ask("node5", "systole drain node2");
+        cluster.require("node5", "systole drain node2");
         await().atMost(SOON).until(() -> cluster.bed()
                 .nodeProcess("node2")
                 .filter(NodeProcess::isAlive)
                 .isEmpty());
-        cluster.ask("node5", PAGE.get(5));
+        cluster.require("node5", PAGE.get(5));
         cluster.bed().startNode("node2");
-        await().atMost(SOON).until(() -> cluster.online("node5").contains("node2"));
+        await().atMost(SOON).until(() -> cluster.status().online("node5").contains("node2"));
         await().atMost(SOON)
-                .until(() -> cluster.ask("node5", "cibadmin -Q -o status").contains("witness=\"true\""));
+                .until(() -> cluster.require("node5", "cibadmin -Q -o status").contains("witness=\"true\""));
     }
 }

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,14 +11,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.NeedsTestBed;
+import org.systole.itests.fixture.TestCluster;
 
 /** Operation settings, judged by an OCF script's own log, and concurrent increments on several nodes. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@NeedsTestBed
 class OperationSettingsIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final String LOG = "/var/tmp/agent.log";
@@ -51,22 +52,17 @@ class OperationSettingsIT {
             </primitive>
             """;
 
-    @BeforeEach
-    void needsATestBed() {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-    }
-
-    private static List<String> calls(PlainCluster cluster, String operation) throws IOException {
+    private static List<String> calls(TestCluster cluster, String operation) throws IOException {
         Path log = cluster.bed().inside("node1", LOG);
         List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
         return lines.stream().filter(line -> line.startsWith(operation + " ")).toList();
     }
 
-    private static long firstMillis(PlainCluster cluster, String operation) throws IOException {
+    private static long firstMillis(TestCluster cluster, String operation) throws IOException {
         return Long.parseLong(calls(cluster, operation).get(0).split(" ", -1)[1]);
     }
 
-    private static void awaitMonitorWith(PlainCluster cluster, String variable) {
+    private static void awaitMonitorWith(TestCluster cluster, String variable) {
         await().atMost(LIMIT)
                 .until(() -> calls(cluster, "monitor").stream().anyMatch(call -> call.contains(" " + variable + " ")));
     }
@@ -74,7 +70,8 @@ class OperationSettingsIT {
     @Test
     @Tag("slow")
     void anAgentIsCalledAsItsOperationsSay() throws IOException {
-        try (PlainCluster cluster = PlainCluster.start("operation-settings", 1, PlainCluster.agent("Logger", AGENT))) {
+        try (TestCluster cluster =
+                TestCluster.start("operation-settings", ClusterSpec.empty(1).withAgent("test/Logger", AGENT))) {
             cluster.configure("resources", RESOURCE);
             awaitMonitorWith(cluster, "word=monitor");
 
@@ -86,9 +83,9 @@ class OperationSettingsIT {
             assertThat(firstMillis(cluster, "monitor") - firstMillis(cluster, "start"))
                     .isGreaterThanOrEqualTo(4000);
 
-            cluster.ask("node1", "crm_attribute -t op_defaults -n timeout -v 240s && crm_resource --wait -T 30");
+            cluster.require("node1", "crm_attribute -t op_defaults -n timeout -v 240s && crm_resource --wait -T 30");
             awaitMonitorWith(cluster, "CRM_meta_timeout=240000");
-            cluster.ask("node1", "cibadmin -M -X '<op id=\"m\" timeout=\"33s\"/>' && crm_resource --wait -T 30");
+            cluster.require("node1", "cibadmin -M -X '<op id=\"m\" timeout=\"33s\"/>' && crm_resource --wait -T 30");
             awaitMonitorWith(cluster, "CRM_meta_timeout=33000");
 
             assertThat(calls(cluster, "start")).hasSize(1);
@@ -99,19 +96,19 @@ class OperationSettingsIT {
     @Test
     @Tag("cluster")
     void sixtyIncrementsFromThreeNodesGiveSixty() throws IOException {
-        try (PlainCluster cluster = PlainCluster.start("increments", 3)) {
+        try (TestCluster cluster = TestCluster.start("increments", ClusterSpec.empty(3))) {
             // The level of the log rises when every node has announced its own.
             await().atMost(LIMIT).until(() -> cluster.bed().nodes().stream()
-                    .allMatch(node -> !cluster.ask(node, "attrd_updater -n warm -U value++ 2>&1")
+                    .allMatch(node -> !cluster.require(node, "attrd_updater -n warm -U value++ 2>&1")
                             .contains("earlier version")));
 
             repeatOnAllNodes(cluster, "crm_attribute -N node1 -n permanent -v value++");
             repeatOnAllNodes(cluster, "crm_attribute -N node1 -l reboot -n transient -v value++");
             repeatOnAllNodes(cluster, "attrd_updater -N node1 -n updated -U value+=2");
-            cluster.ask("node2", "cibadmin -M -X '<cib admin_epoch=\"5\"/>'");
+            cluster.require("node2", "cibadmin -M -X '<cib admin_epoch=\"5\"/>'");
 
             for (String node : cluster.bed().nodes()) {
-                await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.ask(node, "cibadmin -Q"))
+                await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.require(node, "cibadmin -Q"))
                         .contains(
                                 "admin_epoch=\"5\"",
                                 "name=\"permanent\" value=\"60\"",
@@ -121,11 +118,11 @@ class OperationSettingsIT {
         }
     }
 
-    private static void repeatOnAllNodes(PlainCluster cluster, String command) {
+    private static void repeatOnAllNodes(TestCluster cluster, String command) {
         Executor ownThread = task -> new Thread(task).start();
         String loop = "for i in $(seq 20); do " + command + " || exit 1; done";
         CompletableFuture.allOf(cluster.bed().nodes().stream()
-                        .map(node -> CompletableFuture.runAsync(() -> cluster.ask(node, loop), ownThread))
+                        .map(node -> CompletableFuture.runAsync(() -> cluster.require(node, loop), ownThread))
                         .toArray(CompletableFuture<?>[]::new))
                 .join();
     }

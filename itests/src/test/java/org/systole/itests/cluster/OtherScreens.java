@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.systole.itests.browser.Browser;
+import org.systole.itests.fixture.TestCluster;
 
 /**
  * The screens behind the first one, for an administrator on the cluster of {@link ConsoleIT}: what they say is what the
@@ -21,12 +22,12 @@ final class OtherScreens {
     private static final String STATUS = "document.querySelector('dialog [role=status]').textContent";
     private static final String PLAN = "document.querySelector('dialog pre')?.textContent";
 
-    private final PlainCluster cluster;
+    private final TestCluster cluster;
     private final Browser browser;
     private final Consumer<String> awaitShown;
 
     /** @param awaitShown waits until this is true in the page */
-    OtherScreens(PlainCluster cluster, Browser browser, Consumer<String> awaitShown) {
+    OtherScreens(TestCluster cluster, Browser browser, Consumer<String> awaitShown) {
         this.cluster = cluster;
         this.browser = browser;
         this.awaitShown = awaitShown;
@@ -54,7 +55,8 @@ final class OtherScreens {
     }
 
     private List<String> started() {
-        return cluster.status("node2")
+        return cluster.status()
+                .text("node2")
                 .lines()
                 .filter(l -> l.contains("Started"))
                 .toList();
@@ -69,7 +71,7 @@ final class OtherScreens {
                 + " document.querySelector('#screen button.main').click(); return 0");
         awaitShown.accept("document.getElementById('answer').textContent.includes('would stay')");
 
-        List<String> starts = START.matcher(cluster.ask("node1", "crm_simulate -L -S -f node2"))
+        List<String> starts = START.matcher(cluster.require("node1", "crm_simulate -L -S -f node2"))
                 .results()
                 .map(m -> "start " + m.group(1) + " on " + m.group(2))
                 .toList();
@@ -92,7 +94,7 @@ final class OtherScreens {
     void itIsPlannedAppliedAndTakenBack() throws InterruptedException {
         type("typo=\"PVFS2-notify\"", "type=\"PVFS2-notify\"");
         type("score=\"100\"", "score=\"200\"");
-        cluster.ask("node2", "crm_attribute -n batch-limit -v 7");
+        cluster.require("node2", "crm_attribute -n batch-limit -v 7");
         awaitShown.accept("document.getElementById('base').textContent.includes('its changes will be kept')");
         awaitShown.accept("document.querySelector('#review pre').textContent.includes('100 -> 200')");
         browser.ask("document.getElementById('reason').value = 'it\\'s <b>nearer</b>';"
@@ -104,8 +106,8 @@ final class OtherScreens {
         close();
 
         assertThat(constraint()).contains("score=\"200\"");
-        assertThat(cluster.ask("node2", "crm_attribute -n batch-limit -G")).contains("value=7");
-        assertThat(cluster.ask("node1", "systole config history")).contains("it's <b>nearer</b>");
+        assertThat(cluster.require("node2", "crm_attribute -n batch-limit -G")).contains("value=7");
+        assertThat(cluster.require("node1", "systole config history")).contains("it's <b>nearer</b>");
         takeBack();
     }
 
@@ -125,7 +127,7 @@ final class OtherScreens {
     }
 
     private String constraint() {
-        return cluster.ask("node1", "cibadmin -Q -A \"//rsc_location[@id='records-near-the-archive']\"");
+        return cluster.require("node1", "cibadmin -Q -A \"//rsc_location[@id='records-near-the-archive']\"");
     }
 
     void fencingSaysWhatTheCheckSays() throws InterruptedException {
@@ -133,7 +135,7 @@ final class OtherScreens {
         awaitShown.accept("document.querySelectorAll('#screen .findings li').length > 0");
         String shown = browser.ask("return document.getElementById('screen').textContent");
 
-        List<String> found = cluster.ask("node1", "systole fencing check 2>&1 >/dev/null || true")
+        List<String> found = cluster.require("node1", "systole fencing check 2>&1 >/dev/null || true")
                 .lines()
                 .filter(l -> l.contains("has no fence device"))
                 .toList();
@@ -176,7 +178,7 @@ final class OtherScreens {
     void aTestMessageIsDelivered() throws IOException, InterruptedException {
         // The coordinator delivers, and it can be any node.
         List<String> nodes = cluster.bed().nodes();
-        nodes.forEach(node -> cluster.ask(
+        nodes.forEach(node -> cluster.require(
                 node,
                 "printf '#!/bin/sh\\ncat >> /var/tmp/told\\n' > /etc/systole/tell; chmod 755 /etc/systole/tell;"
                         + " touch /var/tmp/told"));
@@ -186,7 +188,7 @@ final class OtherScreens {
                         + "<nvpair id='t-p' name='program' value='/etc/systole/tell'/></instance_attributes></alert>");
         press("test-message", "would be notified");
         assertThat(nodes.stream()
-                        .map(node -> cluster.ask(node, "cat /var/tmp/told"))
+                        .map(node -> cluster.require(node, "cat /var/tmp/told"))
                         .collect(Collectors.joining()))
                 .containsOnlyOnce("This is a test message");
         close();
@@ -209,7 +211,7 @@ final class OtherScreens {
         confirm();
         awaitShown.accept(STATUS + " === 'Done.'");
         close();
-        await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> cluster.ask("node2", proof));
+        await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> cluster.require("node2", proof));
     }
 
     /** With node2 at work, and node3 in standby. */
@@ -224,7 +226,7 @@ final class OtherScreens {
         order("unmanage records", records + "unmanaged");
         order("start records", records + "-v disabled");
         order("manage records", records + "Started");
-        cluster.ask(
+        cluster.require(
                 "node2",
                 "crm_resource --wait && crm_resource --fail -r records_server"
                         + " -N $(crm_resource --locate --quiet -r records_server) && crm_resource --wait");

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Programs;
 
 /** What {@code cibadmin -Q} prints of the running cluster, read by the tools of Debian's pacemaker-cli-utils. */
@@ -27,11 +29,12 @@ class PacemakerToolsIT {
         assumeTrue(
                 Files.isExecutable(Path.of("/usr/sbin/crm_verify")),
                 "skipped: crm_verify is not here; apt-get install pacemaker-cli-utils");
-        try (ClusterUnderTest test = ClusterUnderTest.start("pacemaker-tools", List.of())) {
-            test.assertUnharmed("node1");
+        try (TestCluster cluster = TestCluster.start("pacemaker-tools", ClusterSpec.ofExample(5))) {
+            ConfigurationWriter writer = ConfigurationWriter.start(cluster);
+            writer.assertUnharmed("node1");
             Path file = directory.resolve("live.xml");
-            await().atMost(ClusterUnderTest.SOON)
-                    .untilAsserted(() -> assertThat(leftToDo(test, file)) // until every monitor has answered once
+            await().atMost(TestCluster.LONG_LIMIT)
+                    .untilAsserted(() -> assertThat(leftToDo(cluster, file)) // until every monitor has answered once
                             .isEmpty());
 
             Programs.Ended verify = Programs.run(List.of("/usr/sbin/crm_verify", "-V", "-x", file.toString()));
@@ -41,8 +44,8 @@ class PacemakerToolsIT {
             Programs.Ended monitor = Programs.run(List.of("env", "CIB_file=" + file, "/usr/sbin/crm_mon", "-1", "-r"));
             assertThat(monitor.exit()).as(monitor.text()).isZero();
             assertThat(monitor.output()).contains("Online: [ node1 node2 node3 node4 node5 ]");
-            String ours = test.cluster().status("node1");
-            for (int group = 0; group < test.cluster().groups(); group++) {
+            String ours = cluster.example().status("node1");
+            for (int group = 0; group < cluster.example().groups(); group++) {
                 String state = "Started node" + (group + 1);
                 for (String part : List.of("address", "fs", "daemon")) {
                     String resource = "server" + group + "_" + part;
@@ -54,8 +57,8 @@ class PacemakerToolsIT {
     }
 
     /** What Debian's crm_simulate would do about the cluster as it is now, which it leaves in the file. */
-    private static List<String> leftToDo(ClusterUnderTest test, Path file) throws IOException {
-        Programs.Ended query = test.bed().exec("node1", "cibadmin", "-Q");
+    private static List<String> leftToDo(TestCluster cluster, Path file) throws IOException {
+        Programs.Ended query = cluster.bed().exec("node1", "cibadmin", "-Q");
         assertThat(query.exit()).as(query.text()).isZero();
         Files.writeString(file, query.output());
         Programs.Ended simulate = Programs.run(List.of("/usr/sbin/crm_simulate", "-x", file.toString(), "-S"));

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -10,13 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.systole.itests.cluster.FedCluster.Medium;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.NetworkLayout;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.story.StoryCluster;
 import org.systole.testbed.watch.Watcher;
@@ -28,12 +28,7 @@ class PartialPartitionIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     /** Without a relay, a node is lost within this time. */
-    private static final Duration OBSERVED = FedCluster.DEADTIME.multipliedBy(2);
-
-    @BeforeEach
-    void needsNamespaces() {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-    }
+    private static final Duration OBSERVED = WatchdogFiles.DEADTIME.multipliedBy(2);
 
     private static String status(Bed bed, String node) {
         return bed.exec(node, "systole", "status").output();
@@ -43,81 +38,89 @@ class PartialPartitionIT {
         await().atMost(LIMIT).untilAsserted(() -> assertThat(status(bed, node)).contains(text));
     }
 
-    private static void viewsStay(FedCluster fed, List<String> views, Duration time) {
-        await().during(time).atMost(LIMIT).until(() -> fed.cluster().views().equals(views));
+    private static void viewsStay(TestCluster cluster, List<String> views, Duration time) {
+        await().during(time).atMost(LIMIT).until(() -> cluster.status().views().equals(views));
     }
 
-    private static void allWriteAndFeed(FedCluster fed) {
-        fed.bed().nodes().forEach(node -> fed.cluster().ask(node, "crm_attribute -n writer -v " + node));
-        fed.allFeed();
+    private static void allWriteAndFeed(TestCluster cluster) {
+        cluster.bed().nodes().forEach(node -> cluster.require(node, "crm_attribute -n writer -v " + node));
+        new WatchdogFiles(cluster).awaitAllFed();
     }
 
     @Test
     @Tag("gate")
     void aBrokenLinkCostsNoNodeWithWatchdogFencing() throws IOException {
-        try (FedCluster fed = FedCluster.start("broken-link", 3, Medium.MCAST)) {
-            fed.countOnWatchdogs();
-            List<String> views = fed.cluster().views();
+        try (TestCluster cluster = TestCluster.start("broken-link", WatchdogFiles.spec(3, Medium.MCAST))) {
+            WatchdogFiles watchdogs = new WatchdogFiles(cluster);
+            watchdogs.enableFencing();
+            List<String> views = cluster.status().views();
 
-            new LinkCuts(fed.bed()).between("node1", "node2");
+            new LinkCuts(cluster.bed()).between("node1", "node2");
 
-            viewsStay(fed, views, OBSERVED);
-            allWriteAndFeed(fed);
+            viewsStay(cluster, views, OBSERVED);
+            allWriteAndFeed(cluster);
             awaitStatus(
-                    fed.bed(), "node3", "between node1 and node2 is broken; their messages are relayed through node3");
+                    cluster.bed(),
+                    "node3",
+                    "between node1 and node2 is broken; their messages are relayed through node3");
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"MCAST", "UCAST"})
     void aLinkCarriesOneWayFlapsAndHeals(Medium medium) throws IOException {
-        try (FedCluster fed = FedCluster.start("flapping-link-" + medium, 3, medium)) {
-            fed.countOnWatchdogs();
-            List<String> views = fed.cluster().views();
-            LinkCuts cuts = new LinkCuts(fed.bed());
+        try (TestCluster cluster = TestCluster.start("flapping-link-" + medium, WatchdogFiles.spec(3, medium))) {
+            WatchdogFiles watchdogs = new WatchdogFiles(cluster);
+            watchdogs.enableFencing();
+            List<String> views = cluster.status().views();
+            LinkCuts cuts = new LinkCuts(cluster.bed());
 
             cuts.only((from, to) -> from == 1 && to == 3);
-            viewsStay(fed, views, OBSERVED);
-            allWriteAndFeed(fed);
+            viewsStay(cluster, views, OBSERVED);
+            allWriteAndFeed(cluster);
             for (int millis : List.of(300, 1200, 2500, 4000)) {
                 cuts.heal();
-                viewsStay(fed, views, Duration.ofMillis(millis));
+                viewsStay(cluster, views, Duration.ofMillis(millis));
                 cuts.between("node1", "node3");
-                viewsStay(fed, views, Duration.ofMillis(millis));
+                viewsStay(cluster, views, Duration.ofMillis(millis));
             }
-            awaitStatus(fed.bed(), "node2", "between node1 and node3 is broken");
-            allWriteAndFeed(fed);
+            awaitStatus(cluster.bed(), "node2", "between node1 and node3 is broken");
+            allWriteAndFeed(cluster);
             cuts.heal();
 
-            await().atMost(LIMIT).until(() -> !status(fed.bed(), "node2").contains("is broken"));
-            assertThat(fed.cluster().views()).isEqualTo(views);
-            assertThat(fed.bed().nodes())
-                    .allSatisfy(
-                            node -> assertThat(fed.cluster().console(node)).noneMatch(line -> line.contains("replay")));
+            await().atMost(LIMIT).until(() -> !status(cluster.bed(), "node2").contains("is broken"));
+            assertThat(cluster.status().views()).isEqualTo(views);
+            assertThat(cluster.bed().nodes())
+                    .allSatisfy(node -> assertThat(cluster.console(node)).noneMatch(line -> line.contains("replay")));
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"MCAST", "UCAST"})
     void aNodeStartsAndJoinsWhileItsLinkToTheCoordinatorIsBroken(Medium medium) throws IOException {
-        try (FedCluster fed = FedCluster.start("join-by-relay-" + medium, 3, medium)) {
-            fed.bed().killJvm("node3");
-            fed.feedTogether(List.of("node1", "node2"));
-            new LinkCuts(fed.bed()).between("node1", "node3");
+        try (TestCluster cluster = TestCluster.start("join-by-relay-" + medium, WatchdogFiles.spec(3, medium))) {
+            WatchdogFiles watchdogs = new WatchdogFiles(cluster);
+            cluster.bed().killJvm("node3");
+            watchdogs.awaitOnlineAndFed(List.of("node1", "node2"));
+            new LinkCuts(cluster.bed()).between("node1", "node3");
 
-            fed.bed().startNode("node3");
+            cluster.bed().startNode("node3");
 
-            fed.allFeed();
-            allWriteAndFeed(fed);
+            watchdogs.awaitAllFed();
+            allWriteAndFeed(cluster);
         }
     }
 
     @Test
-    void aBridgeAndARingInterruptNoServiceAndAFailureIsStillRecovered() {
-        try (StoryCluster cluster = StoryCluster.create("ring", "cib-pvfs2.xml", StoryCluster.TWO_NETWORKS)) {
+    void aBridgeAndARingInterruptNoServiceAndAFailureIsStillRecovered() throws IOException {
+        ClusterSpec spec = ClusterSpec.ofExample(5)
+                .withNetwork(new NetworkLayout(true, 2, false))
+                .withSettings("physical");
+        try (TestCluster started = TestCluster.start("ring", spec)) {
+            StoryCluster cluster = started.example();
             Bed bed = cluster.bed();
             LinkCuts cuts = new LinkCuts(bed);
-            cluster.startAll();
+
             awaitStatus(bed, "node1", "HEALTHY   online 5/5");
             Map<Integer, String> served = await().atMost(LIMIT).until(cluster::served, all -> all.size() == 4);
             await().atMost(LIMIT).until(() -> served.keySet().stream()

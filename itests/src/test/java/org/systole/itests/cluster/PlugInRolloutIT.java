@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.RolloutBundles;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
@@ -27,15 +28,14 @@ class PlugInRolloutIT {
     private static final String SHOW = "systole plugin show " + RolloutBundles.NAME;
     private static final String INBOX = "/var/lib/systole/deploy/cluster/";
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
     private Bed bed;
 
     @TempDir
     Path work;
 
     private void start(String name, int nodes) throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        cluster = PlainCluster.start(name, nodes);
+        cluster = TestCluster.start(name, ClusterSpec.empty(nodes));
         bed = cluster.bed();
         bed.nodes().forEach(node -> awaitOutput(node, "systole plugin list", "active +all"));
     }
@@ -71,7 +71,7 @@ class PlugInRolloutIT {
                     SHOW,
                     "(node\\d +\\S+ +" + checksum + " +cluster +active .*\n){"
                             + bed.nodes().size() + "}");
-            assertThat(cluster.ask(node, "find /var/lib/systole/var/plugins -name '*.jar' -exec sha256sum {} +"))
+            assertThat(cluster.require(node, "find /var/lib/systole/var/plugins -name '*.jar' -exec sha256sum {} +"))
                     .contains(checksum);
         }
     }
@@ -132,23 +132,23 @@ class PlugInRolloutIT {
         awaitOutput("node2", "systole status", "ocf:demo:Rollout of r0 is missing on node1, node2, node3");
 
         String first = provide("node2", "1.0.0");
-        cluster.ask("node2", "cp /var/tmp/1.0.0.jar " + INBOX);
+        cluster.require("node2", "cp /var/tmp/1.0.0.jar " + INBOX);
         awaitActiveEverywhere(first);
         awaitOutput("node1", "systole status", "HEALTHY");
         awaitOutput("node3", "systole history audit", "inbox.*succeeded on node1, node2, node3");
 
         provide("node2", "2.0.0");
         Files.createFile(bed.inside("node3", "/var/tmp/fail-2.0.0"));
-        cluster.ask("node2", "cp /var/tmp/2.0.0.jar " + INBOX);
+        cluster.require("node2", "cp /var/tmp/2.0.0.jar " + INBOX);
         awaitOutput("node1", "systole status", "2.0.0.jar.failed on node2 .*rolled back.*node3.*planted failure");
         assertThat(hasActivated("node1", "2.0.0")).isTrue();
         awaitActiveEverywhere(first);
-        cluster.ask("node2", "rm " + INBOX + "2.0.0.jar.failed");
+        cluster.require("node2", "rm " + INBOX + "2.0.0.jar.failed");
 
         String third = provide("node1", "3.0.0");
-        cluster.ask("node1", "systole plugin install /var/tmp/3.0.0.jar");
+        cluster.require("node1", "systole plugin install /var/tmp/3.0.0.jar");
         awaitActiveEverywhere(third);
-        cluster.ask("node3", "systole plugin rollback " + RolloutBundles.NAME);
+        cluster.require("node3", "systole plugin rollback " + RolloutBundles.NAME);
         awaitActiveEverywhere(first);
         awaitOutput("node1", "systole status", "HEALTHY");
         isShownEverywhere(first);
@@ -160,14 +160,14 @@ class PlugInRolloutIT {
                 .contains("not a jar");
         assertThat(run("node1", "systole plugin remove " + RolloutBundles.NAME).text())
                 .contains("resource r0", "--yes");
-        cluster.ask("node1", "systole plugin remove --yes " + RolloutBundles.NAME);
-        assertThat(cluster.ask("node1", SHOW)).containsPattern("(node\\d .* absent .*\n){3}");
+        cluster.require("node1", "systole plugin remove --yes " + RolloutBundles.NAME);
+        assertThat(cluster.require("node1", SHOW)).containsPattern("(node\\d .* absent .*\n){3}");
     }
 
     private void isShownEverywhere(String checksum) throws Exception {
         awaitOutput("node1", "curl -s http://127.0.0.1:9664/metrics", "node=\"node3\".*" + checksum + ".* 1.0");
         String jolokia = "curl -s -u admin:$(cat /var/lib/systole/var/admin.password) http://127.0.0.1:8778/jolokia/";
-        assertThat(cluster.ask("node1", jolokia + "read/org.systole:type=Plugins/Files"))
+        assertThat(cluster.require("node1", jolokia + "read/org.systole:type=Plugins/Files"))
                 .contains(checksum, "resource r0");
     }
 }

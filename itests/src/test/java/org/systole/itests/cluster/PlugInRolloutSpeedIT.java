@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.RolloutBundles;
 import org.systole.testbed.Bed;
 
@@ -34,11 +35,10 @@ class PlugInRolloutSpeedIT {
 
     @Test
     void comparesARolloutWithLocalCopies() throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         int rounds = Integer.getInteger("rollout.rounds", 1);
         List<Long> rollouts = new ArrayList<>();
         List<Long> copies = new ArrayList<>();
-        try (PlainCluster cluster = PlainCluster.start("rollout-speed", 5)) {
+        try (TestCluster cluster = TestCluster.start("rollout-speed", ClusterSpec.empty(5))) {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> cluster.bed()
                                     .exec("node1", "systole", "plugin", "list")
@@ -65,12 +65,12 @@ class PlugInRolloutSpeedIT {
     }
 
     /** From the start of the command until it has reported success. */
-    private long install(PlainCluster cluster, String version) throws IOException {
+    private long install(TestCluster cluster, String version) throws IOException {
         Files.copy(
                 RolloutBundles.build(work, version, SIZE),
                 cluster.bed().inside("node1", "/var/tmp/" + version + ".jar"));
         long start = System.nanoTime();
-        assertThat(cluster.ask("node1", "systole plugin install /var/tmp/" + version + ".jar"))
+        assertThat(cluster.require("node1", "systole plugin install /var/tmp/" + version + ".jar"))
                 .contains("succeeded on node1, node2, node3, node4, node5");
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
     }

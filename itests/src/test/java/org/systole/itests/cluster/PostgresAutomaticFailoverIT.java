@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Programs;
 
 /** Debian's unmodified {@code ocf:heartbeat:pgsqlms}, configured with the same lines under both cluster managers. */
@@ -21,11 +22,13 @@ class PostgresAutomaticFailoverIT {
     private static final String DATA = "/var/lib/postgresql/data";
     private static final String AS_POSTGRES = "runuser -u postgres -- " + Databases.PROGRAMS + "/";
 
-    private QuickstartCluster cluster;
+    private TestCluster cluster;
+    private QuickstartSteps steps;
 
     @BeforeEach
-    void create() {
-        cluster = new QuickstartCluster("paf");
+    void create() throws IOException {
+        cluster = TestCluster.prepare("paf", QuickstartSteps.spec());
+        steps = new QuickstartSteps(cluster);
     }
 
     @AfterEach
@@ -37,19 +40,19 @@ class PostgresAutomaticFailoverIT {
 
     @Test
     void startsSwitchesOverAndSurvivesAPowerCut() throws IOException {
-        cluster.start();
-        cluster.type(3);
+        steps.createCluster();
+        steps.type(3);
         createDatabases();
-        cluster.run("node1", "systole batch --wait <<END\n" + commands("systole") + "END");
+        steps.run("node1", "systole batch --wait <<END\n" + commands("systole") + "END");
         awaitPrimaryAndStandby("node1");
 
         switchOver();
 
         query("insert into committed values (2)");
-        await().atMost(QuickstartCluster.LIMIT)
+        await().atMost(QuickstartSteps.LIMIT)
                 .until(() -> query("select flush_lsn = pg_current_wal_lsn() from pg_stat_replication")
                         .equals("t"));
-        cluster.bed.powerCut("node2");
+        cluster.bed().powerCut("node2");
         awaitPrimary("node1");
         assertThat(query("select count(*) from committed")).isEqualTo("2");
     }
@@ -57,13 +60,13 @@ class PostgresAutomaticFailoverIT {
     /** One node has no name in corosync.conf, and the other has one that differs from its host name. */
     @Test
     void isTakenOverFromPacemakerWithoutARestart() throws IOException {
-        PacemakerCluster pacemaker = new PacemakerCluster(cluster.bed);
+        PacemakerCluster pacemaker = new PacemakerCluster(cluster.bed());
         pacemaker.prepare();
-        cluster.bed
+        cluster.bed()
                 .nodes()
-                .forEach(node -> cluster.run(
+                .forEach(node -> steps.run(
                         node, "rm -rf /var/lib/systole/*; sed -i '/name: node1/d' /etc/corosync/corosync.conf"));
-        cluster.run("node2", "hostname other; echo 127.0.1.1 other >> /etc/hosts");
+        steps.run("node2", "hostname other; echo 127.0.1.1 other >> /etc/hosts");
         createDatabases();
         pacemaker.launch();
         pacemaker.require(
@@ -80,15 +83,15 @@ class PostgresAutomaticFailoverIT {
     }
 
     private void switchOver() {
-        cluster.awaitHealthy();
+        steps.awaitHealthy();
         query("insert into committed values (1)");
-        cluster.run("node1", "systole resource move pg-clone node2 --promoted --wait");
+        steps.run("node1", "systole resource move pg-clone node2 --promoted --wait");
         awaitPrimaryAndStandby("node2");
-        cluster.run("node1", "systole resource clear pg-clone --wait");
-        cluster.awaitHealthy();
+        steps.run("node1", "systole resource clear pg-clone --wait");
+        steps.awaitHealthy();
         assertThat(query("select count(*) from committed")).isEqualTo("1");
-        for (String node : cluster.bed.nodes()) {
-            assertThat(cluster.run(node, "cat /var/lib/systole/var/log/*.log")).doesNotContain("SY-2045");
+        for (String node : cluster.bed().nodes()) {
+            assertThat(steps.run(node, "cat /var/lib/systole/var/log/*.log")).doesNotContain("SY-2045");
         }
     }
 
@@ -101,12 +104,12 @@ class PostgresAutomaticFailoverIT {
     %1$s constraint order promote pg-clone then start pg-ip symmetrical=false kind=Mandatory
     %1$s constraint order demote pg-clone then stop pg-ip symmetrical=false kind=Mandatory
     """
-                .formatted(program, Databases.PROGRAMS, DATA, cluster.story.address(1));
+                .formatted(program, Databases.PROGRAMS, DATA, cluster.example().address(1));
     }
 
     private void createDatabases() {
-        cluster.bed.nodes().forEach(node -> cluster.run(node, "install -d -o postgres -m 700 /var/lib/postgresql"));
-        cluster.run(
+        cluster.bed().nodes().forEach(node -> steps.run(node, "install -d -o postgres -m 700 /var/lib/postgresql"));
+        steps.run(
                 "node1",
                 """
     %1$sinitdb -A trust --no-sync -D %2$s
@@ -116,12 +119,12 @@ class PostgresAutomaticFailoverIT {
     %1$spsql -h /tmp -c 'create table committed (number int)'
     """
                         .formatted(AS_POSTGRES, DATA));
-        cluster.run(
+        steps.run(
                 "node2",
                 "%1$spg_basebackup --no-sync -c fast -h %3$s -D %2$s; touch %2$s/standby.signal; chown postgres %2$s/*; %1$spg_ctl -w -D %2$s -l /tmp/log start"
-                        .formatted(AS_POSTGRES, DATA, cluster.bed.addresses().node(1)));
-        for (String node : cluster.bed.nodes()) {
-            cluster.run(
+                        .formatted(AS_POSTGRES, DATA, cluster.bed().addresses().node(1)));
+        for (String node : cluster.bed().nodes()) {
+            steps.run(
                     node,
                     """
     %1$spg_ctl -w -D %2$s stop
@@ -132,13 +135,13 @@ class PostgresAutomaticFailoverIT {
                                     AS_POSTGRES,
                                     DATA,
                                     node,
-                                    cluster.story.address(1),
-                                    cluster.bed.addresses().node(cluster.bed.number(node))));
+                                    cluster.example().address(1),
+                                    cluster.bed().addresses().node(cluster.bed().number(node))));
         }
     }
 
     private void awaitPrimary(String node) {
-        await().atMost(QuickstartCluster.LIMIT)
+        await().atMost(QuickstartSteps.LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> assertThat(query("select current_setting('cluster_name'), pg_is_in_recovery()"))
                         .isEqualTo(node + "|f"));
@@ -146,26 +149,27 @@ class PostgresAutomaticFailoverIT {
 
     private void awaitPrimaryAndStandby(String primary) {
         awaitPrimary(primary);
-        await().atMost(QuickstartCluster.LIMIT)
+        await().atMost(QuickstartSteps.LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(cluster.run(primary, "crm_mon -1A 2>&1 || /usr/sbin/crm_mon -1A"))
+                .untilAsserted(() -> assertThat(steps.run(primary, "crm_mon -1A 2>&1 || /usr/sbin/crm_mon -1A"))
                         .containsPattern("master-pg\\s+: 1000"));
-        await().atMost(QuickstartCluster.LIMIT)
+        await().atMost(QuickstartSteps.LIMIT)
                 .until(() -> query("select state from pg_stat_replication").equals("streaming"));
     }
 
     private String query(String sql) {
-        return Programs.run(cluster.bed.onClient(List.of(
-                        "timeout",
-                        "5",
-                        Databases.PROGRAMS + "/psql",
-                        "-At",
-                        "-U",
-                        "postgres",
-                        "-h",
-                        cluster.story.address(1),
-                        "-c",
-                        sql)))
+        return Programs.run(cluster.bed()
+                        .onClient(List.of(
+                                "timeout",
+                                "5",
+                                Databases.PROGRAMS + "/psql",
+                                "-At",
+                                "-U",
+                                "postgres",
+                                "-h",
+                                cluster.example().address(1),
+                                "-c",
+                                sql)))
                 .text()
                 .strip();
     }

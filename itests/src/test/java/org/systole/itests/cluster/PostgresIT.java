@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 
 /** PostgreSQL, as Debian packages it, loses its primary and no transaction. */
 @Tag("cluster")
@@ -21,12 +22,11 @@ class PostgresIT {
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void noAcknowledgedTransactionIsLostWithThePrimary(@TempDir Path directory) throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         assumeTrue(
                 Files.isExecutable(Databases.PROGRAMS.resolve("postgres"))
                         && Files.isExecutable(Path.of("/usr/lib/ocf/resource.d/heartbeat/pgsql")),
                 "skipped: PostgreSQL 15 or its agent is not here; apt-get install postgresql-15 resource-agents");
-        try (PlainCluster cluster = PlainCluster.start("postgres", 3);
+        try (TestCluster cluster = TestCluster.start("postgres", ClusterSpec.empty(3));
                 Databases databases = Databases.start(cluster, directory)) {
             for (int cut = 0; cut < CUTS; cut++) {
                 databases.cut();

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.TestCluster;
 
 /** While all is well nobody is told anything: not by a line in ten minutes, on any node. */
 @Tag("cluster")
@@ -25,16 +26,15 @@ class QuietLogIT {
     /** Lines of the start that came again are told when their minute is over. */
     private static final Duration SETTLED = Duration.ofSeconds(70);
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
 
     @Test
     void anIdleClusterSaysNothing() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started = PlainCluster.start("quiet-log", 3)) {
+        try (TestCluster started = TestCluster.start("quiet-log", ClusterSpec.empty(3))) {
             cluster = started;
-            cluster.load(20);
+            IdleResources.load(cluster, 20);
             await().atMost(Duration.ofMinutes(5))
-                    .until(() -> cluster.started("node1").size() == 20);
+                    .until(() -> IdleResources.started(cluster, "node1").size() == 20);
             long[] since = {lines().size(), System.nanoTime()};
             await().pollInterval(Duration.ofSeconds(1))
                     .atMost(Duration.ofMinutes(10))

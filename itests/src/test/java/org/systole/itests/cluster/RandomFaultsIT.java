@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.systole.itests.cluster.FedCluster.Medium;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
@@ -37,9 +37,10 @@ class RandomFaultsIT {
     private static final int NODES = Integer.getInteger("faults.nodes", 5);
 
     /** Long enough for a verdict that should not come. */
-    private static final Duration LASTS = FedCluster.DEADTIME.multipliedBy(3);
+    private static final Duration LASTS = WatchdogFiles.DEADTIME.multipliedBy(3);
 
-    private FedCluster fed;
+    private TestCluster cluster;
+    private WatchdogFiles watchdogs;
     private Bed bed;
 
     /** What a network does for one node. */
@@ -81,11 +82,12 @@ class RandomFaultsIT {
     @MethodSource("media")
     void onlyWhoIsCutOffIsGivenUpAndAllComeBack(Medium medium) throws IOException {
         Random random = new Random(SEED * Medium.values().length + medium.ordinal());
-        try (FedCluster started = FedCluster.start("faults-" + medium, NODES, medium)) {
-            fed = started;
-            bed = fed.bed();
-            fed.countOnWatchdogs();
-            fed.allFeed();
+        try (TestCluster started = TestCluster.start("faults-" + medium, WatchdogFiles.spec(NODES, medium))) {
+            cluster = started;
+            watchdogs = new WatchdogFiles(cluster);
+            bed = cluster.bed();
+            watchdogs.enableFencing();
+            watchdogs.awaitAllFed();
             for (int round = 1; round <= ROUNDS; round++) {
                 List<Fault> faults = choose(random, medium);
                 System.out.printf(
@@ -114,10 +116,10 @@ class RandomFaultsIT {
 
     private void play(List<Fault> faults, Random random) throws IOException {
         // The cluster forgets the attributes of a node that it gives up.
-        bed.nodes().forEach(node -> fed.cluster().ask(node, "crm_attribute -l reboot -n kept -v yes -N " + node));
+        bed.nodes().forEach(node -> cluster.require(node, "crm_attribute -l reboot -n kept -v yes -N " + node));
         Map<String, Instant> cutOff = new TreeMap<>();
         for (Fault fault : faults) {
-            letPass(Duration.ofMillis(1 + random.nextLong(FedCluster.DEADTIME.toMillis())));
+            letPass(Duration.ofMillis(1 + random.nextLong(WatchdogFiles.DEADTIME.toMillis())));
             change(fault, true);
             if (fault.cutsOff()) {
                 cutOff.put(fault.node(), Instant.now());
@@ -126,15 +128,16 @@ class RandomFaultsIT {
         List<String> spared =
                 bed.nodes().stream().filter(node -> !cutOff.containsKey(node)).toList();
         letPass(LASTS);
-        fed.feedTogether(spared);
+        watchdogs.awaitOnlineAndFed(spared);
         for (Map.Entry<String, Instant> cut : cutOff.entrySet()) {
-            fed.starvesInTime(cut.getKey(), cut.getValue());
+            watchdogs.assertFeedingStopsInTime(cut.getKey(), cut.getValue());
         }
 
         faults.forEach(fault -> change(fault, false));
-        fed.allFeed();
-        assertThat(spared).as("never given up").allSatisfy(node -> fed.cluster()
-                .ask(node, "crm_attribute -l reboot -n kept -G -N " + node));
+        watchdogs.awaitAllFed();
+        assertThat(spared)
+                .as("never given up")
+                .allSatisfy(node -> cluster.require(node, "crm_attribute -l reboot -n kept -G -N " + node));
     }
 
     private static void letPass(Duration time) {
@@ -149,7 +152,7 @@ class RandomFaultsIT {
         }
         for (int network = 0; network < fault.ways().size(); network++) {
             if (fault.ways().get(network).losesWhatIsSaid()) {
-                fed.cluster().ask(fault.node(), dropping("eth" + network, begins));
+                cluster.require(fault.node(), dropping("eth" + network, begins));
             }
             if (fault.ways().get(network).losesWhatIsHeard()) {
                 String port = (network == 0 ? "p" : "m") + bed.number(fault.node());
@@ -158,7 +161,7 @@ class RandomFaultsIT {
         }
         if (begins && fault.ways().containsAll(List.of(Way.MUTE, Way.DEAF))) {
             // Sending on one network and receiving on the other keeps a node in the cluster while the ARP entries last.
-            bed.nodes().forEach(node -> fed.cluster().ask(node, "ip neigh flush all"));
+            bed.nodes().forEach(node -> cluster.require(node, "ip neigh flush all"));
         }
     }
 

@@ -3,7 +3,6 @@ package org.systole.itests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.page.Page;
 import org.systole.testbed.Bed;
 import org.systole.testbed.NodeProcess;
@@ -39,7 +41,7 @@ class RecoveryIT {
                     + "<nvpair id='r0-m' name='directory' value='/var/mnt'/>"
                     + "<nvpair id='r0-o' name='options' value='bind'/></instance_attributes></primitive>";
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
 
     private static String command(String with) {
         return PAGE.stream().filter(c -> c.contains(with)).findFirst().orElseThrow();
@@ -47,7 +49,7 @@ class RecoveryIT {
 
     private String type(String node, String commands) {
         // these machines have no systemd: the test starts the node itself
-        return cluster.ask(node, "systemctl() { :; }; set -e\n" + commands);
+        return cluster.require(node, "systemctl() { :; }; set -e\n" + commands);
     }
 
     private void awaitSaid(String node, String what) {
@@ -56,13 +58,13 @@ class RecoveryIT {
     }
 
     private void awaitService(String node) {
-        await().atMost(SOON).until(() -> !cluster.started(node).isEmpty());
+        await().atMost(SOON).until(() -> !IdleResources.started(cluster, node).isEmpty());
     }
 
     @Test
     void thereIsAWayBackFromEachDisaster() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started = PlainCluster.start("recovery", 3, 1)) {
+        try (TestCluster started =
+                TestCluster.start("recovery", ClusterSpec.empty(3).withSpareMachines(1))) {
             cluster = started;
             assertAll(
                     this::theArrayReturnsLater,
@@ -75,7 +77,7 @@ class RecoveryIT {
 
     private void theArrayReturnsLater() throws IOException {
         type("node1", command("failure-timeout").replace("120s", "4s"));
-        cluster.ask("node1", "crm_attribute -n cluster-recheck-interval -v 2s");
+        cluster.require("node1", "crm_attribute -n cluster-recheck-interval -v 2s");
         for (String node : cluster.bed().nodes()) {
             Files.createDirectory(cluster.bed().inside(node, "/var/mnt"));
         }
@@ -90,8 +92,9 @@ class RecoveryIT {
     }
 
     private void theConfigurationIsErased() {
-        cluster.ask("node3", "cibadmin --erase --force");
-        await().atMost(SOON).until(() -> !cluster.ask("node2", "cibadmin -Q").contains("<primitive"));
+        cluster.require("node3", "cibadmin --erase --force");
+        await().atMost(SOON)
+                .until(() -> !cluster.require("node2", "cibadmin -Q").contains("<primitive"));
         String[] back = command("config rollback").split("(?=systole config rollback)");
         Matcher before = ERASED.matcher(type("node2", back[0]).strip());
         assertThat(before.find()).isTrue();
@@ -112,11 +115,11 @@ class RecoveryIT {
         Bed bed = cluster.bed();
         bed.powerCut("node2");
         bed.powerCut("node3");
-        await().atMost(SOON).until(() -> cluster.status("node1").contains("WITHOUT quorum"));
+        await().atMost(SOON).until(() -> cluster.status().text("node1").contains("WITHOUT quorum"));
         Programs.Ended accident = bed.exec("node1", "systole", "give-up", "node2", "node3");
         assertThat(accident.exit()).isEqualTo(107);
         // Quorum is gone with the coordinator; the other one may be in view a moment longer.
-        await().atMost(SOON).until(() -> cluster.ask(
+        await().atMost(SOON).until(() -> cluster.require(
                         "node1", "grep 'cluster: view ' /var/lib/systole/var/log/systole.log | tail -1")
                 .contains(": [node1]"));
         Programs.Ended half = bed.exec("node1", "systole", "give-up", "node2", "--confirm");
@@ -132,13 +135,13 @@ class RecoveryIT {
         assertThat(token.find()).isTrue();
         type("node3", "systole join " + token.group(1));
         bed.startNode("node3");
-        await().atMost(SOON).until(() -> cluster.online("node1").equals(Set.of("node1", "node3")));
+        await().atMost(SOON).until(() -> cluster.status().online("node1").equals(Set.of("node1", "node3")));
         awaitSaid("node2", " reports that the cluster has continued without node2");
         await().atMost(SOON).until(() -> !bed.nodeProcess("node2").orElseThrow().isAlive());
         NodeProcess again = bed.startNode("node2");
         await().atMost(SOON).until(() -> !again.isAlive());
         assertThat(again.exitValue()).hasValue(69);
         assertThat(again.console()).content().contains("the cluster has continued without node2");
-        assertThat(cluster.started("node1")).hasSize(1);
+        assertThat(IdleResources.started(cluster, "node1")).hasSize(1);
     }
 }

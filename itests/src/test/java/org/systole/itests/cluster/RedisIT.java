@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 
 /** Redis, as Debian packages it, on three nodes: what two replicas have is there when the promoted copy is cut off. */
 @Tag("cluster")
@@ -25,23 +26,22 @@ class RedisIT {
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void whatIsReplicatedSurvivesThePromotedCopy() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         assumeTrue(
                 Files.isExecutable(Path.of("/usr/bin/redis-server"))
                         && Files.isExecutable(Path.of("/usr/lib/ocf/resource.d/heartbeat/redis")),
                 "skipped: Redis or its agent is not here; apt-get install redis-server resource-agents");
-        try (PlainCluster cluster = PlainCluster.start("redis", 3)) {
+        try (TestCluster cluster = TestCluster.start("redis", ClusterSpec.empty(3))) {
             configure(cluster);
             String first = awaitPromoted(cluster, "node1", "none");
             await().atMost(SOON).untilAsserted(() -> assertThat(
-                            cluster.ask(first, "redis-cli set colour blue; redis-cli wait 2 1000"))
+                            cluster.require(first, "redis-cli set colour blue; redis-cli wait 2 1000"))
                     .isEqualTo("OK\n2\n"));
 
             cluster.bed().powerCut(first);
             String witness = first.equals("node1") ? "node2" : "node1";
             String second = awaitPromoted(cluster, witness, first);
-            assertThat(cluster.ask(second, "redis-cli get colour")).isEqualTo("blue\n");
-            cluster.ask(second, "redis-cli set colour red");
+            assertThat(cluster.require(second, "redis-cli get colour")).isEqualTo("blue\n");
+            cluster.require(second, "redis-cli set colour red");
 
             cluster.bed().startNode(first);
             await().atMost(SOON).untilAsserted(() -> assertThat(cluster.bed()
@@ -52,12 +52,13 @@ class RedisIT {
         }
     }
 
-    private static void configure(PlainCluster cluster) throws IOException {
+    private static void configure(TestCluster cluster) throws IOException {
         for (String node : cluster.bed().nodes()) {
             for (int other = 1; other <= 3; other++) {
-                cluster.ask(node, "echo " + cluster.bed().addresses().node(other) + " node" + other + " >> /etc/hosts");
+                cluster.require(
+                        node, "echo " + cluster.bed().addresses().node(other) + " node" + other + " >> /etc/hosts");
             }
-            cluster.ask(
+            cluster.require(
                     node,
                     "printf 'daemonize yes\\nprotected-mode no\\ndir /var/lib/redis\\nrepl-diskless-sync-delay 0\\n'"
                             + " > /etc/redis/redis.conf; install -d -o redis /var/lib/redis; chown redis /etc/redis/redis.conf");
@@ -75,16 +76,16 @@ class RedisIT {
                 """);
     }
 
-    private static String awaitPromoted(PlainCluster cluster, String witness, String no) {
+    private static String awaitPromoted(TestCluster cluster, String witness, String no) {
         await().atMost(SOON).untilAsserted(() -> assertThat(promoted(cluster, witness))
-                .as(cluster.status(witness))
+                .as(cluster.status().text(witness))
                 .isNotEmpty()
                 .isNotEqualTo(no));
         return promoted(cluster, witness);
     }
 
-    private static String promoted(PlainCluster cluster, String witness) {
-        Matcher found = PROMOTED.matcher(cluster.status(witness));
+    private static String promoted(TestCluster cluster, String witness) {
+        Matcher found = PROMOTED.matcher(cluster.status().text(witness));
         return found.find() ? found.group(1) : "";
     }
 }

@@ -2,16 +2,17 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Programs;
 
 /** A monitoring tool on one machine asks Jolokia on another. */
@@ -21,27 +22,29 @@ class RemoteJolokiaIT {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final int NOT_CONNECTED = 7;
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
 
     @Test
     void onlyWhereItIsOpenedAndOnlyByTlsWithAPassword() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started = PlainCluster.start("remote-jolokia", 3, base -> {
-            String open = "jolokia.address=0.0.0.0\n";
-            if (base.toString().contains("/node1/")) {
-                Files.writeString(base.resolve("management.conf"), open);
-            } else if (base.toString().contains("/node3/")) {
-                Files.writeString(
-                        base.resolve("management.conf"), open + "jolokia.certificate=no.pem\njolokia.key=no.key");
-            }
-        })) {
+        try (TestCluster started =
+                TestCluster.start("remote-jolokia", ClusterSpec.empty(3).prepare((bed, node) -> {
+                    Path base = bed.inside(node, "/var/lib/systole");
+                    String open = "jolokia.address=0.0.0.0\n";
+                    if (node.equals("node1")) {
+                        Files.writeString(base.resolve("management.conf"), open);
+                    } else if (node.equals("node3")) {
+                        Files.writeString(
+                                base.resolve("management.conf"),
+                                open + "jolokia.certificate=no.pem\njolokia.key=no.key");
+                    }
+                }))) {
             cluster = started;
             says("node1", "Jolokia is listening at https://0.0.0.0:8778/jolokia/");
             says("node2", "Jolokia is listening at http://127.0.0.1:8778/jolokia/");
             says("node3", "SY-1804", "file not found: /var/lib/systole/no.pem");
             String password = Files.readString(cluster.bed().inside("node1", "/var/lib/systole/var/admin.password"));
             Files.writeString(cluster.bed().inside("node2", "/var/tmp/login"), "user = admin:" + password);
-            cluster.ask(
+            cluster.require(
                     "node2",
                     "openssl s_client -connect " + address("node1")
                             + ":8778 < /dev/null | openssl x509 > /var/tmp/node1.pem");

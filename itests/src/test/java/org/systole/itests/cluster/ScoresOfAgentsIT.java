@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Programs;
 
 /** Agents of Debian's packages that set attributes of their nodes, by which services are placed and promoted. */
@@ -28,11 +29,10 @@ class ScoresOfAgentsIT {
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void servicesGoWhereAgentsSay() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         assumeTrue(
                 Files.isExecutable(AGENTS.resolve("ping")) && Files.isExecutable(AGENTS.resolve("Stateful")),
                 "skipped: " + AGENTS + " has no ping and Stateful; apt-get install pacemaker-resource-agents");
-        try (PlainCluster cluster = PlainCluster.start("scores-of-agents", 3)) {
+        try (TestCluster cluster = TestCluster.start("scores-of-agents", ClusterSpec.empty(3))) {
             whateverANodeCallsFindsOurCommands(cluster);
             aServiceLeavesANodeThatLostItsGateway(cluster);
             whatIsPromotedFollowsTheScores(cluster);
@@ -41,21 +41,21 @@ class ScoresOfAgentsIT {
     }
 
     /** The line of a resource in what a node shows. */
-    private static void awaitLine(PlainCluster cluster, String... words) {
+    private static void awaitLine(TestCluster cluster, String... words) {
         await().atMost(SOON)
-                .untilAsserted(() -> assertThat(cluster.status("node2").lines())
+                .untilAsserted(() -> assertThat(cluster.status().text("node2").lines())
                         .anySatisfy(line -> assertThat(line).contains(words)));
     }
 
     /** Fencing plug-ins, for one, have what the node has. */
-    private static void whateverANodeCallsFindsOurCommands(PlainCluster cluster) throws IOException {
-        long node = cluster.jvms("node1").get(0);
+    private static void whateverANodeCallsFindsOurCommands(TestCluster cluster) throws IOException {
+        long node = cluster.pid("node1", "java");
         assertThat(Files.readString(Path.of("/proc/" + node + "/environ")).split("\0"))
                 .contains("HA_SBIN_DIR=/opt/systole/bin", "SYSTOLE_BASE=/var/lib/systole")
                 .anyMatch(line -> line.startsWith("PATH=/opt/systole/bin:"));
     }
 
-    private static void aServiceLeavesANodeThatLostItsGateway(PlainCluster cluster) throws IOException {
+    private static void aServiceLeavesANodeThatLostItsGateway(TestCluster cluster) throws IOException {
         String gateway = cluster.bed().addresses().client().replaceFirst("[0-9]+$", "254");
         List<String> words = new ArrayList<>(List.of("ip", "address", "add", gateway + "/24", "dev", "eth0"));
         Programs.Ended added = Programs.run(cluster.bed().onClient(words));
@@ -83,35 +83,36 @@ class ScoresOfAgentsIT {
                 """);
         awaitLine(cluster, "service", "Started node1");
 
-        cluster.ask("node1", "ip route add unreachable " + gateway);
-        await().atMost(SOON).untilAsserted(() -> assertThat(cluster.status("node2"))
+        cluster.require("node1", "ip route add unreachable " + gateway);
+        await().atMost(SOON).untilAsserted(() -> assertThat(cluster.status().text("node2"))
                 .containsPattern("service\\s.*Started node[23]"));
-        assertThat(cluster.ask("node3", "attrd_updater -n pingd -QA"))
+        assertThat(cluster.require("node3", "attrd_updater -n pingd -QA"))
                 .contains("host=\"node1\" value=\"0\"", "host=\"node2\" value=\"100\"");
 
-        cluster.ask("node1", "ip route del unreachable " + gateway);
+        cluster.require("node1", "ip route del unreachable " + gateway);
         awaitLine(cluster, "service", "Started node1");
     }
 
     /** The agent has done its part at once, reads what it wrote, and the next leader gets to know it. */
-    private static void whatAnAgentSaysWhileNobodyLeadsIsWrittenLater(PlainCluster cluster) {
-        Matcher leader = Pattern.compile("Current DC: (node\\d)").matcher(cluster.status("node1"));
+    private static void whatAnAgentSaysWhileNobodyLeadsIsWrittenLater(TestCluster cluster) {
+        Matcher leader = Pattern.compile("Current DC: (node\\d)")
+                .matcher(cluster.status().text("node1"));
         assertThat(leader.find()).isTrue();
         String other = leader.group(1).equals("node1") ? "node2" : "node1";
         cluster.bed().powerCut(leader.group(1));
 
-        String said = cluster.ask(
+        String said = cluster.require(
                 other,
                 "export OCF_RESOURCE_INSTANCE=other; for score in 1 2 3; do timeout 20 crm_master -v $score || exit 1; done;"
                         + " crm_master -Gq");
 
         assertThat(said).isEqualTo("3\n");
         await().atMost(SOON).untilAsserted(() -> assertThat(
-                        cluster.ask("node3".equals(leader.group(1)) ? other : "node3", "cibadmin -Q -o status"))
+                        cluster.require("node3".equals(leader.group(1)) ? other : "node3", "cibadmin -Q -o status"))
                 .contains("name=\"master-other\" value=\"3\""));
     }
 
-    private static void whatIsPromotedFollowsTheScores(PlainCluster cluster) throws IOException {
+    private static void whatIsPromotedFollowsTheScores(TestCluster cluster) throws IOException {
         cluster.configure("constraints", "");
         cluster.configure(
                 "resources",
@@ -124,9 +125,9 @@ class ScoresOfAgentsIT {
                 """);
         awaitLine(cluster, "Promoted", "node");
         for (String node : List.of("node3", "node1")) {
-            cluster.ask("node2", "crm_master -r state -N " + node + " -v 1000");
+            cluster.require("node2", "crm_master -r state -N " + node + " -v 1000");
             awaitLine(cluster, "Promoted: [ " + node + " ]");
-            cluster.ask("node2", "crm_attribute --promotion state -N " + node + " -v 1");
+            cluster.require("node2", "crm_attribute --promotion state -N " + node + " -v 1");
         }
     }
 }

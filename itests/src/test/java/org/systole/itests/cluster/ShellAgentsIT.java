@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.TestCluster;
 
 /** Services that scripts start, as most are. */
 @Tag("cluster")
@@ -43,12 +44,11 @@ class ShellAgentsIT {
             esac
             """;
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
 
     @BeforeEach
     void start() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        cluster = PlainCluster.start("shell-agents", 3, PlainCluster.agent("Daemon", SCRIPT));
+        cluster = TestCluster.start("shell-agents", ClusterSpec.empty(3).withAgent("test/Daemon", SCRIPT));
     }
 
     @AfterEach
@@ -67,9 +67,9 @@ class ShellAgentsIT {
                                         + "<op id='r" + i + "-m' name='monitor' interval='" + interval.toSeconds()
                                         + "s' timeout='20s'/></operations></primitive>")
                         .collect(Collectors.joining()));
-        await().atMost(SOON.multipliedBy(2))
-                .pollInterval(Duration.ofSeconds(2))
-                .untilAsserted(() -> assertThat(cluster.started("node1")).hasSize(count));
+        await().atMost(SOON.multipliedBy(2)).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(
+                        IdleResources.started(cluster, "node1"))
+                .hasSize(count));
     }
 
     @Test
@@ -84,12 +84,12 @@ class ShellAgentsIT {
     }
 
     private void startAtOnce(int count) throws IOException {
-        List<String> before = cluster.views();
+        List<String> before = cluster.status().views();
 
         configure(count, Duration.ofSeconds(10));
 
-        assertThat(cluster.views()).as("nobody left the view").isEqualTo(before);
-        assertThat(cluster.status("node1")).as("nothing timed out").doesNotContain("Failed Resource Actions");
+        assertThat(cluster.status().views()).as("nobody left the view").isEqualTo(before);
+        assertThat(cluster.status().text("node1")).as("nothing timed out").doesNotContain("Failed Resource Actions");
         for (String node : cluster.bed().nodes()) {
             assertThat(cluster.bed().nodeProcess(node).orElseThrow().console())
                     .as("the controller of %s got on all the time", node)
@@ -111,7 +111,7 @@ class ShellAgentsIT {
         await().pollDelay(Duration.ofSeconds(4)).until(() -> true);
 
         long begun = System.nanoTime();
-        cluster.ask(node, "kill -9 " + killed);
+        cluster.require(node, "kill -9 " + killed);
         await().atMost(SOON).pollInterval(Duration.ofMillis(10)).until(() -> cluster.bed().nodes().stream()
                 .anyMatch(n -> runsAnew(n, killed)));
 

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.page.Page;
 import org.systole.testbed.Bed;
 import org.systole.testbed.PowerEvent;
@@ -46,24 +48,25 @@ class SitesIT {
             <nvpair id="strip-m" name="pcmk_host_map" value="node1:1;node2:2;node3:3"/>
             </instance_attributes></primitive>""";
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
     private Bed bed;
 
     @Test
     void theServiceFollowsTheTicket() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started = PlainCluster.start("sites", 3, 3)) {
+        try (TestCluster started =
+                TestCluster.start("sites", ClusterSpec.empty(3).withSpareMachines(3))) {
             cluster = started;
             bed = cluster.bed();
             setUp();
             assertThat(shops()).as("nobody has the ticket").isEmpty();
-            cluster.ask("node4", PAGE.commands().get(2).replace(FIRST_SITE, address(SOUTH)));
+            cluster.require("node4", PAGE.commands().get(2).replace(FIRST_SITE, address(SOUTH)));
             awaitShopAt(SOUTH);
             await().atMost(SOON).until(() -> booth(NORTH).contains("leader: " + address(SOUTH)));
 
             bed.split(List.of(List.of("node1", "node2", "node3", ARBITRATOR), SOUTH));
             String holder = awaitShopAt(NORTH);
-            assertThat(cluster.ask("node5", "crm_ticket -t shop -G granted")).contains("false");
+            assertThat(cluster.require("node5", "crm_ticket -t shop -G granted"))
+                    .contains("false");
             assertThat(bed.powerEvents()).as("the south stops it").isEmpty();
 
             bed.heal();
@@ -80,7 +83,8 @@ class SitesIT {
 
     private void setUp() throws IOException {
         for (String node : SOUTH) {
-            cluster.setUp(node, SOUTH, "239.192.200.1", "76543210fedcba9876543210fedcba9876543210");
+            SystoleStack.installOtherCluster(
+                    bed, node, SOUTH, "239.192.200.1", "76543210fedcba9876543210fedcba9876543210");
             bed.startNode(node);
         }
         bed.adopt(PowerUnit.start(bed, Workspace.find()));
@@ -94,13 +98,13 @@ class SitesIT {
                 .replace("timeout = 5", "timeout = 1");
         for (String node : bed.nodes()) {
             Files.writeString(bed.inside(node, "/etc/booth/booth.conf"), settings);
-            cluster.ask(node, "umask 077; echo the-key-of-booth > /etc/booth/authkey");
+            cluster.require(node, "umask 077; echo the-key-of-booth > /etc/booth/authkey");
             // The agent logs in as root: the profiles of the machine that carries the bed must not run.
-            cluster.ask(node, "sed -i '/^root:/s,:/root:,:/var/tmp:,' /etc/passwd; rm -f /etc/profile");
+            cluster.require(node, "sed -i '/^root:/s,:/root:,:/var/tmp:,' /etc/passwd; rm -f /etc/profile");
         }
-        cluster.ask(ARBITRATOR, PAGE.commands().get(1));
+        cluster.require(ARBITRATOR, PAGE.commands().get(1));
         cluster.configure("resources", STRIP.formatted(bed.addresses().strip(), PowerUnit.COMMUNITY));
-        cluster.ask("node1", "crm_attribute -n stonith-enabled -v true");
+        cluster.require("node1", "crm_attribute -n stonith-enabled -v true");
         configure(NORTH, "fence");
         configure(SOUTH, "stop");
         await().atMost(SOON)
@@ -110,12 +114,12 @@ class SitesIT {
 
     private void configure(List<String> site, String lossPolicy) throws IOException {
         String node = site.get(0);
-        await().atMost(SOON).until(() -> cluster.online(node).containsAll(site));
+        await().atMost(SOON).until(() -> cluster.status().online(node).containsAll(site));
         String file = "/var/tmp/booth.xml";
         Files.writeString(bed.inside(node, file), PAGE.files().get(file).replace(FIRST_SITE, address(site)));
-        cluster.ask(node, "crm_attribute -t rsc_defaults -n resource-stickiness -v 100");
-        cluster.ask(node, "cibadmin -C -o resources -X '" + SHOP.formatted(shopAddress()) + "'");
-        cluster.ask(node, "set -e\n" + PAGE.commands().get(0).replace("\"stop\"", '"' + lossPolicy + '"'));
+        cluster.require(node, "crm_attribute -t rsc_defaults -n resource-stickiness -v 100");
+        cluster.require(node, "cibadmin -C -o resources -X '" + SHOP.formatted(shopAddress()) + "'");
+        cluster.require(node, "set -e\n" + PAGE.commands().get(0).replace("\"stop\"", '"' + lossPolicy + '"'));
     }
 
     private String address(List<String> site) {

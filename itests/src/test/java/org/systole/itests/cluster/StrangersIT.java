@@ -3,7 +3,6 @@ package org.systole.itests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.NodeProcess;
 import org.systole.testbed.Programs;
@@ -24,13 +26,13 @@ class StrangersIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String VAR = "/var/lib/systole/var";
 
-    private PlainCluster cluster;
+    private TestCluster cluster;
     private Bed bed;
 
     @Test
     void theyStayOutAndAreToldWhatToDo() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (PlainCluster started = PlainCluster.start("strangers", 1, 1)) {
+        try (TestCluster started =
+                TestCluster.start("strangers", ClusterSpec.empty(1).withSpareMachines(1))) {
             cluster = started;
             bed = cluster.bed();
             assertAll(
@@ -42,7 +44,8 @@ class StrangersIT {
 
     private void anotherClusterWithTheSameKeyComesToTheNetwork() throws IOException {
         bed.detachPort("node2");
-        cluster.setUp("node2", List.of("node2"), bed.addresses().multicast(), PlainCluster.KEY);
+        SystoleStack.installOtherCluster(
+                bed, "node2", List.of("node2"), bed.addresses().multicast(), SystoleStack.KEY);
         bed.startNode("node2");
         awaitChange("node2", "apart");
         bed.killJvm("node2");
@@ -54,7 +57,8 @@ class StrangersIT {
             await().atMost(SOON).untilAsserted(() -> assertThat(console(node)).contains("belongs to another cluster"));
         }
         for (String node : bed.nodes()) {
-            assertThat(cluster.ask(node, "crm_attribute -n site -G -q").strip()).isEqualTo(node);
+            assertThat(cluster.require(node, "crm_attribute -n site -G -q").strip())
+                    .isEqualTo(node);
         }
     }
 
@@ -68,18 +72,18 @@ class StrangersIT {
 
     private void aMachineTakesAMembersName() {
         bed.killJvm("node2");
-        cluster.ask("node2", "rm -r " + VAR + "; hostname node1; echo node node1 >> /var/lib/systole/ha.cf");
+        cluster.require("node2", "rm -r " + VAR + "; hostname node1; echo node node1 >> /var/lib/systole/ha.cf");
         bed.startNode("node2");
         for (String node : bed.nodes()) {
             await().atMost(SOON).untilAsserted(() -> assertThat(console(node)).contains("a second node named node1"));
         }
         awaitChange("node1", "undisturbed");
-        cluster.ask("node2", "hostname node2");
+        cluster.require("node2", "hostname node2");
     }
 
     private void aDiskIsCopied() throws IOException {
         bed.nodes().forEach(bed::killJvm);
-        cluster.ask("node2", "rm -r " + VAR);
+        cluster.require("node2", "rm -r " + VAR);
         Programs.require(List.of(
                 "cp",
                 "-a",

@@ -11,15 +11,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.NeedsTestBed;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testkit.PrivateSystemd;
 
 /** Units, init scripts and other programs of the machine as resources of real nodes. */
 @Timeout(900)
+@NeedsTestBed
 class SystemServicesIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String NODE = "node1";
@@ -72,12 +74,7 @@ class SystemServicesIT {
               <recipient id="tell-to" value="jürgen€"/></alert></alerts>
             """;
 
-    private PlainCluster cluster;
-
-    @BeforeEach
-    void needsABed() {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-    }
+    private TestCluster cluster;
 
     @AfterEach
     void close() {
@@ -96,13 +93,13 @@ class SystemServicesIT {
     /** Through a file, so that the locale of this JVM cannot change the text. */
     private String shell(String script) throws IOException {
         install("/var/tmp/script", script);
-        return cluster.ask(NODE, "bash -e /var/tmp/script");
+        return cluster.require(NODE, "bash -e /var/tmp/script");
     }
 
     private void awaitOutput(String node, String command, String... expected) {
         await().atMost(SOON).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(
-                        cluster.ask(node, command + " || true"))
-                .as(() -> command + "\n" + cluster.status(node))
+                        cluster.require(node, command + " || true"))
+                .as(() -> command + "\n" + cluster.status().text(node))
                 .contains(expected));
     }
 
@@ -140,17 +137,18 @@ class SystemServicesIT {
     @Tag("cluster")
     void aUnitWhoseQueuedStartTimesOutMovesAndNeverStartsOnTheFirstNode() throws IOException {
         assumeTrue(PrivateSystemd.isInstalled(), "systemd is not installed");
-        cluster = PlainCluster.start("queued-start", 2, base -> {
-            Files.writeString(
-                    base.resolve("agent-ocf.conf"), "systemd_units = " + UNITS + "\nsystemd_runtime = " + UNITS + "\n");
-        });
+        cluster = TestCluster.start(
+                "queued-start",
+                ClusterSpec.empty(2)
+                        .withFile(
+                                "agent-ocf.conf", "systemd_units = " + UNITS + "\nsystemd_runtime = " + UNITS + "\n"));
         PrivateSystemd first = startSystemd("node1");
         PrivateSystemd second = startSystemd("node2");
         try (first;
                 second) {
-            cluster.ask("node2", "touch /run/go");
+            cluster.require("node2", "touch /run/go");
             awaitOutput(NODE, "crm_resource --list-agents", "systemd:db@\n");
-            cluster.ask(
+            cluster.require(
                     NODE,
                     """
                     cibadmin -M -c -X '<cib><configuration><resources><primitive id="db" class="systemd" type="db@main">
@@ -161,12 +159,13 @@ class SystemServicesIT {
             awaitOutput("node1", "systemctl list-jobs", "db@main.service");
             await().atMost(SOON).until(() -> databases("node2").size() == 1);
 
-            cluster.ask("node1", "touch /run/go");
+            cluster.require("node1", "touch /run/go");
             awaitOutput("node1", "systemctl list-jobs", "No jobs");
             assertThat(databases("node1")).isEmpty();
-            assertThat(cluster.ask("node1", "ls /run")).doesNotContain("started-main");
-            assertThat(cluster.ask("node2", "ls /run")).contains("started-main");
-            assertThat(cluster.ask(NODE, "crm_verify -LV 2>&1") + cluster.status(NODE))
+            assertThat(cluster.require("node1", "ls /run")).doesNotContain("started-main");
+            assertThat(cluster.require("node2", "ls /run")).contains("started-main");
+            assertThat(cluster.require(NODE, "crm_verify -LV 2>&1")
+                            + cluster.status().text(NODE))
                     .doesNotContain("missing");
 
             awaitOutput(NODE, "crm_mon -1", "Started node2");
@@ -179,16 +178,17 @@ class SystemServicesIT {
     @Test
     @Tag("slow")
     void classServiceRunsAnInitScript() throws IOException {
-        cluster = PlainCluster.start("class-service", 1);
+        cluster = TestCluster.start("class-service", ClusterSpec.empty(1));
         install("/etc/init.d/files", INIT_SCRIPT);
         awaitOutput(NODE, "crm_resource --list-agents service", "files\n");
-        assertThat(cluster.ask(NODE, "crm_resource --list-standards").lines()).contains("lsb", "service");
+        assertThat(cluster.require(NODE, "crm_resource --list-standards").lines())
+                .contains("lsb", "service");
 
         cluster.configure("resources", "<primitive id='files' class='service' type='files'/>");
 
         awaitOutput(NODE, "cat /run/files", "SigBlk:\t0000000000000000");
-        assertThat(cluster.ask(NODE, "crm_verify -LV 2>&1")).doesNotContain("agent-missing");
-        cluster.ask(NODE, "crm_resource -r files --meta -p target-role -v Stopped");
+        assertThat(cluster.require(NODE, "crm_verify -LV 2>&1")).doesNotContain("agent-missing");
+        cluster.require(NODE, "crm_resource -r files --meta -p target-role -v Stopped");
         awaitOutput(NODE, "test -e /run/files || echo gone", "gone");
     }
 
@@ -198,7 +198,7 @@ class SystemServicesIT {
         assumeTrue(
                 Files.exists(Path.of("/usr/lib/ocf/resource.d/pacemaker/ClusterMon")),
                 "pacemaker-resource-agents is not installed");
-        cluster = PlainCluster.start("cluster-mon", 1);
+        cluster = TestCluster.start("cluster-mon", ClusterSpec.empty(1));
         cluster.configure(
                 "resources",
                 """
@@ -209,9 +209,9 @@ class SystemServicesIT {
 
         awaitOutput(NODE, "cat /run/page.html", "Started node1");
         awaitOutput(NODE, "cibadmin -Q -o status", "page_monitor_1000");
-        assertThat(cluster.ask(NODE, "crm_mon -1 -f")).doesNotContain("fail-count", "Failed");
+        assertThat(cluster.require(NODE, "crm_mon -1 -f")).doesNotContain("fail-count", "Failed");
 
-        cluster.ask(NODE, "crm_resource -r page --meta -p target-role -v Stopped");
+        cluster.require(NODE, "crm_resource -r page --meta -p target-role -v Stopped");
         awaitOutput(NODE, "pgrep -f 'page[.]html' || echo ended", "ended");
     }
 
@@ -219,7 +219,7 @@ class SystemServicesIT {
     @Tag("slow")
     void textOutsideAsciiArrivesIntactInEveryLocale() throws IOException {
         assumeTrue(Files.exists(Path.of("/usr/share/i18n/locales/de_DE")), "locales is not installed");
-        cluster = PlainCluster.start("locales", 1, PlainCluster.agent("Word", AGENT));
+        cluster = TestCluster.start("locales", ClusterSpec.empty(1).withAgent("test/Word", AGENT));
         install("/var/tmp/agents/fence_word", FENCE_AGENT);
         install("/var/tmp/alert", "#!/bin/sh\necho \"$CRM_alert_recipient\" >> /run/alert\n");
         install("/var/tmp/alerts.xml", ALERT);
@@ -232,7 +232,7 @@ class SystemServicesIT {
             shell("rm -f /run/alert; mkdir /run/größe€" + round + "\n" + env
                     + " SYSTOLE_FENCE_AGENTS=/var/tmp/agents setsid -f systole node < /dev/null"
                     + " >> /var/log/systole-console.log 2>&1");
-            await().atMost(SOON).until(() -> cluster.online(NODE).contains(NODE));
+            await().atMost(SOON).until(() -> cluster.status().online(NODE).contains(NODE));
             awaitOutput(NODE, "crm_resource --list-agents", "ocf:test:Word", "fence_word");
 
             cluster.configure("resources", WORD_RESOURCES.formatted(round));
@@ -250,6 +250,6 @@ class SystemServicesIT {
     }
 
     private String featureSet() {
-        return cluster.ask(NODE, "cibadmin -Q | grep -o -m 1 'crm_feature_set=\"[^\"]*' | cut -d '\"' -f 2");
+        return cluster.require(NODE, "cibadmin -Q | grep -o -m 1 'crm_feature_set=\"[^\"]*' | cut -d '\"' -f 2");
     }
 }

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,13 +12,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.itests.browser.Browser;
-import org.systole.testbed.Bed;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.story.Workspace;
 
 /** Prometheus and hawtio, as their makers ship them, on a live cluster. Run by {@code benchmarks/watchers}. */
@@ -46,23 +45,17 @@ class WatchersIT {
     @TempDir
     private Path work;
 
-    @BeforeEach
-    void needsABed() {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-    }
-
-    private static void addUser(PlainCluster cluster, String role) throws IOException {
+    private static void addUser(TestCluster cluster, String role) throws IOException {
         Files.writeString(cluster.bed().inside("node1", "/var/tmp/password"), PASSWORD);
-        cluster.ask("node1", "systole user add watcher " + role + " < /var/tmp/password");
+        cluster.require("node1", "systole user add watcher " + role + " < /var/tmp/password");
     }
 
     @Test
     void prometheusLogsInAndFiresTheShippedRulesWhenQuorumIsLost() throws IOException {
-        try (PlainCluster cluster = PlainCluster.start(
+        try (TestCluster cluster = TestCluster.start(
                         "prometheus",
-                        3,
-                        base -> Files.writeString(
-                                base.resolve("management.conf"), "metrics.address=0.0.0.0\nmetrics.guests=no\n"));
+                        ClusterSpec.empty(3)
+                                .withFile("management.conf", "metrics.address=0.0.0.0\nmetrics.guests=no\n"));
                 Servers servers = new Servers(cluster.bed()::onClient, work)) {
             addUser(cluster, "viewer");
             String node = cluster.bed().addresses().node(1) + ":9664";
@@ -71,7 +64,7 @@ class WatchersIT {
                             .startsWith("HTTP/1.1 401"));
             Files.writeString(
                     work.resolve("node1.pem"),
-                    cluster.ask(
+                    cluster.require(
                             "node1",
                             "openssl s_client -connect 127.0.0.1:9664 < /dev/null 2> /dev/null | openssl x509"));
             Files.writeString(work.resolve("password"), PASSWORD);
@@ -97,7 +90,7 @@ class WatchersIT {
     @Test
     void hawtioLogsInReadsAndActs() throws IOException, InterruptedException {
         assertThat(HAWTIO).as("the Maven profile hawtio fetches it").exists();
-        try (PlainCluster cluster = PlainCluster.start("hawtio", 1)) {
+        try (TestCluster cluster = TestCluster.start("hawtio", ClusterSpec.empty(1))) {
             addUser(cluster, "operator");
             String node = String.valueOf(cluster.bed().pid1("node1").orElseThrow());
             UnaryOperator<List<String>> onNode =
@@ -126,9 +119,9 @@ class WatchersIT {
                 inPage(browser, standby + ".querySelector('button').click(); return true");
                 press(browser, "Execute");
 
-                await().atMost(SOON).untilAsserted(() -> assertThat(cluster.ask("node1", "systole history audit"))
+                await().atMost(SOON).untilAsserted(() -> assertThat(cluster.require("node1", "systole history audit"))
                         .containsPattern("watcher +jmx .*systole standby node1"));
-                assertThat(cluster.status("node1")).contains("standby");
+                assertThat(cluster.status().text("node1")).contains("standby");
                 browser.picture(Path.of("target/hawtio.png"));
             }
         }

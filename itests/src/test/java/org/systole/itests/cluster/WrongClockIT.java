@@ -2,8 +2,7 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.systole.itests.cluster.ClusterUnderTest.SOON;
+import static org.systole.itests.fixture.TestCluster.LONG_LIMIT;
 
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
 import org.systole.testbed.story.StoryCluster;
 
 /**
@@ -34,7 +32,6 @@ class WrongClockIT {
 
     @BeforeEach
     void start() {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         cluster = StoryCluster.create("wrong-clock", "cib-pvfs2.xml", List.of());
         assertThat(cluster.bed().exec("node3", "bash", "-c", AHEAD).exit()).isZero();
         cluster.bed().nodes().stream()
@@ -57,13 +54,13 @@ class WrongClockIT {
     @Test
     void itIsNamedAndTheClustersTimeIsTheOthers() {
         for (String node : List.of("node1", "node3")) {
-            await().atMost(SOON).untilAsserted(() -> assertThat(ask(node, "systole", "status"))
+            await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(ask(node, "systole", "status"))
                     .containsPattern("the clock of node3 is 17(27|28)\\d\\d s ahead"));
         }
-        await().atMost(SOON)
+        await().atMost(LONG_LIMIT)
                 .untilAsserted(() -> assertThat(ask("node1", "crm_mon", "-1")).contains("the clock of node3 is"));
 
-        await().atMost(SOON).untilAsserted(() -> assertThat(newest(ask("node3", "cibadmin", "-Q")))
+        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(newest(ask("node3", "cibadmin", "-Q")))
                 .as("when something happened last")
                 .isPositive()
                 .isLessThan(Instant.now().getEpochSecond() + TWO_DAYS / 2));

@@ -20,8 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.IdleResources;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.page.Page;
-import org.systole.testbed.Bed;
 
 /** Debian's Zabbix Java gateway, on another machine, reads the items of docs/how-to/monitoring.md over TLS. */
 @Tag("cluster")
@@ -41,17 +43,15 @@ class ZabbixGatewayIT {
 
     @Test
     void theGatewayReadsEveryItemOfTheManual() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         assumeTrue(Files.exists(GATEWAY), "skipped: zabbix-java-gateway is not installed");
-        try (PlainCluster cluster = PlainCluster.start(
+        try (TestCluster cluster = TestCluster.start(
                         "zabbix",
-                        3,
-                        base -> Files.writeString(
-                                base.resolve("management.conf"), "jmx.address=0.0.0.0\njolokia.address=0.0.0.0\n"));
+                        ClusterSpec.empty(3)
+                                .withFile("management.conf", "jmx.address=0.0.0.0\njolokia.address=0.0.0.0\n"));
                 Servers servers = new Servers(cluster.bed()::onClient, work)) {
-            cluster.load(1);
+            IdleResources.load(cluster, 1);
             Files.writeString(cluster.bed().inside("node1", "/var/tmp/password"), PASSWORD);
-            cluster.ask("node1", "systole user add monitor viewer < /var/tmp/password");
+            cluster.require("node1", "systole user add monitor viewer < /var/tmp/password");
             for (String node : cluster.bed().nodes()) {
                 await().atMost(SOON).untilAsserted(() -> assertThat(cluster.console(node))
                         .anyMatch(line -> line.contains("Remote JMX is listening") && line.endsWith("with TLS.")));

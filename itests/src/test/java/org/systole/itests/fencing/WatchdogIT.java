@@ -2,7 +2,6 @@ package org.systole.itests.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.story.StoryCluster;
 
@@ -36,12 +37,13 @@ class WatchdogIT {
 
     @Test
     void onlyAWatchdogThatRunsProvesThatANodeIsOff() throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         TreeMap<String, WatchdogDevice> dogs = new TreeMap<>();
         List<String> settings = List.of("keepalive 1", "deadtime 4", "watchdog " + PATH + " " + TIMEOUT.toSeconds());
-        try (StoryCluster cluster = StoryCluster.create("watchdog", "cib-pvfs2.xml", settings)) {
+        ClusterSpec spec = ClusterSpec.ofExample(5).withSettings(settings.toArray(String[]::new));
+        try (TestCluster prepared = TestCluster.prepare("watchdog", spec)) {
+            StoryCluster cluster = prepared.example();
             install(cluster.bed(), dogs);
-            cluster.startAll();
+            prepared.startNodes();
             assertThat(cluster.awaitAllServed(SOON)).as(cluster.status("node1")).isTrue();
             assertThat(cluster.bed()
                             .exec("node1", "crm_attribute", "-n", "stonith-watchdog-timeout", "-v", "-1")
