@@ -17,11 +17,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.page.Block;
 import org.systole.itests.page.Page;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.Workspace;
+import org.systole.testbed.watch.Watcher;
 
 /** docs/getting-started/pvfs2.md from its first command to its last, on five machines of namespaces. */
 class Pvfs2PageIT {
@@ -40,31 +42,31 @@ class Pvfs2PageIT {
             "there is no kernel module of PVFS2 here; the servers are stand-ins");
 
     /** Blocks that another hand has to do here: a namespace has no systemd, no ssh, no power button. */
-    private static final Map<String, Consumer<FiveHosts>> OTHERWISE = Map.of(
+    private static final Map<String, Consumer<PageHosts>> OTHERWISE = Map.of(
             "for host in node2 node3 node4 node5; do ssh $host mkdir -p -m 700 /etc/systole;"
                     + " scp -p /etc/systole/key $host:/etc/systole/; done",
             hosts -> hosts.copyFromNode1("/etc/systole/key"),
             "systemctl enable --now systole",
-            FiveHosts::startEverywhere,
+            PageHosts::startEverywhere,
             "echo o > /proc/sysrq-trigger",
-            hosts -> hosts.cutPower("node2"),
+            hosts -> hosts.cluster().bed().powerCut("node2"),
             "systemctl start systole",
             hosts -> {
-                hosts.startSystole("node2");
+                hosts.cluster().startSoftware("node2");
                 hosts.awaitAllOnline();
             },
             "systemctl restart systole",
             hosts -> hosts.names().forEach(hosts::restartSystole));
 
     /** What has to have happened before a block makes sense. */
-    private static final Map<String, Consumer<FiveHosts>> BEFORE = Map.of(
+    private static final Map<String, Consumer<PageHosts>> BEFORE = Map.of(
             "systole configure /var/tmp/trial --import /etc/ha.d", Pvfs2PageIT::placeHeartbeatsFiles,
             "stonith_admin --confirm node3", hosts -> hosts.loseWithItsFencing("node3"),
             "crm_attribute -n maintenance-mode -v true", Pvfs2PageIT::awaitAllServers);
 
-    private static final Map<String, Consumer<FiveHosts>> AFTER = Map.of(
+    private static final Map<String, Consumer<PageHosts>> AFTER = Map.of(
             "stonith_admin --confirm node3",
-            hosts -> hosts.mendTheStripAndReturn("node3"),
+            hosts -> hosts.repairStripAndStart("node3"),
             "for n in 0 1 2 3; do crm_resource -r server${n}_daemon -p create_storage -v no; done",
             Pvfs2PageIT::awaitAllServers);
 
@@ -73,15 +75,15 @@ class Pvfs2PageIT {
 
     private final StringBuilder protocol = new StringBuilder();
 
-    private static void placeHeartbeatsFiles(FiveHosts hosts) {
-        hosts.ask(
+    private static void placeHeartbeatsFiles(PageHosts hosts) {
+        hosts.require(
                 "node1",
                 "mkdir -p /etc/ha.d; echo 'mcast eth0 225.0.0.1 3335 1 0\nauto_failback yes\nkeepalive 1\ndeadtime 10\n"
                         + "initdead 80\nnode node1 node2 node3 node4 node5' > /etc/ha.d/ha.cf;"
                         + " (umask 077; printf 'auth 1\\n1 sha1 0123456789abcdef0123\\n' > /etc/ha.d/authkeys)");
     }
 
-    private static void awaitAllServers(FiveHosts hosts) {
+    private static void awaitAllServers(PageHosts hosts) {
         hosts.await(
                 "all servers run",
                 () -> hosts.status("node1")
@@ -116,7 +118,9 @@ class Pvfs2PageIT {
     @Timeout(value = 8, unit = TimeUnit.MINUTES)
     void everyCommandDoesWhatThePageSays() throws IOException {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (FiveHosts hosts = FiveHosts.unpack("pvfs2-page")) {
+        try (TestCluster cluster = TestCluster.prepare("pvfs2-page", PageHosts.spec())) {
+            PageHosts hosts = PageHosts.withArchive(cluster);
+            Watcher watcher = hosts.watchServers();
             String added = here(hosts, PAGE.files().get("/etc/hosts"));
             hosts.names().forEach(node -> hosts.append(node, "/etc/hosts", added));
             hosts.append("node1", "/var/tmp/mail.xml", PAGE.files().get("mail.xml"));
@@ -124,8 +128,8 @@ class Pvfs2PageIT {
                 carryOut(hosts, block);
             }
             awaitAllServers(hosts);
-            assertThat(hosts.doublings()).isEmpty();
-            assertThat(hosts.cuts())
+            assertThat(watcher.doublings()).isEmpty();
+            assertThat(cluster.fencings())
                     .as("whom the strip cut off; who was confirmed down by hand is not cut off afterwards")
                     .containsOnly("node2");
         } finally {
@@ -135,7 +139,7 @@ class Pvfs2PageIT {
         }
     }
 
-    private void carryOut(FiveHosts hosts, Block block) {
+    private void carryOut(PageHosts hosts, Block block) {
         BEFORE.getOrDefault(block.first(), none -> {}).accept(hosts);
         if (OTHERWISE.containsKey(block.first())) {
             OTHERWISE.get(block.first()).accept(hosts);
@@ -146,7 +150,7 @@ class Pvfs2PageIT {
         AFTER.getOrDefault(block.first(), none -> {}).accept(hosts);
     }
 
-    private void type(FiveHosts hosts, String node, Block block) {
+    private void type(PageHosts hosts, String node, Block block) {
         Block here = new Block(here(hosts, block.commands()), here(hosts, block.prints()));
         List<Programs.Ended> tries = new ArrayList<>(List.of(hosts.type(node, here.commands())));
         if (ASKED_AGAIN.matcher(here.commands()).find()) {
@@ -180,10 +184,10 @@ class Pvfs2PageIT {
         return tries.get(tries.size() - 1);
     }
 
-    private static String here(FiveHosts hosts, String text) {
+    private static String here(PageHosts hosts, String text) {
         String typed = text;
-        for (String printed : new TreeSet<>(hosts.instead().keySet()).descendingSet()) {
-            typed = typed.replace(printed, hosts.instead().get(printed));
+        for (String printed : new TreeSet<>(hosts.replacements().keySet()).descendingSet()) {
+            typed = typed.replace(printed, hosts.replacements().get(printed));
         }
         return typed;
     }

@@ -1,9 +1,9 @@
 package org.systole.itests.cluster;
 
+import org.systole.itests.fixture.TestCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.systole.itests.cluster.ClusterUnderTest.SOON;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +77,7 @@ class ReleasedDirectoryIT {
 
     private void assertAdditionsOfLogFormat3() {
         assertThat(node.require("systole", "user", "list")).containsPattern(StoredDirectories.USER + " +viewer");
-        await().atMost(SOON).untilAsserted(() -> assertThat(loginStatus(StoredDirectories.PASSWORD))
+        await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(loginStatus(StoredDirectories.PASSWORD))
                 .isEqualTo("200"));
         assertThat(loginStatus("another password")).isEqualTo("401");
         assertThat(node.require("cibsecret", "get", "b", "title").strip()).isEqualTo(StoredDirectories.SECRET);
@@ -90,7 +90,7 @@ class ReleasedDirectoryIT {
 
     /** The cluster-wide plug-in runs its resource, and the version before it is still stored. */
     private void assertAdditionsOfLogFormat4() throws IOException {
-        await().atMost(SOON).until(() -> Files.exists(bed.inside(NODE, "/var/tmp/rollout-running")));
+        await().atMost(TestCluster.LONG_LIMIT).until(() -> Files.exists(bed.inside(NODE, "/var/tmp/rollout-running")));
         assertThat(bed.inside(NODE, "/var/tmp/activating-2.0.0")).exists();
         Files.deleteIfExists(bed.inside(NODE, "/var/tmp/activating-1.0.0"));
         node.require("systole", "plugin", "rollback", RolloutBundles.NAME);
@@ -122,13 +122,13 @@ class ReleasedDirectoryIT {
         Files.copy(ReleasedFiles.committed(release).backup(), bed.inside(NODE, "/var/tmp/cluster.backup"));
         node.require("systole", "restore", "/var/tmp/cluster.backup");
         bed.startNode(NODE);
-        await().atMost(SOON)
+        await().atMost(TestCluster.LONG_LIMIT)
                 .untilAsserted(() -> assertThat(node.require("cibadmin", "-Q")).contains("maintenance-mode"));
         node.require("systole", "property", "set", "maintenance-mode=false");
 
         node.awaitRunning("a", "b", "cp");
-        await().atMost(SOON).until(() -> Files.exists(bed.inside(NODE, "/var/tmp/rollout-running")));
-        await().atMost(SOON).untilAsserted(() -> assertThat(loginStatus(StoredDirectories.PASSWORD))
+        await().atMost(TestCluster.LONG_LIMIT).until(() -> Files.exists(bed.inside(NODE, "/var/tmp/rollout-running")));
+        await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(loginStatus(StoredDirectories.PASSWORD))
                 .isEqualTo("200"));
         assertThat(node.require("cibsecret", "get", "b", "title").strip()).isEqualTo(StoredDirectories.SECRET);
         assertTheWorkerIsKnown();
@@ -142,7 +142,7 @@ class ReleasedDirectoryIT {
     }
 
     private void awaitLogged(String text) {
-        await().atMost(SOON)
+        await().atMost(TestCluster.LONG_LIMIT)
                 .untilAsserted(() -> assertThat(LogText.of(bed, NODE).contains(text))
                         .as("%s is in the log", text)
                         .isTrue());

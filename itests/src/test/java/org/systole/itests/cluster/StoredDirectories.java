@@ -2,12 +2,14 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.systole.itests.cluster.ClusterUnderTest.SOON;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.RolloutBundles;
 import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
@@ -21,6 +23,7 @@ import org.systole.testbed.story.Workspace;
  * directory of the one before it, as at a site that installed every release, and adds what it newly stores.
  */
 final class StoredDirectories {
+    private static final Duration SOON = TestCluster.LONG_LIMIT;
     static final String NODE = "node1";
     static final String ADDRESS = "10.99.0.1";
     static final String USER = "watcher";
@@ -130,7 +133,7 @@ final class StoredDirectories {
 
     private static void configure(Bed bed) throws IOException {
         Files.writeString(bed.inside(NODE, "/etc/hosts"), "127.0.0.1 localhost\n" + ADDRESS + " " + NODE + "\n");
-        Files.writeString(bed.inside(NODE, "/var/tmp/key"), PlainCluster.KEY);
+        Files.writeString(bed.inside(NODE, "/var/tmp/key"), SystoleStack.KEY);
         shell(bed, "chmod 600 /var/tmp/key && systole configure " + BASE + " 239.192.0.9 @/var/tmp/key " + NODE);
         Files.writeString(bed.inside(NODE, BASE + "/cib.xml"), CIB);
     }

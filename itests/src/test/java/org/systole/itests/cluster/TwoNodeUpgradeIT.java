@@ -8,50 +8,57 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.MarkerResources;
+import org.systole.itests.fixture.SystoleStack;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
-import org.systole.testbed.story.Workspace;
 
 /** A two-node cluster of a released version is upgraded node by node. */
 @Tag("cluster")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class TwoNodeUpgradeIT {
+    private static TestCluster start(String name, Released released) throws IOException {
+        return TestCluster.start(name, MarkerResources.withAgent(ClusterSpec.empty(2)), bed -> {
+            bed.nodes().forEach(node -> released.install(bed, node));
+            return new SystoleStack(bed);
+        });
+    }
+
     @Test
     void theUpgradedClusterIsWarnedAndSwitchesWithOneCommand() throws IOException {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (Lamps lamps = Lamps.create(Workspace.find(), "two-node-upgrade", 2)) {
-            Bed bed = lamps.bed();
-            bed.nodes().forEach(node -> Released.LOG_FORMAT_3.install(bed, node));
-            lamps.prepare();
-            bed.nodes().forEach(lamps::start);
-            lamps.awaitOnline();
+        try (TestCluster cluster = start("two-node-upgrade", Released.LOG_FORMAT_3)) {
+            Bed bed = cluster.bed();
+            MarkerResources lamps = new MarkerResources(cluster, "node2");
             lamps.create("web", "red");
             lamps.move("web", "node1");
-            lamps.awaitLit("node1:web.red");
+            lamps.awaitActive("node1:web.red");
 
             for (String node : bed.nodes()) {
-                lamps.stop(node);
+                cluster.stopSoftware(node);
                 Released.replace(bed, node);
-                lamps.start(node);
-                lamps.awaitOnline();
-                lamps.awaitLit("node1:web.red");
+                cluster.startSoftware(node);
+                cluster.status().awaitAllOnline();
+                lamps.awaitActive("node1:web.red");
             }
             assertThat(bed.nodeProcess("node1").orElseThrow().console())
                     .content()
                     .contains("SY-1140");
 
-            lamps.ask("crm_attribute", "-n", "two-node", "-v", "true");
-            lamps.stop("node1");
+            cluster.require("node2", "crm_attribute -n two-node -v true");
+            cluster.stopSoftware("node1");
             lamps.change("web", "blue");
-            lamps.awaitLit("node2:web.blue");
+            lamps.awaitActive("node2:web.blue");
 
-            lamps.start("node1");
-            lamps.awaitOnline();
-            lamps.awaitLit("node1:web.blue");
-            lamps.stop("node2");
-            assertThat(bed.exec(ClusterUnderTest.SOON, "node1", "sh", "-c", "crm_resource -r web -p colour -v green")
+            cluster.startSoftware("node1");
+            cluster.status().awaitAllOnline();
+            lamps.awaitActive("node1:web.blue");
+            cluster.stopSoftware("node2");
+            assertThat(bed.exec(TestCluster.LONG_LIMIT, "node1", "sh", "-c", "crm_resource -r web -p color -v green")
                             .exit())
                     .isZero();
-            lamps.awaitLit("node1:web.green");
+            lamps.awaitActive("node1:web.green");
         }
     }
 
@@ -59,35 +66,32 @@ class TwoNodeUpgradeIT {
     @Test
     void aReleasedPairInTwoNodeModeIsUpgradedNodeByNode() throws IOException {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (Lamps lamps = Lamps.create(Workspace.find(), "two-node-mode-upgrade", 2)) {
-            Bed bed = lamps.bed();
-            bed.nodes().forEach(node -> Released.LOG_FORMAT_4.install(bed, node));
-            lamps.prepare();
-            bed.nodes().forEach(lamps::start);
-            lamps.awaitOnline();
+        try (TestCluster cluster = start("two-node-mode-upgrade", Released.LOG_FORMAT_4)) {
+            Bed bed = cluster.bed();
+            MarkerResources lamps = new MarkerResources(cluster, "node2");
             lamps.create("web", "red");
             lamps.move("web", "node1");
-            lamps.awaitLit("node1:web.red");
+            lamps.awaitActive("node1:web.red");
 
-            lamps.stop("node1");
+            cluster.stopSoftware("node1");
             lamps.change("web", "blue");
-            lamps.awaitLit("node2:web.blue");
+            lamps.awaitActive("node2:web.blue");
             Released.replace(bed, "node1");
-            lamps.start("node1");
-            lamps.awaitOnline();
-            lamps.awaitLit("node1:web.blue");
+            cluster.startSoftware("node1");
+            cluster.status().awaitAllOnline();
+            lamps.awaitActive("node1:web.blue");
 
-            lamps.stop("node1");
+            cluster.stopSoftware("node1");
             lamps.change("web", "green");
-            lamps.awaitLit("node2:web.green");
-            lamps.stop("node2");
+            lamps.awaitActive("node2:web.green");
+            cluster.stopSoftware("node2");
             Released.replace(bed, "node2");
-            bed.nodes().forEach(lamps::start);
-            lamps.awaitOnline();
-            lamps.awaitLit("node1:web.green");
+            bed.nodes().forEach(cluster::startSoftware);
+            cluster.status().awaitAllOnline();
+            lamps.awaitActive("node1:web.green");
 
-            lamps.stop("node1");
-            lamps.awaitLit("node2:web.green");
+            cluster.stopSoftware("node1");
+            lamps.awaitActive("node2:web.green");
         }
     }
 }
