@@ -28,7 +28,7 @@ import org.systole.testbed.story.StoryCluster;
 import org.systole.testbed.story.Workspace;
 import org.systole.testbed.watch.Watcher;
 
-/** What the reader of the PVFS2 and migration guides does on the hosts, including the steps that need SSH or systemd. */
+/** What the reader of the PVFS2 and migration guides does on the hosts, also where that needs SSH or systemd. */
 record PageHosts(TestCluster cluster) {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
