@@ -222,8 +222,7 @@ final class Watching {
         }
         OperationRecord line = record.history().get(historyId(key));
         boolean same = line != null
-                && line.rc() == execution.rc()
-                && line.status() == execution.ended()
+                && line.hasResult(execution.rc(), execution.ended(), execution.reason(), state().level())
                 && line.digest().equals(key.digest());
         return same
                 ? Optional.empty()

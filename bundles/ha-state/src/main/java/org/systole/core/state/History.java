@@ -301,13 +301,12 @@ final class History {
      * A node submits only changed results, but repeats each until it has applied the entry itself. A failure that an
      * operator reports has no digest, and is submitted once.
      */
-    private static boolean isRecorded(Entry.Result result, ResourceRecord record) {
+    private boolean isRecorded(Entry.Result result, ResourceRecord record) {
         OperationRecord line = record.history().get(recurringId(result));
         return line != null
                 && !result.digest().isEmpty()
                 && line.digest().equals(result.digest())
-                && line.rc() == result.rc()
-                && line.status() == ended(result);
+                && line.hasResult(result.rc(), ended(result), result.reason(), state.level());
     }
 
     private static String recurringId(Entry.Result result) {

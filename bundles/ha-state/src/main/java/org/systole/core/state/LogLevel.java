@@ -154,6 +154,9 @@ public final class LogLevel {
     /** Nodes without a vote, and resources that are probed only within their discovery scope. */
     public static final int WORKERS_AND_SCOPES = 5;
 
+    /** A monitor that stays degraded is recorded again when its reason changes. */
+    public static final int CHANGED_WARNINGS = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 

@@ -117,6 +117,22 @@ public record OperationRecord(
         }
     }
 
+    /**
+     * Whether a monitor with this result would add nothing. A degraded resource can get a new warning, or lose one of
+     * several. Only letters are compared, so that a changing figure does not cause an entry for every run.
+     */
+    public boolean hasResult(int otherRc, Ended otherStatus, String otherReason, int level) {
+        return rc == otherRc
+                && status == otherStatus
+                && (level < LogLevel.CHANGED_WARNINGS
+                        || meaning() == rc
+                        || letters(reason).equals(letters(otherReason)));
+    }
+
+    private static String letters(String text) {
+        return text.replaceAll("[^A-Za-z]+", "");
+    }
+
     /** The exit code, with a monitor's "runs, but not well" (190, promoted 191) taken for "runs" (0, promoted 8). */
     int meaning() {
         boolean monitor = operation.equals("monitor");
