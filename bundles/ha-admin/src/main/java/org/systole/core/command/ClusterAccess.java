@@ -153,6 +153,11 @@ public interface ClusterAccess {
         return Optional.empty();
     }
 
+    /** The files that must be identical on all nodes; empty where no node runs, and except for administrators. */
+    default Optional<SharedFiles> sharedFiles() {
+        return Optional.empty();
+    }
+
     /**
      * Whether the node that answers has not yet had quorum and a pause in the cluster's operations. Work that is not
      * urgent polls this, with a time limit of its own. Unlike {@link #snapshot}, it does not render the CIB.

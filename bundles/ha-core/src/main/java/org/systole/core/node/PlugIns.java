@@ -57,6 +57,10 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
         this.secrets = new DeclaredSecrets(agents, drivers, notifiers);
     }
 
+    Offers<ResourceAgent> agents() {
+        return agents;
+    }
+
     Offers<FencingDriver> drivers() {
         return drivers;
     }

@@ -22,12 +22,15 @@ import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
+import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
 import org.systole.core.controller.Event;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.node.alert.AlertRounds;
 import org.systole.core.node.alert.NetworkNews;
 import org.systole.core.node.alert.ProblemAlerts;
+import org.systole.core.node.file.LocalSharedFiles;
+import org.systole.core.node.file.SharedFileTransfer;
 import org.systole.core.node.health.ForecastMonitor;
 import org.systole.core.node.health.StatusExchange;
 import org.systole.core.node.history.AuditFiles;
@@ -86,6 +89,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final Hosting hosting;
     private final Outliving outliving;
     private final ReportRounds reports;
+    private final SharedFileTransfer sharedFiles;
     private final SnapshotCache snapshots;
     private volatile Optional<PluginService> bundles = Optional.empty();
 
@@ -129,6 +133,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.outliving = services.add(new Outliving(self, settings.nodes(), this::now, dispatch, link));
         this.reports =
                 services.add(new ReportRounds(self, dispatch, LiveFacts.folder(settings, this::now, this::snapshot)));
+        LocalSharedFiles localFiles = services.add(new LocalSharedFiles(this::now, plugIns.agents(), requests::submit));
+        this.sharedFiles = services.add(new SharedFileTransfer(self, localFiles, dispatch::ask));
         services.add(new LocalCib(settings.base()));
         if (!settings.isWorker()) {
             services.add(new Rehearsal(this::now));
@@ -305,6 +311,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     @Override
     public Optional<PluginJars> pluginJars() {
         return bundles.map(PluginJars.class::cast);
+    }
+
+    @Override
+    public Optional<SharedFiles> sharedFiles() {
+        return Optional.of(sharedFiles);
     }
 
     @Override

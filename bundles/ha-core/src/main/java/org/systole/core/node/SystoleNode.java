@@ -1,5 +1,6 @@
 package org.systole.core.node;
 
+import org.systole.core.command.SharedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -261,6 +262,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     @Override
     public Optional<PluginJars> pluginJars() {
         return node.flatMap(RunningNode::pluginJars);
+    }
+
+    @Override
+    public Optional<SharedFiles> sharedFiles() {
+        return node.flatMap(RunningNode::sharedFiles);
     }
 
     @Override

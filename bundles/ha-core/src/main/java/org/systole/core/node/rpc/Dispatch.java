@@ -37,6 +37,7 @@ public final class Dispatch implements NodeServices.Service {
     public static final byte ALERTS = 'N';
     public static final byte STATUS = 'H';
     public static final byte JARS = 'J';
+    public static final byte FILES = 'F';
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

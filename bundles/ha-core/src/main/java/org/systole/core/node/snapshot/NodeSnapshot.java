@@ -29,7 +29,9 @@ import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.RenderedCib;
 import org.systole.core.status.Acknowledgement;
+import org.systole.core.status.SharedFileProblems;
 import org.systole.core.status.StatusModel;
+import org.systole.core.status.StorageCreationProblems;
 import org.systole.core.transport.LostNetwork;
 import org.systole.policy.Plan;
 
@@ -146,7 +148,12 @@ public record NodeSnapshot(
                         state.fencingHistory().stream(), state.fencings().values().stream())
                 .map(NodeSnapshot::record)
                 .toList();
-        List<Problem> all = Stream.of(local, problems, ProblemCode.PLUGIN.each("", plugins.problems()))
+        List<Problem> all = Stream.of(
+                        local,
+                        problems,
+                        ProblemCode.PLUGIN.each("", plugins.problems()),
+                        SharedFileProblems.of(state),
+                        StorageCreationProblems.of(state.view()))
                 .flatMap(List::stream)
                 .toList();
         StatusModel.Input input = new StatusModel.Input(

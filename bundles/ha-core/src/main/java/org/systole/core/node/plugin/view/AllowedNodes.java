@@ -24,13 +24,13 @@ import org.systole.core.state.NodeRecord;
  * Whether the configuration lets a resource run on a node at all. It considers the target role, location constraints,
  * groups and mandatory colocations, but nothing temporary such as standby or failures.
  */
-final class AllowedNodes {
+public final class AllowedNodes {
     private final Configuration configuration;
     private final RuleContext rules;
     private final Map<ResourceId, List<Location>> locations;
     private final Map<ResourceId, List<Colocation>> colocations;
 
-    AllowedNodes(Configuration configuration, RuleContext rules) {
+    public AllowedNodes(Configuration configuration, RuleContext rules) {
         this.configuration = configuration;
         this.rules = rules;
         this.locations = configuration.locations().stream()
@@ -44,9 +44,19 @@ final class AllowedNodes {
     }
 
     boolean allows(Primitive primitive, NodeRecord node) {
-        return primitive.targetRole() != TargetRole.STOPPED
-                && configuration.scopes().includes(primitive.id(), node.node())
-                && allows(primitive, node, new HashSet<>());
+        return primitive.targetRole() != TargetRole.STOPPED && allowsIfEnabled(primitive, node);
+    }
+
+    /** The same regardless of the target role. */
+    public boolean allowsIfEnabled(Primitive primitive, NodeRecord node) {
+        return configuration.scopes().includes(primitive.id(), node.node()) && allows(primitive, node, new HashSet<>());
+    }
+
+    /** The parameters that the resource would have on this node. */
+    public SortedMap<String, String> parameters(Primitive primitive, NodeRecord node) {
+        return primitive.parametersVary()
+                ? primitive.parameters(rules.onNode(attributes(node)))
+                : primitive.parameters();
     }
 
     private boolean allows(Resource resource, NodeRecord node, Set<ResourceId> visited) {

@@ -1,0 +1,63 @@
+package org.systole.cib.view;
+
+import java.util.List;
+
+/** A configured server of a PVFS2 file system. */
+public record Pvfs2Server(Primitive primitive) {
+    /** The meta attribute that lets a server initialize its disk. Unlike a parameter, it changes without a restart. */
+    public static final String INITIALIZE = "pvfs2-initialize";
+
+    public static List<Pvfs2Server> allOf(Configuration configuration) {
+        return configuration.resources().stream()
+                .flatMap(Resource::primitives)
+                .filter(primitive -> primitive.type().equals("PVFS2"))
+                .map(Pvfs2Server::new)
+                .toList();
+    }
+
+    /** The servers that read this file. */
+    public static List<Pvfs2Server> allOf(Configuration configuration, String file) {
+        return allOf(configuration).stream()
+                .filter(server -> server.file().equals(normalized(file)))
+                .toList();
+    }
+
+    /** The path without repeated slashes and {@code .} components. */
+    public static String normalized(String file) {
+        return file.replaceAll("/(\\.?/)+", "/");
+    }
+
+    public String id() {
+        return primitive.id().value();
+    }
+
+    public String file() {
+        return normalized(parameter("fsconfig"));
+    }
+
+    /** Empty for a server of PVFS2 2.6 or earlier. */
+    public String alias() {
+        return parameter("alias");
+    }
+
+    public String parameter(String name) {
+        return primitive.parameters().getOrDefault(name, "");
+    }
+
+    /** Whether {@code systole pvfs2 setup} has created it, and has not seen it run yet. */
+    public boolean awaitsFirstStart() {
+        return primitive
+                .element()
+                .children("meta_attributes")
+                .flatMap(set -> set.children("nvpair"))
+                .anyMatch(pair -> pair.attribute("name", "").equals(INITIALIZE));
+    }
+
+    public boolean mayInitializeByAttribute() {
+        return Text.truth(primitive.meta().getOrDefault(INITIALIZE, ""), false);
+    }
+
+    public boolean mayInitializeByParameter() {
+        return Text.truth(parameter("create_storage"), false);
+    }
+}

@@ -1,0 +1,53 @@
+package org.systole.core.node.file;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.util.Arrays;
+import org.systole.core.command.SharedFiles;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
+import org.systole.support.InputLimit;
+
+/** Replaces a configuration file, and keeps its previous content, its owner, its mode and any link to it. */
+final class FileReplacement {
+    private FileReplacement() {}
+
+    /** A new file is readable only by its owner, because it may contain passwords. */
+    static void install(Path file, byte[] content) throws IOException {
+        if (!Files.exists(file)) {
+            if (!Files.isDirectory(file.getParent())) {
+                Files.createDirectories(file.getParent());
+            }
+            write(file, content);
+            return;
+        }
+        Path target = file.toRealPath();
+        PosixFileAttributes before = Files.readAttributes(target, PosixFileAttributes.class);
+        if (!before.isRegularFile()) {
+            throw new IOException(file + " is not a regular file");
+        }
+        byte[] previous = InputLimit.SETTINGS.read(target);
+        if (Arrays.equals(previous, content)) {
+            return;
+        }
+        write(Path.of(SharedFiles.backup(file.toString())), previous);
+        write(target, content);
+        PosixFileAttributeView attributes = Files.getFileAttributeView(target, PosixFileAttributeView.class);
+        attributes.setOwner(before.owner());
+        attributes.setGroup(before.group());
+        attributes.setPermissions(before.permissions());
+    }
+
+    /** Several nodes can have the same file, on a network file system. */
+    private static void write(Path file, byte[] content) throws IOException {
+        Path temporary = Files.createTempFile(file.getParent(), "." + file.getFileName(), ".new");
+        try {
+            AtomicFile.writeOwnerOnly(file, temporary, content, Durability.FILE_AND_DIRECTORY);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+}

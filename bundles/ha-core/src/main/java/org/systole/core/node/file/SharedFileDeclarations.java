@@ -1,0 +1,118 @@
+package org.systole.core.node.file;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.api.agent.ResourceAgent;
+import org.systole.api.agent.ResourceAgent.Operation;
+import org.systole.api.agent.ResourceAgent.Request;
+import org.systole.api.agent.SharedConfiguration;
+import org.systole.api.agent.SharedConfiguration.Declaration;
+import org.systole.api.model.ResourceId;
+import org.systole.api.process.Bounded;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.Primitive;
+import org.systole.cib.view.Resource;
+import org.systole.cib.view.RuleContext;
+import org.systole.core.node.plugin.view.AllowedNodes;
+import org.systole.core.registry.Offers;
+import org.systole.core.state.NodeRecord;
+
+/** Asks this node's agents which shared files the resources in its scope read. */
+final class SharedFileDeclarations {
+    private static final Logger LOG = LoggerFactory.getLogger(SharedFileDeclarations.class);
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    private final Configuration configuration;
+    private final NodeRecord self;
+    private final RuleContext rules;
+
+    /**
+     * A resource and its file.
+     *
+     * @param needed whether the resource could start here, and would then read a file that should already exist
+     */
+    record Use(ResourceId resource, Declaration declaration, boolean needed) {}
+
+    SharedFileDeclarations(Configuration configuration, NodeRecord self, EvaluationTime time) {
+        this.configuration = configuration;
+        this.self = self;
+        this.rules = RuleContext.at(time.instant(), time.zone());
+    }
+
+    List<Use> ask(Offers<ResourceAgent> agents) throws InterruptedException {
+        Map<String, List<Primitive>> byAgent = configuration.resources().stream()
+                .flatMap(Resource::primitives)
+                .filter(primitive -> configuration.scopes().includes(primitive.id(), self.node()))
+                .collect(Collectors.groupingBy(Primitive::agent, TreeMap::new, Collectors.toList()));
+        List<Use> uses = new ArrayList<>();
+        for (Map.Entry<String, List<Primitive>> type : byAgent.entrySet()) {
+            Optional<Offers.Lease<ResourceAgent>> found = agents.lease(type.getKey(), LIMIT);
+            if (found.isPresent()) {
+                try (Offers.Lease<ResourceAgent> lease = found.get()) {
+                    if (lease.service() instanceof SharedConfiguration agent) {
+                        uses.addAll(askGuarded(type.getKey(), agent, type.getValue()));
+                    }
+                }
+            }
+        }
+        return uses;
+    }
+
+    private List<Use> askGuarded(String type, SharedConfiguration agent, List<Primitive> resources)
+            throws InterruptedException {
+        try {
+            return Bounded.run(LIMIT, () -> ask(agent, resources))
+                    .orElseThrow(() -> new IllegalStateException("no response within " + LIMIT.toSeconds() + " s"));
+        } catch (IllegalStateException e) {
+            LOG.error(
+                    "SY-1418 Agent {} cannot name the shared files of its resources; they are not compared.", type, e);
+            return List.of();
+        }
+    }
+
+    private List<Use> ask(SharedConfiguration agent, List<Primitive> resources) {
+        AllowedNodes allowed = new AllowedNodes(configuration, rules);
+        List<String> mountPoints = mountPoints();
+        List<Use> uses = new ArrayList<>();
+        for (Primitive resource : resources) {
+            Request request = new Request(
+                    Operation.VALIDATE,
+                    resource.id(),
+                    self.node(),
+                    allowed.parameters(resource, self),
+                    LIMIT,
+                    0,
+                    false);
+            agent.sharedFile(request)
+                    .ifPresent(declaration -> uses.add(new Use(
+                            resource.id(),
+                            declaration,
+                            allowed.allowsIfEnabled(resource, self) && !isBelow(declaration.file(), mountPoints))));
+        }
+        return uses;
+    }
+
+    /** A file on a disk that the cluster mounts is absent from a node until its resources move there. */
+    private List<String> mountPoints() {
+        return configuration.resources().stream()
+                .flatMap(Resource::primitives)
+                .filter(primitive -> primitive.type().startsWith("Filesystem"))
+                .map(primitive -> primitive.parameters().getOrDefault("directory", ""))
+                .filter(directory -> directory.startsWith("/"))
+                .map(directory -> (directory + "/").replaceAll("/+", "/"))
+                .toList();
+    }
+
+    private static boolean isBelow(Path file, List<String> directories) {
+        return directories.stream().anyMatch(file.toString()::startsWith);
+    }
+}
