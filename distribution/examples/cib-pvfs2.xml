@@ -3,6 +3,7 @@
   Four PVFS2 servers on five nodes, one of them spare. Each server is a group: its address, its file system, its daemon.
   Replace the addresses (192.168.77.x for clients, 192.168.78.100 for the power strip), the labels and the outlets.
   /etc/systole/apc.community must contain the strip's SNMP write community, with mode 0600, on every node.
+  Create the storage spaces before the first start, as the PVFS2 tutorial shows. The agent makes their writes synchronous.
 -->
 <cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="1" num_updates="0">
   <configuration>
@@ -50,7 +51,6 @@
             <nvpair id="server0_daemon-ip" name="ip" value="192.168.77.101"/>
             <nvpair id="server0_daemon-port" name="port" value="3334"/>
             <nvpair id="server0_daemon-pidfile" name="pidfile" value="/run/virtual1.pvfs2.pid"/>
-            <nvpair id="server0_daemon-create_storage" name="create_storage" value="yes"/>
           </instance_attributes>
           <operations>
             <op id="server0_daemon-monitor" name="monitor" interval="10s" timeout="30s"/>
@@ -87,7 +87,6 @@
             <nvpair id="server1_daemon-ip" name="ip" value="192.168.77.102"/>
             <nvpair id="server1_daemon-port" name="port" value="3334"/>
             <nvpair id="server1_daemon-pidfile" name="pidfile" value="/run/virtual2.pvfs2.pid"/>
-            <nvpair id="server1_daemon-create_storage" name="create_storage" value="yes"/>
           </instance_attributes>
           <operations>
             <op id="server1_daemon-monitor" name="monitor" interval="10s" timeout="30s"/>
@@ -124,7 +123,6 @@
             <nvpair id="server2_daemon-ip" name="ip" value="192.168.77.103"/>
             <nvpair id="server2_daemon-port" name="port" value="3334"/>
             <nvpair id="server2_daemon-pidfile" name="pidfile" value="/run/virtual3.pvfs2.pid"/>
-            <nvpair id="server2_daemon-create_storage" name="create_storage" value="yes"/>
           </instance_attributes>
           <operations>
             <op id="server2_daemon-monitor" name="monitor" interval="10s" timeout="30s"/>
@@ -161,7 +159,6 @@
             <nvpair id="server3_daemon-ip" name="ip" value="192.168.77.104"/>
             <nvpair id="server3_daemon-port" name="port" value="3334"/>
             <nvpair id="server3_daemon-pidfile" name="pidfile" value="/run/virtual4.pvfs2.pid"/>
-            <nvpair id="server3_daemon-create_storage" name="create_storage" value="yes"/>
           </instance_attributes>
           <operations>
             <op id="server3_daemon-monitor" name="monitor" interval="10s" timeout="30s"/>

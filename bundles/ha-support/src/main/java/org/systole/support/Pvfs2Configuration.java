@@ -1,24 +1,22 @@
 package org.systole.support;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The settings of a PVFS2 file system, with the server's rules: names ignore letter case, and the last value wins.
- *
- * @param errors why an included file was not read
- */
-public record Pvfs2Configuration(List<Pvfs2Setting> settings, List<String> errors) {
+/** The lines of a PVFS2 configuration, with the server's rules: names ignore letter case, and the last value wins. */
+public record Pvfs2Configuration(List<Pvfs2Setting> lines) {
     private static final Pattern TCP = Pattern.compile("tcp://\\[?([^\\]]+)]?:([0-9]{1,5})");
 
     /** Where a server listens. */
     public record Endpoint(String host, int port) {}
 
     public Stream<Pvfs2Setting> named(String... names) {
-        return settings.stream().filter(setting -> Stream.of(names).anyMatch(setting::hasName));
+        return lines.stream()
+                .filter(line -> line.fields().size() > 1 && Stream.of(names).anyMatch(line::hasName));
     }
 
     /** The last value of any of the names, in any section. */
@@ -26,11 +24,26 @@ public record Pvfs2Configuration(List<Pvfs2Setting> settings, List<String> error
         return lastValue(named(names));
     }
 
-    /** The server's own value, or else the default. */
+    /** The last value that applies to the server. A default also overrides an earlier value of the server's own. */
     public Optional<String> option(String alias, String... names) {
-        return lastValue(named(names).filter(setting -> setting.server().equals(alias)))
-                .or(() -> lastValue(
-                        named(names).filter(setting -> setting.section().equals("defaults"))));
+        return lastValue(named(names)
+                .filter(line -> line.server().equals(alias) || line.section().equals("defaults")));
+    }
+
+    /** Each {@code FileSystem} section, from its start tag on. */
+    public List<Pvfs2Configuration> fileSystems() {
+        List<Pvfs2Configuration> sections = new ArrayList<>();
+        int start = -1;
+        for (int i = 0; i <= lines.size(); i++) {
+            if (start >= 0 && (i == lines.size() || lines.get(i).section().isEmpty())) {
+                sections.add(new Pvfs2Configuration(lines.subList(start, i)));
+                start = -1;
+            }
+            if (start < 0 && i < lines.size() && lines.get(i).hasName("<FileSystem>")) {
+                start = i;
+            }
+        }
+        return sections;
     }
 
     private static Optional<String> lastValue(Stream<Pvfs2Setting> settings) {

@@ -2,11 +2,8 @@ package org.systole.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class Pvfs2ParserTest {
     private static final String TEXT =
@@ -19,43 +16,46 @@ class Pvfs2ParserTest {
               tcp://[fd00::2]:3334
             <ServerOptions>
             server a
-            Include /own
+            <Security>
+            </Security>
+            StorageSpace '/srv/own'
             </ServerOptions>
             """;
 
     private static Pvfs2Configuration parse(String text) {
-        return Pvfs2Parser.parse("/fs", text, path -> switch (path) {
-            case "/own" -> "StorageSpace '/srv/own'";
-            case "/fs" -> text;
-            default -> throw new IOException("no such file");
-        });
+        return Pvfs2Parser.parse("/fs", text);
     }
 
     @Test
     void followsTheRulesOfTheServer() {
         Pvfs2Configuration configuration = parse(TEXT);
 
-        assertThat(configuration.errors()).isEmpty();
         assertThat(configuration.option("a", "DataStorageSpace", "StorageSpace"))
                 .hasValue("/srv/own");
         assertThat(configuration.option("b", "DataStorageSpace", "StorageSpace"))
                 .hasValue("/srv/a b#c");
         assertThat(Pvfs2Configuration.tcpEndpoint(configuration.aliases().get(0)))
                 .hasValue(new Pvfs2Configuration.Endpoint("fd00::2", 3334));
-        assertThat(configuration.settings())
+        assertThat(configuration.named("DataStorageSpace", "Alias", "StorageSpace"))
                 .extracting(Pvfs2Setting::location)
-                .containsExactly("/fs:2", "/fs:3", "/fs:5", "/own:1");
+                .containsExactly("/fs:2", "/fs:3", "/fs:5", "/fs:11");
         assertThat(parse("\uFEFF" + TEXT.replace("\n", "\r\n"))).isEqualTo(configuration);
     }
 
-    @ParameterizedTest
-    @CsvSource({"/fs, include itself", "/absent, no such file", "own, absolute path", "/*.conf, wildcards"})
-    void reportsAFileThatIsNotIncluded(String path, String reason) {
-        assertThat(parse(TEXT.replace("/own", path)).errors())
-                .singleElement()
-                .asString()
-                .startsWith("/fs:9: ")
-                .contains(reason);
+    @Test
+    void aLaterDefaultOverridesTheValueOfAServer() {
+        assertThat(parse(TEXT + "<Defaults>\nStorageSpace /srv/late\n</Defaults>")
+                        .option("a", "StorageSpace"))
+                .hasValue("/srv/late");
+    }
+
+    @Test
+    void separatesTheFileSystems() {
+        String two = "<FileSystem>\nID 1\n<StorageHints>\n</StorageHints>\n</FileSystem>\n<filesystem>\nID 2\n";
+
+        assertThat(parse(TEXT + two).fileSystems())
+                .extracting(section -> section.last("ID").orElseThrow())
+                .containsExactly("1", "2");
     }
 
     @Test
@@ -65,7 +65,7 @@ class Pvfs2ParserTest {
             StringBuilder text = new StringBuilder(TEXT);
             text.setCharAt(random.nextInt(text.length()), "<>/#\n \"'\\\0".charAt(random.nextInt(10)));
 
-            assertThat(parse(text.toString()).settings())
+            assertThat(parse(text.toString()).named("DataStorageSpace", "StorageSpace"))
                     .isNotEmpty()
                     .allMatch(setting -> setting.fields().size() > 1);
         }

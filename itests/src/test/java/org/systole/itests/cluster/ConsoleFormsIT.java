@@ -186,6 +186,8 @@ class ConsoleFormsIT {
                 .execute();
         await().atMost(QuickstartSteps.LIMIT)
                 .until(() -> cluster.example().serving(1).isPresent());
+        assertThat(steps.run("node1", "! systole status")).contains("storage-creation:files-server");
+        steps.run("node1", "systole resource update files-server create_storage=no");
         steps.awaitHealthy();
     }
 

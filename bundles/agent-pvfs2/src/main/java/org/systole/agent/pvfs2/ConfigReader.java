@@ -2,8 +2,10 @@ package org.systole.agent.pvfs2;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.api.linux.ProcessId;
 import org.systole.api.process.Bounded;
 
 /** Reads the configuration files a resource names, and holds them against its parameters. */
@@ -12,15 +14,25 @@ final class ConfigReader {
 
     private ConfigReader() {}
 
+    /** The file system's configuration as it is now. */
+    static Checked<FsConfig> current(Settings settings) throws InterruptedException {
+        return load("fsconfig", settings.fsconfig());
+    }
+
+    /** The version that this process has read, if that is known. */
+    static Optional<FsConfig> loadedBy(ProcessId server, Settings settings) throws InterruptedException {
+        return Bounded.run(READ_LIMIT, () -> new LoadedConfiguration(settings).of(server))
+                .flatMap(loaded -> loaded);
+    }
+
     /** What a server can be started with: the files, and parameters that agree with them. */
-    static Checked<ServerConfig> read(Settings settings) throws InterruptedException {
-        Checked<ServerConfig> found = find(settings);
+    static Checked<ServerConfig> read(Settings settings, Checked<FsConfig> file) throws InterruptedException {
+        Checked<ServerConfig> found = find(settings, file);
         return found.isRefused() ? found : agreeing(settings, found.value());
     }
 
     /** What the files say, whether or not another parameter disagrees: enough to find and to ask what runs. */
-    static Checked<ServerConfig> find(Settings settings) throws InterruptedException {
-        Checked<FsConfig> file = load("fsconfig", settings.fsconfig());
+    static Checked<ServerConfig> find(Settings settings, Checked<FsConfig> file) throws InterruptedException {
         if (file.isRefused()) {
             return file.asRefusal();
         }
@@ -43,11 +55,6 @@ final class ConfigReader {
     }
 
     private static Checked<ServerConfig> byAlias(Settings settings, FsConfig config) {
-        if (config.server(settings.alias()).isEmpty()
-                && !config.configuration().errors().isEmpty()) {
-            return Checked.refused(
-                    Status.NOT_INSTALLED, config.configuration().errors().get(0));
-        }
         if (!config.aliases().containsKey(settings.alias())) {
             return Checked.refused(
                     Status.NOT_CONFIGURED,
@@ -94,7 +101,7 @@ final class ConfigReader {
 
     private static Checked<FsConfig> content(String parameter, String path) {
         try {
-            return Checked.of(FsConfig.parse(path, FsConfig.read(path)));
+            return Checked.of(FsConfig.read(path));
         } catch (IOException e) {
             return Checked.refused(
                     Status.NOT_INSTALLED,

@@ -7,21 +7,47 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.systole.support.InputLimit;
 import org.systole.support.Pvfs2Configuration;
 import org.systole.support.Pvfs2Parser;
 import org.systole.support.Pvfs2Setting;
 
 /** Finds a server in the configuration of a PVFS2 file system. */
-record FsConfig(Pvfs2Configuration configuration) {
-    static FsConfig parse(String file, String text) {
-        return new FsConfig(Pvfs2Parser.parse(file, text, FsConfig::read));
+final class FsConfig {
+    private final byte[] content;
+    private final Pvfs2Configuration configuration;
+
+    private FsConfig(String file, byte[] content) {
+        this.content = content;
+        this.configuration = Pvfs2Parser.parse(file, new String(content, StandardCharsets.UTF_8));
     }
 
-    static String read(String path) throws IOException {
+    static FsConfig parse(String file, String text) {
+        return new FsConfig(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static FsConfig read(String path) throws IOException {
         try (FileInputStream stream = new FileInputStream(path)) {
-            return new String(InputLimit.SETTINGS.read(path, stream), StandardCharsets.UTF_8);
+            return new FsConfig(path, InputLimit.SETTINGS.read(path, stream));
         }
+    }
+
+    byte[] content() {
+        return content.clone();
+    }
+
+    /** Whether any file system turns this option off. */
+    boolean disables(String option) {
+        return configuration.fileSystems().stream()
+                .anyMatch(section -> section.last(option).orElse("").equalsIgnoreCase("no"));
+    }
+
+    /** The storage spaces and log files of all servers. */
+    Stream<String> paths() {
+        return configuration
+                .named("StorageSpace", "DataStorageSpace", "MetadataStorageSpace", "LogFile")
+                .map(Pvfs2Setting::value);
     }
 
     /** Addresses by alias: {@code tcp://host:port,ib://...}. */
@@ -40,7 +66,7 @@ record FsConfig(Pvfs2Configuration configuration) {
         return configuration.aliases().stream()
                 .filter(alias -> alias.value().equals(name))
                 .findFirst()
-                .flatMap(alias -> server(alias, new Pvfs2Configuration(List.of(), List.of())));
+                .flatMap(alias -> server(alias, new Pvfs2Configuration(List.of())));
     }
 
     /** The server a file of its own describes, as up to PVFS2 2.6: found by its HostID among the aliases. */

@@ -1,11 +1,15 @@
 package org.systole.agent.pvfs2;
 
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.Steps;
+import org.systole.api.process.Bounded;
 import org.systole.api.process.Command;
 import org.systole.api.process.Deadline;
 
@@ -19,13 +23,15 @@ final class Ground {
     private final Machine machine;
     private final Settings settings;
     private final ServerConfig server;
+    private final FsConfig file;
     private final Addresses addresses;
     private final Steps steps;
 
-    Ground(Machine machine, Settings settings, ServerConfig server, Addresses addresses, Steps steps) {
+    Ground(Machine machine, Settings settings, ServerConfig server, FsConfig file, Addresses addresses, Steps steps) {
         this.machine = machine;
         this.settings = settings;
         this.server = server;
+        this.file = file;
         this.addresses = addresses;
         this.steps = steps;
     }
@@ -65,8 +71,18 @@ final class Ground {
         Storage storage = look.value();
         Optional<String> mount =
                 storage.wrongMount(machine.mounts().get(), settings.storageMount(), settings.metadataMount());
-        if (mount.isPresent() || storage.isWhole()) {
+        if (mount.isPresent()) {
             return mount;
+        }
+        if (storage.isWhole()) {
+            // Where a storage space is the whole disk, any file fills it.
+            return Bounded.run(
+                            deadline.within(LOOK_LIMIT).left(),
+                            () -> Storage.hasDatabase(Path.of(server.metadata()))
+                                    ? Optional.<String>empty()
+                                    : contents(storage))
+                    .flatMap(used -> used)
+                    .map(reason -> "there is no storage space in " + server.metadata() + ", and " + reason);
         }
         if (!storage.isAbsent()) {
             return Optional.of(
@@ -74,11 +90,27 @@ final class Ground {
                             + " is absent or empty while " + (storage.data() ? server.data() : server.metadata())
                             + " is not; the server would run without its data, so restore it first");
         }
-        return settings.mayCreateStorage()
-                ? create(create, deadline)
-                : Optional.of("there is no storage space in " + server.data()
-                        + "; if this server never had one, create it with: " + create
-                        + " (or set create_storage=yes); if it had one, the wrong disk is mounted there");
+        Optional<String> used = Bounded.run(deadline.within(LOOK_LIMIT).left(), () -> contents(storage))
+                .orElse(Optional.of("cannot tell in time whether the disk of " + server.data() + " is empty"));
+        if (used.isEmpty() && settings.mayCreateStorage()) {
+            return create(create, deadline);
+        }
+        return Optional.of("there is no storage space in " + server.data()
+                + used.map(reason -> ", and " + reason)
+                        .orElse("; if this server never had one, create it with: " + create
+                                + " (or set create_storage=yes); if it had one, the wrong disk is mounted there"));
+    }
+
+    private Optional<String> contents(Storage storage) {
+        Set<Path> expected = Stream.concat(
+                        file.paths(),
+                        Stream.of(settings.fsconfig(), settings.serverconfig(), settings.pidFile(), server.logFile()))
+                .filter(path -> path.matches("/\\P{Cntrl}*"))
+                .map(path -> Path.of(path).normalize())
+                .collect(Collectors.toSet());
+        return storage.ownMountPoints(machine.mounts().get()).stream()
+                .flatMap(point -> new DiskContents(server, expected).refusal(point).stream())
+                .findFirst();
     }
 
     private Checked<Storage> look(Deadline deadline) throws InterruptedException {

@@ -24,7 +24,8 @@ final class LmdbCheck {
                         .orElse(false)) {
             return Optional.empty();
         }
-        return Optional.of("with LMDB, a power cut can lose acknowledged files; to accept this: systole resource meta "
+        return Optional.of("with LMDB, a power cut can lose acknowledged files, even with synchronous writes; use a"
+                + " build with Berkeley DB, or accept this: systole resource meta "
                 + request.resource().value() + " " + ACCEPTED + "=true");
     }
 

@@ -3,6 +3,8 @@ package org.systole.agent.pvfs2;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import org.systole.agent.pvfs2.ProtocolCheck.Verdict;
 import org.systole.agent.pvfs2.ServerFinder.Server;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent;
+import org.systole.api.agent.SharedConfiguration;
 import org.systole.api.agent.Steps;
 import org.systole.api.linux.ProcessTable.Stat;
 import org.systole.api.process.Command;
@@ -24,7 +27,7 @@ import org.systole.api.process.Deadline;
  * it completely. It takes the parameters of the founding project's script, and none of that script's shortcuts.
  */
 @Component(service = ResourceAgent.class, property = ResourceAgent.TYPE + "=ocf:external:PVFS2")
-public final class Pvfs2Agent implements ResourceAgent {
+public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
     private static final String NO_SERVERCONFIG =
             "serverconfig is for PVFS2 up to 2.6, and the server on this node does not accept a second file; set"
                     + " alias to the server's Alias in fsconfig instead";
@@ -55,6 +58,17 @@ public final class Pvfs2Agent implements ResourceAgent {
     @Override
     public Metadata metadata() {
         return METADATA;
+    }
+
+    @Override
+    public Optional<Declaration> sharedFile(Request request) {
+        Settings settings = Settings.of(request);
+        return settings.problem().isPresent() || METADATA.refusal(request).isPresent()
+                ? Optional.empty()
+                : Optional.of(new Declaration(
+                        Path.of(settings.fsconfig()).normalize(),
+                        new LoadedConfiguration(settings).copy(),
+                        "systole pvfs2 apply " + Path.of(settings.fsconfig()).normalize()));
     }
 
     @Override
@@ -103,7 +117,8 @@ public final class Pvfs2Agent implements ResourceAgent {
     private Result start(Call call) throws InterruptedException {
         Settings settings = call.settings();
         Optional<String> program = machine.programs().server(settings);
-        Checked<ServerConfig> config = ConfigReader.read(settings);
+        Checked<FsConfig> file = ConfigReader.current(settings);
+        Checked<ServerConfig> config = ConfigReader.read(settings, file);
         if (program.isEmpty() || config.isRefused()) {
             return program.isEmpty() ? noServerProgram(settings) : config.refusal();
         }
@@ -115,15 +130,37 @@ public final class Pvfs2Agent implements ResourceAgent {
         if (lacksCheckProgram(settings)) {
             return noCheckProgram(settings);
         }
-        Optional<String> trouble = new Ground(machine, settings, server, call.addresses(), call.steps())
+        Optional<String> trouble = new Ground(machine, settings, server, file.value(), call.addresses(), call.steps())
                 .trouble(create(program.get(), settings), call.deadline());
         trouble = trouble.or(() -> finder.portHolder()
                 .map(holder -> "port " + server.port() + " of " + server.host() + " is in use by " + holder
                         + "; stop it first"));
-        return trouble.isPresent()
-                ? call.steps().failed(trouble.get())
-                : new ServerStart(machine, finder, check(call, server), server, pidFile(settings), call.steps())
-                        .start(launch(program.get(), settings), call.deadline());
+        if (trouble.isPresent()) {
+            return call.steps().failed(trouble.get());
+        }
+        if (new SynchronousWrites(machine, server, file.value(), call.request())
+                .enableIfEmpty(call.deadline().left().dividedBy(8))) {
+            call.steps().note("made the writes of file data synchronous");
+        }
+        new LoadedConfiguration(settings).remove();
+        Result result = new ServerStart(machine, finder, check(call, server), server, pidFile(settings), call.steps())
+                .start(launch(program.get(), settings), call.deadline());
+        if (result.status() == Status.OK) {
+            saveLoadedFile(settings, file.value(), finder);
+        }
+        return result;
+    }
+
+    /** If the file changed during the start, the server may have read either version. */
+    private void saveLoadedFile(Settings settings, FsConfig before, ServerFinder finder) throws InterruptedException {
+        Checked<FsConfig> after = ConfigReader.current(settings);
+        if (!after.isRefused() && Arrays.equals(before.content(), after.value().content())) {
+            pidFile(settings)
+                    .named()
+                    .flatMap(finder::at)
+                    .or(() -> finder.find().stream().findFirst())
+                    .ifPresent(server -> new LoadedConfiguration(settings).save(server.id(), before));
+        }
     }
 
     /** A second start would make the running server lose its pid file; so none is tried. */
@@ -142,7 +179,7 @@ public final class Pvfs2Agent implements ResourceAgent {
 
     private Result stop(Call call) throws InterruptedException {
         Settings settings = call.settings();
-        ServerFinder finder = finder(call, ConfigReader.find(settings));
+        ServerFinder finder = finder(call, ConfigReader.find(settings, ConfigReader.current(settings)));
         List<Server> servers = finder.find();
         if (!servers.isEmpty()) {
             Deadline endBy = call.deadline().earlierBy(call.deadline().left().dividedBy(20));
@@ -157,6 +194,7 @@ public final class Pvfs2Agent implements ResourceAgent {
                                 + " systemd?): let only the cluster manage it");
             }
         }
+        new LoadedConfiguration(settings).remove();
         if (pidFile(settings).removeStale()) {
             call.steps().note("removed the stale pid file " + settings.pidFile());
         }
@@ -165,8 +203,8 @@ public final class Pvfs2Agent implements ResourceAgent {
 
     private Result monitor(Call call) throws InterruptedException {
         Settings settings = call.settings();
-        Checked<ServerConfig> config = ConfigReader.find(settings);
-        ServerFinder finder = finder(call, config);
+        Checked<FsConfig> current = ConfigReader.current(settings);
+        ServerFinder finder = finder(call, ConfigReader.find(settings, current));
         List<Server> servers = finder.find();
         if (servers.isEmpty()) {
             return call.steps()
@@ -182,6 +220,10 @@ public final class Pvfs2Agent implements ResourceAgent {
                                     .map(server -> server.id().toString())
                                     .toList() + "; stop the resource to terminate them all");
         }
+        Checked<FsConfig> file = ConfigReader.loadedBy(servers.get(0).id(), settings)
+                .map(Checked::of)
+                .orElse(current);
+        Checked<ServerConfig> config = ConfigReader.find(settings, file);
         if (config.isRefused() || lacksCheckProgram(settings)) {
             Result why = config.isRefused() ? config.refusal() : noCheckProgram(settings);
             // "not installed" would be taken for "not running"
@@ -190,18 +232,18 @@ public final class Pvfs2Agent implements ResourceAgent {
                             + ") is running, but cannot be checked: " + why.reason());
         }
         Result answer = ask(call, check(call, config.value()), servers.get(0));
-        if (answer.status() != Status.OK) {
-            return answer;
-        }
-        Optional<String> warning = SpaceLeft.warning(
-                config.value(),
-                settings.freePercentage(),
-                call.deadline().left().dividedBy(2));
-        if (warning.isEmpty()) {
-            warning = LmdbCheck.warning(
-                    config.value(), call.request(), call.deadline().left().dividedBy(2));
-        }
-        return warning.map(text -> call.steps().end(Status.DEGRADED, text)).orElse(answer);
+        return answer.status() == Status.OK ? withWarnings(call, config.value(), file.value()) : answer;
+    }
+
+    private Result withWarnings(Call call, ServerConfig server, FsConfig file) throws InterruptedException {
+        Duration limit = call.deadline().left().dividedBy(5);
+        List<String> warnings = new ArrayList<>();
+        SpaceLeft.warning(server, call.settings().freePercentage(), limit).ifPresent(warnings::add);
+        LmdbCheck.warning(server, call.request(), limit).ifPresent(warnings::add);
+        new SynchronousWrites(machine, server, file, call.request())
+                .warning(limit)
+                .ifPresent(warnings::add);
+        return warnings.isEmpty() ? call.steps().ok() : call.steps().end(Status.DEGRADED, String.join(". ", warnings));
     }
 
     /** One refusal is not believed: connecting is tried for half a second only, which one lost packet can spoil. */
@@ -241,7 +283,7 @@ public final class Pvfs2Agent implements ResourceAgent {
     }
 
     private Result validate(Call call) throws InterruptedException {
-        Checked<ServerConfig> config = ConfigReader.read(call.settings());
+        Checked<ServerConfig> config = ConfigReader.read(call.settings(), ConfigReader.current(call.settings()));
         if (config.isRefused()) { // the file may be the one that is still to be corrected
             return call.steps()
                     .end(

@@ -58,8 +58,7 @@ record Settings(
             Parameter.optional(
                     "create_storage",
                     "no",
-                    "yes: create the storage space at the first start, if it is absent and its file system is"
-                            + " mounted"),
+                    "yes: create the storage space at the first start, if its disk is mounted and empty"),
             Parameter.optional(
                     "storage_mount",
                     "",
@@ -73,7 +72,11 @@ record Settings(
                     "storage_free",
                     "5",
                     "the monitor warns when less than this percentage of the storage's file system is free; 0"
-                            + " disables the warning"));
+                            + " disables the warning"),
+            Parameter.optional(
+                    "fsconfig_version",
+                    "",
+                    "any text; systole pvfs2 apply changes it to restart the server with a changed fsconfig"));
 
     static Settings of(Request request) {
         return new Settings(

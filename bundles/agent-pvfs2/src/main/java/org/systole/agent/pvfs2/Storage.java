@@ -1,6 +1,7 @@
 package org.systole.agent.pvfs2;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.linux.Mount;
@@ -48,6 +50,14 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
     /** The Filesystem agent writes such a file at check level 20. */
     private static final String MONITOR_FILE = ".systole-probe-";
 
+    private static final int MAX_LISTED = 1000;
+
+    /** Other files that do not make a disk used: quotas, and the write test of the Filesystem script. */
+    private static final List<String> BOOKKEEPING = List.of("aquota.user", "aquota.group", ".Filesystem_status");
+
+    /** The directory of a file system's data, in subdirectories that exist from its creation on. */
+    static final String FILE_DATA = "bstreams";
+
     /** Looks; refused with the reason when the disk does not answer in time, or answers with an error. */
     static Checked<Storage> look(ServerConfig server, Duration limit) throws InterruptedException {
         return Bounded.run(limit, () -> look(server))
@@ -59,6 +69,16 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
 
     private static Checked<Storage> look(ServerConfig server) {
         try {
+            if (isFilled(Path.of(server.data()))) {
+                for (Path directory : fileDataDirectories(server)) {
+                    if (!isFilled(directory)) {
+                        return Checked.refused(
+                                Status.GENERIC_ERROR,
+                                "the file data of the storage space is lost: " + directory + " is absent or empty;"
+                                        + " the server would run without it, so restore it first");
+                    }
+                }
+            }
             return Checked.of(new Storage(
                     isFilled(Path.of(server.data())),
                     isFilled(Path.of(server.metadata())),
@@ -66,6 +86,48 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
         } catch (IOException e) {
             return Checked.refused(Status.GENERIC_ERROR, "the storage space cannot be accessed: " + e);
         }
+    }
+
+    /** Where the data of each file system that has metadata here must be. */
+    static List<Path> fileDataDirectories(ServerConfig server) throws IOException {
+        return collections(Path.of(server.metadata())).stream()
+                .map(collection ->
+                        Path.of(server.data(), collection.getFileName().toString(), FILE_DATA))
+                .toList();
+    }
+
+    /** A storage space has a directory for each file system, named after its ID in hexadecimal. */
+    static List<Path> collections(Path space) throws IOException {
+        try (Stream<Path> entries = Files.list(space)) {
+            return entries.limit(MAX_LISTED)
+                    .filter(entry -> entry.getFileName().toString().matches("[0-9a-f]{8}") && Files.isDirectory(entry))
+                    .sorted()
+                    .toList();
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return List.of();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    static boolean hasDatabase(Path directory) {
+        return Files.exists(directory.resolve("storage_attributes.db"));
+    }
+
+    static boolean isHousekeeping(Path entry) {
+        String name = entry.getFileName().toString();
+        return name.equals(LOST_AND_FOUND) || name.startsWith(MONITOR_FILE) || BOOKKEEPING.contains(name);
+    }
+
+    /** The mount points of its directories, except those of the system, which are never empty. */
+    List<Path> ownMountPoints(MountTable table) {
+        return places.stream()
+                .flatMap(place -> table.holding(place.toString()).stream())
+                .map(Mount::point)
+                .filter(point -> !SYSTEM.contains(point))
+                .distinct()
+                .map(Path::of)
+                .toList();
     }
 
     boolean isWhole() {
@@ -79,8 +141,7 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
     private static boolean isFilled(Path directory) throws IOException {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
             for (Path entry : entries) {
-                String name = entry.getFileName().toString();
-                if (!name.equals(LOST_AND_FOUND) && !name.startsWith(MONITOR_FILE)) {
+                if (!isHousekeeping(entry)) {
                     return true;
                 }
             }

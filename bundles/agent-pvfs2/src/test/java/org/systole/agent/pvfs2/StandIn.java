@@ -71,6 +71,9 @@ final class StandIn implements AutoCloseable {
                 <Filesystem>
                     Name %5$s
                     ID %6$d
+                    <MetaHandleRanges>
+                        Range v1 3-2147483647
+                    </MetaHandleRanges>
                 </Filesystem>
                 """
                         .formatted(log(), address, data(), meta(), fsName, id));
@@ -112,7 +115,8 @@ final class StandIn implements AutoCloseable {
                                 MountTable.read()
                                         .holding(dir.toString())
                                         .orElseThrow()
-                                        .point())));
+                                        .point())))
+                .withMeta("pvfs2_accept_cached_writes", "true"); // not every file system has the attribute
     }
 
     StandIn makeStorage() throws InterruptedException {

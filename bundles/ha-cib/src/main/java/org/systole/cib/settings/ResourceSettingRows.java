@@ -18,6 +18,7 @@ final class ResourceSettingRows {
             allow-migrate | boolean | false | LiveOperationsIT#aServiceThatMigratesIsNotStoppedBeforeItHasArrived | Whether the resource moves by live migration.
             allow-unhealthy-nodes | boolean | false | scenarios/node-health-red.txt | Whether the resource may run on a node that is banned by its health score.
             pvfs2-initialize | boolean | false | QuickstartPageIT#oneCommandSetsUpFourPvfs2Servers | Whether a PVFS2 server may create its storage on an empty disk.
+            pvfs2-accept-cached-writes | boolean | false | Pvfs2PowerCutIT#acknowledgedFilesSurviveOnlyWithSynchronousWrites | Whether a PVFS2 server may cache the writes of file data without a warning.
             pvfs2-accept-lmdb | boolean | false | QuickstartPageIT#oneCommandSetsUpFourPvfs2Servers | Whether a PVFS2 server may use LMDB without a warning.
             ordered | boolean |  | scenarios/clone-ordered-gap.txt | Whether the members of a group (by default) or the instances of a clone (not by default) start one after the other.
             collocated | boolean | true | scenarios/group-not-collocated.txt | Whether the members of a group run on one node.

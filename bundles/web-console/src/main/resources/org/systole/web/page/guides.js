@@ -59,7 +59,7 @@ export const GUIDES = [
     fields: () => [...ADDRESS, ...disk(true),
       { name: "fsconfig", label: "Configuration file", required: true, value: "/etc/pvfs2/pvfs2-fs.conf", help: "The same path on every node." },
       { name: "alias", label: "Alias", required: true, help: "The server's alias in that file, which must have this address." },
-      { name: "create", label: "Initialize an empty disk", options: ["no", "yes"] }],
+      { name: "create", label: "Initialize an empty disk", options: ["no", "yes"], help: "Set create_storage to no after the first start." }],
     members: (values) => [address(values), mount(values), {
       suffix: "server", agent: "ocf:external:PVFS2",
       parameters: { fsconfig: values.fsconfig, alias: values.alias, ip: values.ip, storage_mount: values.directory, create_storage: values.create },

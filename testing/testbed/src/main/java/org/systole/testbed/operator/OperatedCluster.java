@@ -72,7 +72,6 @@ final class OperatedCluster implements AutoCloseable {
     }
 
     private static void prepare(Bed bed, String node, Supplies supplies) throws IOException {
-        Files.writeString(bed.inside(node, "/etc/pvfs2/pvfs2-fs.conf"), supplies.serverConfiguration());
         Files.writeString(bed.inside(node, "/var/lib/systole/cib.xml"), new Elements(supplies).firstCib(bed.nodes()));
         for (int disk : Supplies.freeDisks()) {
             for (String directory : Supplies.directories(disk)) {

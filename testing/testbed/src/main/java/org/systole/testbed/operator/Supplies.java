@@ -60,21 +60,4 @@ record Supplies(String network, String strip) {
                 </instance_attributes></primitive>"""
                 .formatted(strip);
     }
-
-    /** The servers' common configuration. */
-    String serverConfiguration() {
-        StringBuilder text = new StringBuilder("<Defaults>\n    TCPBindSpecific yes\n</Defaults>\n<Aliases>\n");
-        for (int server = 0; server < SERVERS; server++) {
-            text.append("    Alias %s tcp://%s:3334\n".formatted(alias(server), serverAddress(server)));
-        }
-        text.append("</Aliases>\n");
-        for (int server = 0; server < SERVERS; server++) {
-            text.append("<ServerOptions>\n    Server %s\n".formatted(alias(server)))
-                    .append("    DataStorageSpace /san/%d/data\n    MetadataStorageSpace /san/%1$d/meta\n"
-                            .formatted(server))
-                    .append("    LogFile /var/log/pvfs2-%s.log\n</ServerOptions>\n".formatted(alias(server)));
-        }
-        return text.append("<Filesystem>\n    Name pvfs2-fs\n    ID 4711\n</Filesystem>\n")
-                .toString();
-    }
 }

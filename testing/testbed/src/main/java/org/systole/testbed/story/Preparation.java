@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -52,6 +53,24 @@ public final class Preparation {
                 throw new UncheckedIOException("cannot prepare " + node, e);
             }
         });
+        createStorage();
+    }
+
+    private void createStorage() {
+        Programs.Ended ended = bed.exec(
+                Duration.ofMinutes(2),
+                bed.nodes().get(0),
+                "bash",
+                "-ec",
+                """
+                for n in 0 1 2 3; do
+                    mount /dev/disk/by-label/label$n /san/$n
+                    pvfs2-server -f -a virtual$((n + 1)) /etc/pvfs2/pvfs2-fs.conf
+                    umount /san/$n
+                done""");
+        if (ended.exit() != 0) {
+            throw new BedException("cannot create the storage spaces: " + ended.text());
+        }
     }
 
     private void prepare(String node, String key) throws IOException {

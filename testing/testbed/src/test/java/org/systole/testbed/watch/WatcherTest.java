@@ -63,6 +63,9 @@ class WatcherTest {
                     <Filesystem>
                         Name pvfs2-fs
                         ID 1
+                        <MetaHandleRanges>
+                            Range virtual 3-2147483647
+                        </MetaHandleRanges>
                     </Filesystem>
                     """
                             .formatted(address, PORT));

@@ -93,7 +93,7 @@ final class CrmVerify implements Command {
             return loading;
         }
         List<Finding> all = new ArrayList<>(loaded.findings());
-        all.addAll(RetryBudget.findings(loaded.cib(), session.terminal()));
+        all.addAll(Pvfs2FileFindings.of(loaded.cib(), session.terminal()));
         all.addAll(FencingParameterRule.findings(loaded.cib(), session.cluster().fencing()::metadata));
         return new Loading.Loaded(loaded.cib(), loaded.notes(), all);
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.systole.cib.view.Pvfs2Server;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.console.Order;
@@ -40,57 +41,67 @@ final class Pvfs2Layout {
         return settings.aliases().stream().map(alias -> alias.fields().get(1)).toList();
     }
 
-    /** The settings with which a failover fails or loses data. */
-    List<String> unsafeSettings() {
-        List<String> problems = new ArrayList<>(settings.errors());
-        if (aliases().stream()
-                .anyMatch(alias ->
-                        !settings.option(alias, "TCPBindSpecific").orElse("").equalsIgnoreCase("yes"))) {
-            problems.add(file + ": two servers could not share a node; set TCPBindSpecific yes in <Defaults>");
+    /**
+     * A disk of a server.
+     *
+     * @param hasExplicitDirectory whether the operator has given the mount point
+     */
+    record Disk(boolean isForMetadata, String device, Path directory, boolean hasExplicitDirectory) {
+        String mountParameter() {
+            return isForMetadata ? "metadata_mount" : "storage_mount";
         }
-        for (String name : List.of("TroveSyncMeta", "TroveSyncData")) {
-            String advice = ": a failover could lose acknowledged writes; set " + name + " yes in <StorageHints>";
-            settings.named(name)
-                    .filter(setting -> !setting.value().equalsIgnoreCase("yes"))
-                    .forEach(setting -> problems.add(setting.location() + advice));
-        }
-        return problems;
     }
 
-    /** The batch lines for one server. A disk is given as {@code DEVICE[,MOUNT-POINT]}. */
+    /** A disk is given as {@code DEVICE[,MOUNT-POINT]}. */
+    List<Disk> disks(String alias, String disk, Optional<String> metadataDisk) throws Refusal {
+        Pvfs2Setting line = settings.aliases().get(aliases().indexOf(alias));
+        Path data = storage(line, "DataStorageSpace");
+        Path metadata = storage(line, "MetadataStorageSpace");
+        List<Disk> disks = new ArrayList<>();
+        disks.add(disk(false, disk, mountPoint(line, disk, data, metadataDisk.isPresent() ? data : metadata)));
+        if (metadataDisk.isPresent()) {
+            disks.add(disk(true, metadataDisk.get(), mountPoint(line, metadataDisk.get(), metadata, metadata)));
+        }
+        return disks;
+    }
+
+    private static Disk disk(boolean isForMetadata, String operand, Path directory) {
+        return new Disk(
+                isForMetadata, device(operand), directory, !device(operand).equals(operand));
+    }
+
+    static String device(String disk) {
+        return disk.split(",(?=/)", 2)[0];
+    }
+
+    /** The batch lines for one server. */
     List<String> commands(String alias, String disk, Optional<String> metadataDisk, boolean createStorage)
             throws Refusal {
         int index = aliases().indexOf(alias);
-        Pvfs2Setting line = settings.aliases().get(index);
         String group = groupName(alias);
         List<String> commands = new ArrayList<>();
-        commands.add(member(group, "address", "ocf:heartbeat:IPaddr2", List.of("ip=" + address(line))));
-        Path data = storage(line, "DataStorageSpace");
-        Path metadata = storage(line, "MetadataStorageSpace");
-        Path directory = mountPoint(line, disk, data, metadataDisk.isPresent() ? data : metadata);
-        commands.add(filesystem(group, "disk", disk, directory));
-        List<String> server =
-                new ArrayList<>(List.of("fsconfig=" + file, "alias=" + alias, "storage_mount=" + directory));
-        if (metadataDisk.isPresent()) {
-            Path second = mountPoint(line, metadataDisk.get(), metadata, metadata);
-            commands.add(filesystem(group, "metadata", metadataDisk.get(), second));
-            server.add("metadata_mount=" + second);
+        String address = address(settings.aliases().get(index));
+        commands.add(member(group, "address", "ocf:heartbeat:IPaddr2", List.of("ip=" + address)));
+        List<String> server = new ArrayList<>(List.of("fsconfig=" + file, "alias=" + alias));
+        for (Disk one : disks(alias, disk, metadataDisk)) {
+            commands.add(filesystem(group, one, createStorage));
+            server.add(one.mountParameter() + "=" + one.directory());
         }
-        if (createStorage) {
-            server.addAll(List.of("meta", StorageInitialization.ATTRIBUTE + "=true"));
-        }
+        server.addAll(List.of("meta", Pvfs2Server.INITIALIZE + "=" + createStorage));
         commands.add(member(group, "server", "ocf:external:PVFS2", server));
         commands.add("resource update " + group + " meta resource-stickiness=200 failure-timeout=120s");
         commands.add("constraint location " + group + " " + Order.line(placement.arguments(index)));
         return commands;
     }
 
-    private static String filesystem(String group, String name, String disk, Path directory) {
-        return member(
-                        group,
-                        name,
-                        "ocf:heartbeat:Filesystem",
-                        List.of("device=" + disk.split(",(?=/)", 2)[0], "directory=" + directory, "san_paths=auto"))
+    /** The agent makes the writes to a new storage space synchronous. Existing files need the mount option. */
+    private static String filesystem(String group, Disk disk, boolean createStorage) {
+        List<String> arguments =
+                new ArrayList<>(List.of("device=" + disk.device(), "directory=" + disk.directory(), "san_paths=auto"));
+        if (!createStorage && !disk.isForMetadata()) {
+            arguments.add("options=sync");
+        }
+        return member(group, disk.isForMetadata() ? "metadata" : "disk", "ocf:heartbeat:Filesystem", arguments)
                 + " op monitor interval=20s timeout=60s OCF_CHECK_LEVEL=20";
     }
 

@@ -2,7 +2,6 @@ package org.systole.core.command.program;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,25 +9,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
+import org.systole.cib.view.Pvfs2Server;
 import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
-import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
-import org.systole.support.InputLimit;
-import org.systole.support.Pvfs2Parser;
 
 /** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
 record Pvfs2Setup(Session session) {
@@ -39,59 +33,65 @@ record Pvfs2Setup(Session session) {
 
     ExitCode run() throws Refusal, UsageError {
         List<String> operands = session.words().operands();
-        if (operands.size() < 3 || !operands.get(2).startsWith("/")) {
-            throw new UsageError("specify the absolute path of the file system's configuration");
-        }
-        String file = operands.get(2);
+        Pvfs2File file = Pvfs2File.ofOperand(session.terminal(), operands.size() < 3 ? "" : operands.get(2));
         Element before = session.cib();
-        Pvfs2Layout layout = new Pvfs2Layout(
-                file,
-                Pvfs2Parser.parse(
-                        file,
-                        Texts.read(session.terminal(), file, InputLimit.SETTINGS),
-                        path -> new String(
-                                InputLimit.SETTINGS.check(
-                                        path, session.terminal().read(path)),
-                                StandardCharsets.UTF_8)),
-                placement(before),
-                Pvfs2Setup::resolve);
-        if (layout.aliases().isEmpty() || layout.aliases().size() > MAX_SERVERS) {
-            throw new Refusal(
-                    ExitCode.DATA,
-                    file + " must have 1 to " + MAX_SERVERS + " Alias lines; is it the file system's configuration?");
+        ServerPlacement placement = placement(before);
+        Pvfs2Layout layout = new Pvfs2Layout(file.path(), file.settings(), placement, Pvfs2Setup::resolve);
+        Pvfs2Review review = new Pvfs2Review(session, file);
+        if (layout.aliases().size() > MAX_SERVERS
+                || (layout.aliases().isEmpty() && !file.text().contains("\0"))) {
+            throw aliasCount(file);
         }
-        List<String> commands = commands(layout, disks(layout, expand(operands.subList(3, operands.size()))), file);
+        review.requireValid();
+        if (layout.aliases().isEmpty()) {
+            throw aliasCount(file);
+        }
+        Map<String, String> disks = disks(layout, expand(operands.subList(3, operands.size())));
+        List<String> commands = commands(layout, disks, file.path());
         Element after = BatchCommand.edit(session, before, "Generated command ", commands);
-        List<String> problems = new ArrayList<>(layout.unsafeSettings());
-        RetryBudget.findings(after, session.terminal()).stream()
-                .filter(finding -> finding.sentence().contains(file + " "))
-                .forEach(finding -> problems.add(finding.sentence() + "; " + finding.fix()));
-        if (!problems.isEmpty() && !session.words().has("force")) {
-            throw new Refusal(
-                    ExitCode.CONFIGURATION,
-                    String.join("\n", problems) + "\nNothing was changed; --force skips these checks.");
+        Optional<Pvfs2SetupRollout> rollout = Pvfs2SetupRollout.of(session, file, before, after);
+        review.requireSafe(
+                after, rollout.map(Pvfs2SetupRollout::runningVersions).orElse(List.of()));
+        if (!session.words().has("force")) {
+            DraftSubmitter.refuseNewDuplicates(before, after);
         }
-        problems.forEach(session::warn);
         print(commands.stream().map(command -> "systole " + command).toList());
         if (!commands.isEmpty() && !session.words().has("dry-run")) {
-            CibRequest request = new CibRequest(
-                    CibRequest.Operation.PATCH,
-                    "",
-                    Optional.of(ConfigurationEdit.patch(before, after)),
-                    session.terminal().user(),
-                    session.program(),
-                    "");
-            print(session.forecast()
-                    .of(session.snapshot(), new Verb.ChangeConfiguration(request, session.origin()))
-                    .lines()
-                    .filter(line -> !line.startsWith("Dry run") && !line.matches("[\\s\\d.]*(probe|monitor) .*"))
-                    .toList());
+            printPlan(before, after);
+        }
+        if (rollout.isPresent()) {
+            rollout.get().copyFile(placement.nodes());
         }
         ExitCode code = new DraftSubmitter(session).submit(before, after);
-        if (!session.words().has("dry-run")) {
-            new StorageInitialization(session, file).finish();
+        if (rollout.isPresent()) {
+            rollout.get().startServers(disks);
+        } else if (session.words().has("create-storage") && !session.words().has("dry-run")) {
+            session.warn("Warning: the servers may initialize empty disks. Once they run: systole pvfs2 setup "
+                    + file.path());
         }
         return code;
+    }
+
+    private static Refusal aliasCount(Pvfs2File file) {
+        return new Refusal(
+                ExitCode.DATA,
+                file.path() + " must have 1 to " + MAX_SERVERS
+                        + " Alias lines; is it the file system's configuration?");
+    }
+
+    private void printPlan(Element before, Element after) throws Refusal {
+        CibRequest request = new CibRequest(
+                CibRequest.Operation.PATCH,
+                "",
+                Optional.of(ConfigurationEdit.patch(before, after)),
+                session.terminal().user(),
+                session.program(),
+                "");
+        print(session.forecast()
+                .of(session.snapshot(), new Verb.ChangeConfiguration(request, session.origin()))
+                .lines()
+                .filter(line -> !line.startsWith("Dry run") && !line.matches("[\\s\\d.]*(probe|monitor) .*"))
+                .toList());
     }
 
     private void print(List<String> lines) {
@@ -117,16 +117,37 @@ record Pvfs2Setup(Session session) {
 
     private List<String> commands(Pvfs2Layout layout, Map<String, String> disks, String file)
             throws Refusal, UsageError {
-        Set<String> configured = Configuration.of(session.cib()).resources().stream()
-                .flatMap(Resource::primitives)
-                .map(Primitive::parameters)
-                .filter(parameters -> file.equals(parameters.get("fsconfig")))
-                .map(parameters -> parameters.getOrDefault("alias", ""))
-                .collect(Collectors.toSet());
+        Configuration configuration = Configuration.of(session.cib());
+        Map<String, Pvfs2Server> configured = new TreeMap<>();
+        Pvfs2Server.allOf(configuration, file).forEach(server -> configured.put(server.alias(), server));
+        // The agent finds a server by its alias.
+        Map<String, String> elsewhere = new TreeMap<>();
+        Pvfs2Server.allOf(configuration).forEach(server -> elsewhere.put(server.alias(), server.file()));
+        Set<String> down = new TreeSet<>(new Pvfs2Starts(session)
+                .notRunning(configured.values().stream().map(Pvfs2Server::id).toList()));
         List<String> commands = new ArrayList<>();
         for (String alias : layout.aliases()) {
-            if (configured.contains(alias)) {
-                session.println("The server " + alias + " is already configured, and is left unchanged.");
+            Pvfs2Server server = configured.get(alias);
+            if (server != null) {
+                boolean correctable = server.awaitsFirstStart() && down.contains(server.id());
+                List<String> corrections = new Pvfs2Corrections(configuration, server, correctable)
+                        .commands(
+                                disks.containsKey(alias)
+                                        ? layout.disks(
+                                                alias,
+                                                disks.get(alias),
+                                                Optional.ofNullable(disks.get(alias + METADATA)))
+                                        : List.of(),
+                                session.words().has("create-storage"));
+                if (corrections.isEmpty()) {
+                    session.println("The server " + alias + " is already configured, and is left unchanged.");
+                }
+                commands.addAll(corrections);
+            } else if (elsewhere.containsKey(alias)) {
+                throw new Refusal(
+                        ExitCode.EXISTS,
+                        "The alias " + alias + " already belongs to a server of " + elsewhere.get(alias)
+                                + ", so nothing was changed. Give the servers of each file system aliases of their own.");
             } else if (disks.containsKey(alias)) {
                 commands.addAll(layout.commands(
                         alias,

@@ -1,120 +1,64 @@
 package org.systole.core.command.program;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.systole.api.model.ResourceId;
-import org.systole.cib.Element;
 import org.systole.cib.verify.Finding;
+import org.systole.cib.verify.Finding.Severity;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Operation;
 import org.systole.cib.view.Primitive;
-import org.systole.core.command.session.Terminal;
-import org.systole.support.InputLimit;
-import org.systole.support.Pvfs2Configuration;
-import org.systole.support.Pvfs2Parser;
-import org.systole.support.Pvfs2Setting;
+import org.systole.cib.view.Pvfs2Server;
 
 /**
- * Compares how long clients of PVFS2 servers try again, as the file systems' configurations say, with how long the
- * cluster may take to bring a server back: a client that gives up leaves a truncated file.
+ * Judges the timers of a PVFS2 file system's clients. They must retry for as long as the cluster may take to bring a
+ * server back, because a client that gives up leaves a truncated file. And they must notice soon that it is back.
  */
 final class RetryBudget {
+    private static final String LIMIT = "ClientRetryLimit";
+    private static final String DELAY = "ClientRetryDelayMilliSecs";
+    private static final List<String> TIMEOUTS = List.of("ClientJobBMITimeoutSecs", "ClientJobFlowTimeoutSecs");
+
     /** PVFS2's own, where its configuration is silent. */
-    private static final long LIMIT = 5;
+    private static final long DEFAULT_LIMIT = 5;
 
-    private static final long DELAY_MILLIS = 2000;
+    private static final long DEFAULT_DELAY_MILLIS = 2000;
+    private static final long DEFAULT_TIMEOUT_SECONDS = 300;
 
+    private static final long ADVISED_DELAY_MILLIS = 500;
+    private static final long ADVISED_TIMEOUT_SECONDS = 3;
+
+    /** A client checks its timeouts once a second. */
+    private static final long TIMER_MILLIS = 1000;
+
+    private static final long ACCEPTED_STALL_MILLIS = 5000;
     private static final Duration USUAL = Duration.ofSeconds(20);
 
-    private RetryBudget() {}
+    private final Pvfs2File file;
+    private final long limit;
+    private final long delayMillis;
+    private final Outage outage;
 
-    /**
-     * How long clients try, and whether that was read or is PVFS2's own because the file is not here: the servers' own
-     * nodes have it, and their agent complains if they have not.
-     */
-    private record Patience(String file, long limit, long delayMillis, boolean assumed) {
-        static Patience of(String file, Terminal files) {
-            try {
-                Pvfs2Parser.FileSource source =
-                        path -> new String(InputLimit.SETTINGS.check(path, files.read(path)), StandardCharsets.UTF_8);
-                Pvfs2Configuration settings = Pvfs2Parser.parse(file, source.read(file), source);
-                return new Patience(
-                        file,
-                        value(settings, "ClientRetryLimit", LIMIT),
-                        value(settings, "ClientRetryDelayMilliSecs", DELAY_MILLIS),
-                        false);
-            } catch (IOException e) {
-                return new Patience(file, LIMIT, DELAY_MILLIS, true);
-            }
-        }
-
-        Duration total() {
-            return Duration.ofMillis(Math.multiplyExact(limit, delayMillis));
-        }
-    }
-
-    /** One finding at most for each file: a warning, or a note where the file is not here to be read. */
-    static List<Finding> findings(Element cib, Terminal files) {
-        List<Finding> findings = new ArrayList<>();
-        Configuration configuration = Configuration.of(cib);
-        Map<String, List<Primitive>> byFile = new TreeMap<>();
-        cib.childOrEmpty("configuration")
-                .childOrEmpty("resources")
-                .descendants()
-                .filter(e ->
-                        e.name().equals("primitive") && e.attribute("type", "").equals("PVFS2"))
-                .flatMap(e -> configuration.primitive(new ResourceId(e.id())).stream())
-                .filter(p -> p.parameters().getOrDefault("fsconfig", "").startsWith("/"))
-                .forEach(p -> byFile.computeIfAbsent(p.parameters().get("fsconfig"), f -> new ArrayList<>())
-                        .add(p));
-        byFile.forEach((file, servers) ->
-                finding(Patience.of(file, files), servers, configuration).ifPresent(findings::add));
-        return findings;
-    }
-
-    private static Optional<Finding> finding(Patience patience, List<Primitive> servers, Configuration configuration) {
+    /** The configuration must have a server of this file. */
+    RetryBudget(Pvfs2File file, Configuration configuration) {
+        this.file = file;
+        this.limit = value(LIMIT, DEFAULT_LIMIT);
+        this.delayMillis = value(DELAY, DEFAULT_DELAY_MILLIS);
         Duration fencing = configuration.options().fencingEnabled()
                 ? configuration.options().fencingTimeout()
                 : Duration.ZERO;
-        return servers.stream()
-                .map(server -> outage(server, fencing))
-                .max((a, b) -> a.total().compareTo(b.total()))
-                .filter(outage -> outage.total().compareTo(patience.total()) > 0)
-                .map(outage -> outage.finding(patience));
+        this.outage = Pvfs2Server.allOf(configuration, file.path()).stream()
+                .map(server -> outage(server.primitive(), fencing))
+                .max(Comparator.comparing(Outage::total))
+                .orElseThrow();
     }
 
     /** How long a server may be away, by the limits of the configuration. */
     private record Outage(Primitive server, Duration detection, Duration fencing, Duration start) {
         Duration total() {
             return detection.plus(fencing).plus(start);
-        }
-
-        Finding finding(Patience patience) {
-            long limit = patience.limit();
-            long enough = (total().toMillis() + limit - 1) / Math.max(1, limit);
-            return new Finding(
-                    patience.assumed() ? Finding.Severity.INFO : Finding.Severity.WARNING,
-                    "client-retry-budget",
-                    server.element().location(),
-                    server.id().value(),
-                    "clients of " + patience.file() + " give up after "
-                            + patience.total().toSeconds() + " s (ClientRetryLimit " + limit
-                            + " x ClientRetryDelayMilliSecs " + patience.delayMillis()
-                            + (patience.assumed() ? ", PVFS2's defaults, because the file cannot be read here" : "")
-                            + "), but "
-                            + server.id() + " may be unavailable for "
-                            + total().toSeconds() + " s: " + detection.toSeconds()
-                            + " to detect the failure (monitor interval and timeout), " + fencing.toSeconds()
-                            + " to fence (stonith-timeout), "
-                            + start.toSeconds() + " to start",
-                    "set ClientRetryDelayMilliSecs to " + enough + " or more in " + patience.file()
-                            + ", or reduce these timeouts");
         }
     }
 
@@ -124,17 +68,80 @@ final class RetryBudget {
                 .map(operation -> operation.interval().plus(operation.timeout(USUAL)))
                 .min(Duration::compareTo)
                 .orElse(Duration.ZERO);
-        Operation start = server.operation("start", Duration.ZERO);
-        return new Outage(server, detection, fencing, start.timeout(USUAL));
+        return new Outage(
+                server,
+                detection,
+                fencing,
+                server.operation("start", Duration.ZERO).timeout(USUAL));
     }
 
-    /** The last setting of that name, as PVFS2 takes it; a comment or nonsense is none. */
-    private static long value(Pvfs2Configuration settings, String name, long otherwise) {
-        return settings.named(name)
-                .map(Pvfs2Setting::value)
+    /** A warning if clients give up before a server may be back. Each refused connection costs them one retry. */
+    Optional<Finding> givingUp() {
+        if (outage.total().toMillis() <= limit * delayMillis) {
+            return Optional.empty();
+        }
+        return Optional.of(finding(
+                Severity.WARNING,
+                "client-retry-budget",
+                "clients of " + file.path() + " give up after " + limit * delayMillis / 1000 + " s (" + LIMIT + " "
+                        + limit + " x " + DELAY + " " + delayMillis + "), but "
+                        + outage.server().id() + " may be unavailable for "
+                        + outage.total().toSeconds() + " s: "
+                        + outage.detection().toSeconds()
+                        + " to detect the failure (monitor interval and timeout), "
+                        + outage.fencing().toSeconds() + " to fence (stonith-timeout), "
+                        + outage.start().toSeconds() + " to start",
+                advice()));
+    }
+
+    /** A client that awaits a reply hears nothing from the server's new node. It waits for a timeout, and a delay. */
+    Finding stall() {
+        long timeout = TIMEOUTS.stream()
+                .mapToLong(name -> value(name, DEFAULT_TIMEOUT_SECONDS))
+                .max()
+                .orElseThrow();
+        long millis = timeout * 1000 + TIMER_MILLIS + delayMillis;
+        boolean accepted = millis <= ACCEPTED_STALL_MILLIS;
+        return finding(
+                accepted ? Severity.INFO : Severity.WARNING,
+                "client-stall",
+                "clients of " + file.path() + " can stall for up to "
+                        + BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString()
+                        + " s longer than a failover takes (a job timeout of " + timeout + " s, and a retry delay of "
+                        + delayMillis + " ms)",
+                accepted ? "nothing needs to be changed" : advice());
+    }
+
+    /** The lines with which clients both resume soon and outlast the outage. */
+    private String advice() {
+        List<String> lines = new ArrayList<>();
+        TIMEOUTS.stream()
+                .filter(name -> value(name, DEFAULT_TIMEOUT_SECONDS) > ADVISED_TIMEOUT_SECONDS)
+                .forEach(name -> lines.add(name + " " + ADVISED_TIMEOUT_SECONDS));
+        long delay = delayMillis == 0 ? ADVISED_DELAY_MILLIS : Math.min(delayMillis, ADVISED_DELAY_MILLIS);
+        if (delay != delayMillis) {
+            lines.add(DELAY + " " + delay);
+        }
+        // A shorter delay must not make the clients give up earlier than they do now.
+        long patienceMillis = Math.max(outage.total().toMillis(), limit * delayMillis);
+        long enough = (patienceMillis + delay - 1) / delay;
+        if (enough > limit) {
+            lines.add(LIMIT + " " + Math.min(enough, Integer.MAX_VALUE));
+        }
+        return "set these lines in <Defaults> of " + file.path() + ": " + String.join(", ", lines);
+    }
+
+    private Finding finding(Severity severity, String code, String message, String fix) {
+        Primitive server = outage.server();
+        return new Finding(
+                severity, code, server.element().location(), server.id().value(), message, fix);
+    }
+
+    private long value(String name, long otherwise) {
+        return file.settings()
+                .last(name)
                 .filter(value -> value.matches("[0-9]{1,9}"))
                 .map(Long::parseLong)
-                .reduce((first, second) -> second)
                 .orElse(otherwise);
     }
 }

@@ -1,58 +1,66 @@
 package org.systole.core.command.program;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import org.systole.cib.CibRequest;
-import org.systole.cib.Element;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
-import org.systole.core.command.session.Pairs;
+import org.systole.cib.view.Pvfs2Server;
+import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.console.Order;
 
-/** Withdraws the permission to create storage from the PVFS2 servers of a file system once they have started. */
+/** Waits for the first start of a file system's new servers, and then withdraws their permission to create storage. */
 record StorageInitialization(Session session, String file) {
-    /** A meta attribute, because a changed parameter would restart the server. */
-    static final String ATTRIBUTE = "pvfs2-initialize";
+    /** How the agent names the mount point at which a disk's storage space would be found. */
+    private static final Pattern MOUNT_POINT = Pattern.compile("(\\S+) did not start: .*mount the disk at (.+)");
 
-    void finish() throws Refusal, UsageError {
-        List<Element> servers = Configuration.of(session.cib()).resources().stream()
-                .flatMap(Resource::primitives)
-                .filter(server -> file.equals(server.parameters().get("fsconfig")))
-                .map(Primitive::element)
-                .filter(server -> permission(server).isPresent())
+    /** Fails with the cause if a server does not start. The disks are the command's operands, by alias. */
+    void finish(Map<String, String> disks) throws Refusal, UsageError {
+        List<Pvfs2Server> servers = Pvfs2Server.allOf(Configuration.of(session.cib()), file).stream()
+                .filter(Pvfs2Server::awaitsFirstStart)
                 .toList();
-        if (servers.isEmpty()) {
+        List<String> ids = servers.stream().map(Pvfs2Server::id).toList();
+        if (ids.isEmpty()) {
             return;
         }
+        Pvfs2Starts starts = new Pvfs2Starts(session);
         try {
-            if (!session.terminal().way().equals("file")) {
-                new CompletionWait(session).await(session.patience(Duration.ofMinutes(5)));
-            }
+            starts.await();
         } finally {
-            for (Element server : servers) {
-                withdraw(server);
+            List<String> down = starts.notRunning(ids);
+            starts.change(ids.stream()
+                    .filter(id -> !down.contains(id))
+                    .map(id -> "resource meta " + id + " " + Pvfs2Server.INITIALIZE + "=")
+                    .toList());
+        }
+        List<String> down = starts.notRunning(ids);
+        if (!down.isEmpty()) {
+            String causes = starts.causes(down);
+            throw new Refusal(
+                    ExitCode.ERROR,
+                    causes + "\nCorrect the cause, and run this command again" + hints(causes, servers, disks) + ".");
+        }
+    }
+
+    private static String hints(String causes, List<Pvfs2Server> servers, Map<String, String> disks) {
+        StringBuilder operands = new StringBuilder();
+        for (Matcher found = MOUNT_POINT.matcher(causes); found.find(); ) {
+            for (Pvfs2Server server : servers) {
+                if (server.id().equals(found.group(1))
+                        && disks.containsKey(server.alias())
+                        && server.parameter("metadata_mount").isEmpty()) {
+                    String device = Pvfs2Layout.device(disks.get(server.alias()));
+                    operands.append(' ')
+                            .append(Order.line(List.of(server.alias() + "=" + device + "," + found.group(2))));
+                }
             }
         }
-    }
-
-    private void withdraw(Element server) throws Refusal {
-        if (ResourceQueries.instances(session, server.id()).stream()
-                .anyMatch(instance -> instance.role().equals("Started") && !instance.failed())) {
-            session.change(
-                    CibRequest.Operation.DELETE,
-                    Element.of("nvpair", "id", permission(server).orElseThrow().id()));
-        } else {
-            session.warn("Warning: " + server.id()
-                    + " has not started, and may still initialize an empty disk. Once it runs: systole pvfs2 setup "
-                    + file);
+        if (operands.isEmpty() && causes.contains("if this server never had one")) {
+            return ", with --create-storage for a new file system";
         }
-    }
-
-    private static Optional<Element> permission(Element server) {
-        return new Pairs(server, "meta_attributes", "").pair(ATTRIBUTE);
+        return operands.isEmpty() ? "" : " with" + operands;
     }
 }

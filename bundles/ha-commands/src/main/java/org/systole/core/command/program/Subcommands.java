@@ -203,9 +203,22 @@ final class Subcommands {
                                 """
     Creates a group of an address, a disk and a server for each alias of FS_CONF that has none yet, and shows
     the plan. FS_CONF is the file's absolute path on all nodes. ALIAS:metadata=DEVICE adds a metadata disk.
-    ALIAS may be a range, and %alias in DEVICE stands for each alias.
+    ALIAS may be a range, and %alias in DEVICE stands for each alias. Copies FS_CONF to the nodes, and waits
+    until the servers run. If it adds a server to a running file system, it restarts the others.
     """),
                 s -> new Pvfs2Setup(s).run());
+        add(
+                change(
+                                "pvfs2 apply FS_CONF",
+                                "make all PVFS2 servers use a changed configuration file",
+                                ADMINISTRATOR,
+                                ObjectCommand.FORCE)
+                        .withDetails(
+                                """
+    Checks this node's FS_CONF, copies it to the other nodes, and restarts all servers that are running with
+    another version at once. If one does not start, the previous version is restored.
+    """),
+                s -> new Pvfs2Apply(s).run());
     }
 
     private void maintenance() {

@@ -9,7 +9,7 @@ import org.systole.core.command.session.FakeTerminal;
 /** What {@code systole pvfs2 setup} prints for a large file system. */
 class Pvfs2SetupOutputTest {
     private final EditedCluster cluster = new EditedCluster()
-            .withAgent("ocf:heartbeat:Filesystem", "device", "directory", "san_paths")
+            .withAgent("ocf:heartbeat:Filesystem", "device", "directory", "san_paths", "options")
             .withAgent("ocf:external:PVFS2", "fsconfig", "alias", "storage_mount");
 
     private String setUpThirtyServers(String options) {

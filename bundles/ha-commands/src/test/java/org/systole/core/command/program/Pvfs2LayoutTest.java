@@ -41,7 +41,7 @@ class Pvfs2LayoutTest {
     private static Pvfs2Layout layout(String text) {
         return new Pvfs2Layout(
                 "/fs.conf",
-                Pvfs2Parser.parse("/fs.conf", text, path -> ""),
+                Pvfs2Parser.parse("/fs.conf", text),
                 new ServerPlacement(List.of(List.of("node1", "node2")), 0, false),
                 host -> Optional.ofNullable(HOSTS.get(host)));
     }
@@ -66,13 +66,15 @@ class Pvfs2LayoutTest {
                         "ip=10.0.0.102",
                         "directory=/san/b/fs ",
                         "san_paths=auto",
+                        "options=sync",
                         "OCF_CHECK_LEVEL=20",
                         "failure-timeout=120s",
                         "pvfs2-b prefers node2");
         assertThat(layout(CONF)
                         .commands("b", "/dev/sdb,/san/b", Optional.empty(), true)
                         .toString())
-                .contains("device=/dev/sdb directory=/san/b ", "meta pvfs2-initialize=true");
+                .contains("device=/dev/sdb directory=/san/b ", "meta pvfs2-initialize=true")
+                .doesNotContain("options=sync");
     }
 
     @Test
@@ -90,18 +92,6 @@ class Pvfs2LayoutTest {
                         "sdb directory=/san/b/fs/data ",
                         "sdc directory=/san/b/fs/meta ",
                         "storage_mount=/san/b/fs/data metadata_mount=/san/b/fs/meta");
-    }
-
-    @Test
-    void reportsUnsafeSettings() {
-        assertThat(layout(CONF.replace("TroveSync", "#").replace("TCPBind", "TcpBind"))
-                        .unsafeSettings())
-                .isEmpty();
-        assertThat(layout(CONF).unsafeSettings()).isEmpty();
-        String unsafe =
-                CONF.replace("TCPBind", "#").replace("Meta yes", "Meta no").replace("Data yes", "Data no");
-        assertThat(layout(unsafe).unsafeSettings().toString())
-                .containsSubsequence("TCPBindSpecific yes", "TroveSyncMeta yes", "/fs.conf:16: ", "TroveSyncData yes");
     }
 
     @ParameterizedTest

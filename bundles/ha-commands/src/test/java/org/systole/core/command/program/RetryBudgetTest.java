@@ -12,10 +12,14 @@ class RetryBudgetTest {
     private final FakeTerminal files = new FakeTerminal();
 
     private List<Finding> findings(String startTimeout) throws Xml.Malformed {
-        return RetryBudget.findings(
-                Xml.parse(
-                        "cib.xml",
-                        """
+        return findings(startTimeout, "client-retry-budget");
+    }
+
+    private List<Finding> findings(String startTimeout, String code) throws Xml.Malformed {
+        return Pvfs2FileFindings.of(
+                        Xml.parse(
+                                "cib.xml",
+                                """
                         <cib><configuration>
                           <crm_config><cluster_property_set id="o">
                             <nvpair id="o-t" name="stonith-timeout" value="30s"/></cluster_property_set></crm_config>
@@ -31,8 +35,11 @@ class RetryBudgetTest {
                           </group></resources>
                         </configuration></cib>
                         """
-                                .formatted(startTimeout)),
-                files);
+                                        .formatted(startTimeout)),
+                        files)
+                .stream()
+                .filter(finding -> finding.code().equals(code))
+                .toList();
     }
 
     @Test
@@ -47,7 +54,7 @@ class RetryBudgetTest {
                     .contains("pvfs0 may be unavailable for 150 s: 30 to detect the failure")
                     .contains("30 to fence")
                     .contains("90 to start");
-            assertThat(finding.fix()).contains("ClientRetryDelayMilliSecs to 30000 or more");
+            assertThat(finding.fix()).endsWith("ClientRetryDelayMilliSecs 500, ClientRetryLimit 300");
             assertThat(finding.location().line()).isEqualTo(5);
         });
     }
@@ -73,8 +80,22 @@ class RetryBudgetTest {
             assertThat(finding.code()).isEqualTo("client-retry-budget");
             assertThat(finding.severity()).isEqualTo(Finding.Severity.INFO);
             assertThat(finding.sentence())
-                    .contains(
-                            "5 x ClientRetryDelayMilliSecs 2000, PVFS2's defaults, because the file cannot be read here)");
+                    .contains("cannot be read here; with PVFS2's defaults", "5 x ClientRetryDelayMilliSecs 2000");
         });
+    }
+
+    @Test
+    void statesTheLongestStallAndTheLinesThatShortenIt() throws Exception {
+        files.file("/etc/pvfs2-fs.conf", "<Defaults>\nClientRetryLimit 100\n");
+        Finding stall = findings("90s", "client-stall").get(0);
+        assertThat(stall.severity()).isEqualTo(Finding.Severity.WARNING);
+        assertThat(stall.sentence()).contains("up to 303 s longer than a failover");
+
+        String advised = stall.fix().replaceFirst(".*: ", "").replace(", ", "\n");
+        files.file("/etc/pvfs2-fs.conf", "<Defaults>\n" + advised);
+
+        assertThat(advised).as("as patient as before").contains("ClientRetryLimit 400");
+        assertThat(findings("90s")).isEmpty();
+        assertThat(findings("90s", "client-stall").get(0).severity()).isEqualTo(Finding.Severity.INFO);
     }
 }

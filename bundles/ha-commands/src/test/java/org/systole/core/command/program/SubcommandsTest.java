@@ -35,6 +35,7 @@ import org.systole.core.command.Invitations;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PlanRecords.Made;
+import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakePluginCluster;
@@ -59,6 +60,7 @@ class SubcommandsTest {
     resource create one lsb:one --force
     resource create two lsb:two clone --force
     resource create three lsb:three --group team --force
+    resource create io1 ocf:external:PVFS2 fsconfig=/etc/pvfs2/pvfs2-fs.conf alias=io1
     stonith create second apc pcmk_host_list=node1 --force
     stonith level add 1 node1 strip
     constraint location server1 prefers node3=5000
@@ -111,6 +113,7 @@ class SubcommandsTest {
     apply = -f cluster.yaml
     batch = -f lines
     pvfs2 setup = /fs.conf virtual9=/dev/sdz,/srv --force
+    pvfs2 apply = /etc/pvfs2/pvfs2-fs.conf --force
     standby|online|drain = node2
     (un)?acknowledge = clock
     remove|replace|witness = node5
@@ -165,10 +168,15 @@ class SubcommandsTest {
         @Override
         public Optional<String> describe(String agent) {
             return Optional.of(Stream.of(
-                            "ip cidr_netmask nic device directory fstype fsconfig alias storage_mount san_paths"
+                            "ip cidr_netmask nic device directory fstype fsconfig alias storage_mount san_paths options"
                                     .split(" "))
                     .map(name -> "<parameter name='" + name + "'/>")
                     .collect(Collectors.joining("", "<resource-agent><parameters>", "</parameters></resource-agent>")));
+        }
+
+        @Override
+        public Optional<SharedFiles> sharedFiles() {
+            return Optional.of(new FakeSharedFiles(effects::add));
         }
 
         @Override
@@ -242,6 +250,7 @@ class SubcommandsTest {
                 .file("cluster.yaml", "properties: {batch-limit: 5}")
                 .file("demo.jar", "PK")
                 .file(Terminal.PASSWORD, "correct horse")
+                .file("/etc/pvfs2/pvfs2-fs.conf", Pvfs2FileCheckTest.VALID)
                 .file(
                         "/fs.conf",
                         "<Defaults>\nDataStorageSpace /srv/d\nMetadataStorageSpace /srv/m\n</Defaults>\n<Aliases>\nAlias virtual9 tcp://192.0.2.9:3334\n</Aliases>\n");

@@ -1,0 +1,91 @@
+package org.systole.core.command.program;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Pvfs2Server;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.SharedFiles;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.UsageError;
+import org.systole.support.Pvfs2Setting;
+
+/** {@code systole pvfs2 apply}: makes all nodes and servers use this node's version of a configuration file. */
+record Pvfs2Apply(Session session) {
+    ExitCode run() throws Refusal, UsageError {
+        List<String> operands = session.words().operands();
+        Pvfs2File file = Pvfs2File.ofOperand(session.terminal(), operands.size() == 3 ? operands.get(2) : "");
+        if (!session.terminal().caller().administrator()) {
+            throw new Refusal(
+                    ExitCode.NOT_ALLOWED, "Permission denied: only an administrator may replace a file on all nodes.");
+        }
+        List<Pvfs2Server> servers = servers(file);
+        SharedFiles files = session.cluster()
+                .sharedFiles()
+                .orElseThrow(() -> new Refusal(ExitCode.NOT_CONNECTED, "This command needs a running cluster."));
+        Pvfs2Review review = new Pvfs2Review(session, file);
+        review.requireValid();
+
+        Pvfs2Copies copies = new Pvfs2Copies(session, files, file.path());
+        Optional<String> unreachable = copies.unreachable();
+        if (unreachable.isPresent()) {
+            throw new Refusal(ExitCode.UNAVAILABLE, "Nothing was changed: " + unreachable.get() + ".");
+        }
+        List<Pvfs2File> running = copies.runningVersionsExcept(file);
+        review.refuse(aliasMismatches(file, servers, running));
+        review.requireSafe(session.cib(), running);
+        Pvfs2Restart restart = new Pvfs2Restart(session, file, running);
+        restart.requirePossible(copies);
+
+        boolean copied = copies.install(file, copies.users());
+        boolean restarted = restart.run(copies);
+        if (!copied && !restarted) {
+            session.println("Nothing to do: all nodes and running servers already have this version.");
+        }
+        return ExitCode.OK;
+    }
+
+    private List<Pvfs2Server> servers(Pvfs2File file) throws Refusal {
+        Configuration configuration = Configuration.of(session.cib());
+        List<Pvfs2Server> servers = Pvfs2Server.allOf(configuration, file.path());
+        if (servers.isEmpty()) {
+            List<String> others = Pvfs2Server.allOf(configuration).stream()
+                    .map(Pvfs2Server::file)
+                    .distinct()
+                    .limit(5)
+                    .toList();
+            throw new Refusal(
+                    ExitCode.NO_SUCH_OBJECT,
+                    "No server has fsconfig=" + file.path() + ". "
+                            + (others.isEmpty()
+                                    ? "Create the servers with systole pvfs2 setup."
+                                    : "Edit and apply a file that servers read: " + String.join(", ", others)));
+        }
+        return servers;
+    }
+
+    private List<String> aliasMismatches(Pvfs2File file, List<Pvfs2Server> servers, List<Pvfs2File> running) {
+        List<String> declared =
+                file.settings().aliases().stream().map(Pvfs2Setting::value).toList();
+        List<String> down = new Pvfs2Starts(session)
+                .notRunning(servers.stream().map(Pvfs2Server::id).toList());
+        List<String> started = servers.stream()
+                .filter(server -> !server.awaitsFirstStart() || !down.contains(server.id()))
+                .map(Pvfs2Server::alias)
+                .toList();
+        List<String> problems = new ArrayList<>();
+        servers.stream()
+                .filter(server -> !server.alias().isEmpty() && !declared.contains(server.alias()))
+                .forEach(server -> problems.add(file.path() + ": " + server.id() + " could not start without its alias "
+                        + server.alias() + "; add it, or use a newer version of the file"));
+        running.stream()
+                .flatMap(version -> new Pvfs2FileChange(version, file).addedAliases().stream())
+                .filter(alias -> !started.contains(alias))
+                .forEach(alias -> problems.add(file.path() + ": no client could start without the new server " + alias
+                        + "; add it with: systole pvfs2 setup " + file.path() + " --create-storage " + alias
+                        + "=DEVICE"));
+        return problems.stream().distinct().limit(10).toList();
+    }
+}
