@@ -39,7 +39,7 @@ class Pvfs2PageIT {
             "apt-get install openjdk-17-jre-headless iproute2 iputils-arping e2fsprogs psmisc",
             "the nodes share this machine's programs; .ci/setup has installed them",
             "mount -t pvfs2 tcp://virtual1:3334/pvfs2-fs /mnt/pvfs2",
-            "there is no kernel module of PVFS2 here; the servers are stand-ins");
+            "there is no kernel module of PVFS2 here");
 
     /** Blocks that another hand has to do here: a namespace has no systemd, no ssh, no power button. */
     private static final Map<String, Consumer<PageHosts>> OTHERWISE = Map.of(
@@ -66,9 +66,7 @@ class Pvfs2PageIT {
 
     private static final Map<String, Consumer<PageHosts>> AFTER = Map.of(
             "stonith_admin --confirm node3",
-            hosts -> hosts.repairStripAndStart("node3"),
-            "for n in 0 1 2 3; do crm_resource -r server${n}_daemon -p create_storage -v no; done",
-            Pvfs2PageIT::awaitAllServers);
+            hosts -> hosts.repairStripAndStart("node3"));
 
     /** Questions whose answer takes a while to become what the page says. */
     private static final Pattern ASKED_AGAIN = Pattern.compile("crm_mon|pvfs2-check-server|systole status");
@@ -118,7 +116,7 @@ class Pvfs2PageIT {
     @Timeout(value = 8, unit = TimeUnit.MINUTES)
     void everyCommandDoesWhatThePageSays() throws IOException {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (TestCluster cluster = TestCluster.prepare("pvfs2-page", PageHosts.spec())) {
+        try (TestCluster cluster = TestCluster.prepare("pvfs2-page", PageHosts.spec().withInstalledPvfs2())) {
             PageHosts hosts = PageHosts.withArchive(cluster);
             Watcher watcher = hosts.watchServers();
             String added = here(hosts, PAGE.files().get("/etc/hosts"));

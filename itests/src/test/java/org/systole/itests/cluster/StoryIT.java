@@ -12,8 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.testbed.Bed;
+import org.systole.testbed.story.Pvfs2Programs;
 import org.systole.testbed.story.Story;
 import org.systole.testbed.story.StoryCluster;
+import org.systole.testbed.story.Workspace;
 
 /** The founding document's story: configured in today's words on two networks, and in those of 2006 on one. */
 @Tag("cluster")
@@ -33,7 +35,9 @@ class StoryIT {
 
     private static void play(String example, List<String> settings) throws InterruptedException {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (StoryCluster cluster = StoryCluster.create("story-" + example, example, settings)) {
+        Pvfs2Programs programs = Pvfs2Programs.installedOrStandIn(Workspace.find());
+        System.out.println(programs.description());
+        try (StoryCluster cluster = StoryCluster.create("story-" + example, 5, example, settings, programs)) {
             ByteArrayOutputStream report = new ByteArrayOutputStream();
             int missing = new Story(cluster, new PrintStream(report, true, UTF_8)).play();
             assertThat(missing)

@@ -198,8 +198,12 @@ public final class Bed implements AutoCloseable {
         machine(node).cut();
     }
 
-    /** A power cut that also loses what the node has written to the shared disks but not flushed. */
+    /**
+     * A power cut that also loses what the node has written to the shared disks but not flushed. The node is paused
+     * first, so that no process sees its disk fail and reports that to a client.
+     */
     public void powerCutDiscardingCache(String node) {
+        pause(node);
         Programs.Ended result = exec(node, disks.discardCacheCommand().toArray(String[]::new));
         if (result.exit() != 0) {
             throw new BedException("cannot discard the cache of " + node + ": " + result.text());

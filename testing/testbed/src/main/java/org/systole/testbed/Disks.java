@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /** Disks that every node reaches: files behind loop devices, each with an ext4 file system and a label. */
 final class Disks implements AutoCloseable {
-    private static final long BYTES = 96L << 20;
+    private static final long BYTES = Long.getLong("testbed.disk.mib", 96) << 20;
 
     private final Map<String, Integer> minors;
     private final Holder holder;

@@ -3,6 +3,7 @@ package org.systole.testbed.story;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.systole.testbed.PowerEvent;
 import org.systole.testbed.watch.Client;
 import org.systole.testbed.watch.Watcher;
@@ -30,15 +31,27 @@ public record Failover(
      */
     public static Optional<Failover> observe(
             StoryCluster cluster, int group, String victim, long failed, Duration limit) throws InterruptedException {
+        Watcher watcher = cluster.watcher();
+        // A real server does not tell its node, so only a response after the address has moved counts.
+        Supplier<Optional<String>> successor =
+                () -> watcher.holder(cluster.address(group)).filter(holder -> !holder.equals(victim));
+        if (!StoryCluster.await(limit, () -> successor.get().isPresent())) {
+            return Optional.empty();
+        }
+        long asked = cluster.programs().isReal()
+                ? successor
+                        .get()
+                        .map(holder -> watcher.gained(cluster.address(group), holder, failed)
+                                .orElse(failed))
+                        .orElse(failed)
+                : failed;
         Optional<Client.Answer> answer = cluster.client()
                 .awaitAnswer(
-                        cluster.address(group), failed, given -> !given.text().endsWith(" " + victim), limit);
+                        cluster.address(group), asked, given -> !given.text().endsWith(" " + victim), limit);
         if (answer.isEmpty()) {
             return Optional.empty();
         }
-        String[] words = answer.get().text().split(" ");
-        String node = words[words.length - 1];
-        Watcher watcher = cluster.watcher();
+        String node = successor.get().orElse("nowhere");
         // The client may be quicker than the watcher's next sample.
         StoryCluster.await(Duration.ofSeconds(1), () -> watcher.gained(cluster.daemon(group), node, failed)
                 .isPresent());

@@ -1,7 +1,6 @@
 package org.systole.testbed.story;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -40,11 +39,10 @@ public final class Run {
             System.err.println("run: " + obstacle.get() + "; or use ./run --loopback");
             return 2;
         }
-        Optional<Path> server = story ? Optional.empty() : InstalledServer.find();
-        server.ifPresent(path -> System.out.println("Every node runs the locally installed " + path + "."));
-        try (StoryCluster cluster = server.isPresent()
-                ? StoryCluster.createReal("run", nodes)
-                : StoryCluster.create(story ? "story" : "run", nodes, StoryCluster.TWO_NETWORKS)) {
+        Pvfs2Programs programs = Pvfs2Programs.installedOrStandIn(Workspace.find());
+        System.out.println(programs.description());
+        try (StoryCluster cluster = StoryCluster.create(
+                story ? "story" : "run", nodes, "cib-pvfs2.xml", StoryCluster.TWO_NETWORKS, programs)) {
             return story ? tell(cluster) : show(cluster);
         }
     }

@@ -2,9 +2,11 @@ package org.systole.testbed.story;
 
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.SortedMap;
 import org.systole.testbed.Programs;
 import org.systole.testbed.watch.Watcher;
@@ -19,10 +21,12 @@ public final class Story {
 
     private final StoryCluster cluster;
     private final Telling telling;
+    private final byte[] content = new byte[4_000_000];
 
     public Story(StoryCluster cluster, PrintStream out) {
         this.cluster = cluster;
         this.telling = new Telling(out);
+        new Random(1).nextBytes(content);
     }
 
     /** Plays it; returns how many steps were not observed, 0 if all were. */
@@ -47,7 +51,12 @@ public final class Story {
         boolean preferred = served.equals(Map.of(0, "node1", 1, "node2", 2, "node3", 3, "node4"));
         telling.check("placement", preferred, "server0..3 on node1..4, none on node5");
         telling.show(cluster.status("node1"));
-        telling.check("write", cluster.ask(1, "put story before").equals("OK"), "the client wrote to server1");
+        telling.check(
+                "write",
+                all
+                        && cluster.files().awaitWritable(LIMIT)
+                        && cluster.files().write("story", content).exit() == 0,
+                "the client wrote a file of 4 MB, striped over all servers");
         return all && preferred;
     }
 
@@ -59,7 +68,12 @@ public final class Story {
                 failover.filter(f -> f.node().equals("node5")).isPresent(),
                 "server1 runs on node5, the spare");
         telling.check(
-                "data", cluster.ask(1, "get story").equals("VALUE before"), "the client reads what it wrote before");
+                "data",
+                cluster.files()
+                        .read("story")
+                        .filter(read -> Arrays.equals(read, content))
+                        .isPresent(),
+                "the client reads what it wrote before");
         telling.check(
                 "power",
                 StoryCluster.await(LIMIT, () -> cluster.bed().pid1("node2").isPresent()),
@@ -87,7 +101,7 @@ public final class Story {
                 .findFirst()
                 .orElseThrow();
         long failed = System.nanoTime();
-        cluster.bed().powerCut(victim);
+        cluster.bed().powerCutDiscardingCache(victim);
         Detection detection = Detection.watch(cluster, witness, victim, failed);
         Optional<Failover> failover = Failover.observe(cluster, group, victim, failed, LIMIT);
         Failover seen = failover.orElse(

@@ -42,12 +42,13 @@ public final class StoryCluster implements AutoCloseable {
     private final PowerUnit power;
     private final Watcher watcher;
     private final Client client;
-    private final boolean real;
+    private final Pvfs2Programs programs;
+    private final FileClient files;
     private final List<Watcher.Doubling> doublings = Collections.synchronizedList(new ArrayList<>());
 
-    private StoryCluster(Bed bed, PowerUnit power, boolean real) {
+    private StoryCluster(Bed bed, PowerUnit power, Pvfs2Programs programs) {
         this.bed = bed;
-        this.real = real;
+        this.programs = programs;
         this.power = power;
         List<String> addresses =
                 IntStream.range(0, Preparation.GROUPS).mapToObj(this::address).toList();
@@ -56,7 +57,8 @@ public final class StoryCluster implements AutoCloseable {
                 Set.copyOf(addresses),
                 addresses.stream().map(address -> address + ":" + PORT).collect(Collectors.toSet()),
                 doublings::add);
-        this.client = Client.start(bed, addresses, PORT, real);
+        this.client = Client.start(bed, addresses, PORT, programs.isReal());
+        this.files = new FileClient(bed, programs, addresses, "pvfs2-fs");
     }
 
     /** The modern example with the settings the distribution comes with. */
@@ -72,20 +74,17 @@ public final class StoryCluster implements AutoCloseable {
      * @param settings lines for ha.cf that replace those of the same first word
      */
     public static StoryCluster create(String name, String example, List<String> settings) {
-        return create(name, 5, example, settings, false);
+        return create(name, 5, example, settings, Pvfs2Programs.standIn(Workspace.find()));
     }
 
     /** The modern example on this many nodes. */
     public static StoryCluster create(String name, int nodes, List<String> settings) {
-        return create(name, nodes, "cib-pvfs2.xml", settings, false);
+        return create(name, nodes, "cib-pvfs2.xml", settings, Pvfs2Programs.standIn(Workspace.find()));
     }
 
-    /** The modern example with the PVFS2 server that is installed on this machine. */
-    static StoryCluster createReal(String name, int nodes) {
-        return create(name, nodes, "cib-pvfs2.xml", TWO_NETWORKS, true);
-    }
-
-    private static StoryCluster create(String name, int nodes, String example, List<String> settings, boolean real) {
+    /** The same with these PVFS2 programs instead of the stand-in. */
+    public static StoryCluster create(
+            String name, int nodes, String example, List<String> settings, Pvfs2Programs programs) {
         Workspace workspace = Workspace.find();
         BedOptions options = new BedOptions(
                 nodes,
@@ -93,12 +92,12 @@ public final class StoryCluster implements AutoCloseable {
                 workspace
                         .distribution()
                         .orElseThrow(() -> new BedException("the distribution is not built; run mvn package")),
-                real ? InstalledServer.LOCAL : workspace.tools(),
+                programs.nodeDirectory(workspace),
                 workspace.logs(name));
         Bed bed = Bed.create(options);
         try {
             new Preparation(bed, workspace, example, settings).prepareAll();
-            return new StoryCluster(bed, bed.adopt(PowerUnit.start(bed, workspace)), real);
+            return new StoryCluster(bed, bed.adopt(PowerUnit.start(bed, workspace)), programs);
         } catch (RuntimeException e) {
             bed.close();
             throw e;
@@ -119,6 +118,14 @@ public final class StoryCluster implements AutoCloseable {
 
     public Client client() {
         return client;
+    }
+
+    public Pvfs2Programs programs() {
+        return programs;
+    }
+
+    public FileClient files() {
+        return files;
     }
 
     /** How many server groups there are. */
@@ -155,7 +162,7 @@ public final class StoryCluster implements AutoCloseable {
         return holder.filter(node -> watcher.holder(disk(group)).equals(holder))
                 .filter(node -> client.latest(address(group))
                         .filter(answer -> System.nanoTime() - answer.asked() < 500_000_000L)
-                        .filter(answer -> real || answer.text().endsWith(" " + node))
+                        .filter(answer -> programs.isReal() || answer.text().endsWith(" " + node))
                         .isPresent());
     }
 
