@@ -1,7 +1,6 @@
 package org.systole.core.command.program;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +11,16 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
-import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Location;
+import org.systole.cib.view.RuleZone;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
+import org.systole.policy.SnapshotInput;
+import org.systole.policy.placement.LocationScores;
 
 /** {@code systole rebalance}: moves resources back to their preferred nodes, one at a time. */
 record RebalanceCommand(Session session) {
@@ -70,23 +71,21 @@ record RebalanceCommand(Session session) {
     /** For each running group or primitive, the node with its highest location score. The current node wins a tie. */
     private Map<String, String> preferredNodes() throws Refusal {
         Element cib = session.cib();
-        List<Location> locations = Configuration.of(cib).locations();
+        LocationScores scores = new LocationScores(ClusterSnapshot.of(new SnapshotInput(
+                cib,
+                session.snapshot().quorate(),
+                session.clock().instant(),
+                RuleZone.of(session.clock().getZone()))));
         Map<String, String> preferred = new LinkedHashMap<>();
         for (Element resource :
                 cib.childOrEmpty("configuration").childOrEmpty("resources").children()) {
             List<String> current = resource.name().matches("group|primitive")
                     ? ResourceMoves.runningOn(session, resource.id())
                     : List.of();
-            List<String> members = List.copyOf(ResourceTree.primitivesIn(resource));
-            locations.stream()
-                    .filter(location -> current.size() == 1
-                            && location.score() > 0
-                            && !location.node().isEmpty())
-                    .filter(location -> location.resource().value().equals(resource.id())
-                            || members.contains(location.resource().value()))
-                    .max(Comparator.comparingInt(Location::score)
-                            .thenComparing(location -> current.contains(location.node())))
-                    .ifPresent(location -> preferred.put(resource.id(), location.node()));
+            if (current.size() == 1) {
+                scores.preferredNode(new ResourceId(resource.id()), new NodeId(current.get(0)))
+                        .ifPresent(node -> preferred.put(resource.id(), node.value()));
+            }
         }
         return preferred;
     }
