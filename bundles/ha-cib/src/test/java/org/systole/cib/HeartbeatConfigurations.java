@@ -15,8 +15,15 @@ final class HeartbeatConfigurations {
         String groups = forEachServer(i -> group(
                 i,
                 ocf("server" + i + "_notify", "external", "PVFS2-notify", "")
-                        + attributes("server" + i + "_notify", "firsthost=" + node(i), "fsname=fs", "conf_dir=etc/fs/")
+                        + attributes(
+                                "server" + i + "_notify",
+                                "firsthost=" + node(i),
+                                "title=server" + i,
+                                "fsname=fs",
+                                "conf_dir=etc/fs/")
                         + "</primitive>\n",
+                "/dev/mapper/lun" + i,
+                "etc/fs//fs.conf",
                 "serverconfig=etc/fs/server" + i + ".conf"));
         String clone = "<clone id=\"do_fencing\">\n"
                 + attributes("do_fencing", "clone_max=5", "clone_node_max=1")
@@ -26,7 +33,8 @@ final class HeartbeatConfigurations {
     }
 
     static String withIpmiDevicesAndStrayTags() {
-        String groups = forEachServer(i -> group(i, i < 2 ? "" : STRAY_END_TAG, "alias=virtual" + (i + 1)));
+        String groups = forEachServer(
+                i -> group(i, i < 2 ? "" : STRAY_END_TAG, "-L lun" + i, "/etc/fs/fs.conf", "alias=virtual" + (i + 1)));
         String devices = forEachServer(i -> fenceDevice(
                 "fence" + i, "external/ipmi", "hostname=" + node(i), "ipaddr=192.0.2.2" + i, "userid=ha", "passwd=pw"));
         return document(groups + devices);
@@ -43,7 +51,7 @@ final class HeartbeatConfigurations {
     }
 
     /** Only the daemon has a monitor. */
-    private static String group(int server, String first, String daemonParameter) {
+    private static String group(int server, String first, String device, String fsconfig, String daemonParameter) {
         String id = "server" + server;
         String ip = "ip=192.0.2.1" + server;
         String monitor = "<op id=\"" + id + "-monitor\" name=\"monitor\" interval=\"20s\" timeout=\"30s\"/>\n";
@@ -53,12 +61,12 @@ final class HeartbeatConfigurations {
                 + attributes(id + "_address", ip)
                 + "</primitive>\n"
                 + ocf(id + "_fs", "external", "Filesystem", "")
-                + attributes(id + "_fs", "device=/dev/mapper/lun" + server, "directory=/lun" + server, "fstype=ext3")
+                + attributes(id + "_fs", "device=" + device, "directory=/lun" + server, "fstype=ext3")
                 + "</primitive>\n"
                 + ocf(id + "_daemon", "external", "PVFS2", "<operations>\n" + monitor + "</operations>\n")
                 + attributes(
                         id + "_daemon",
-                        "fsconfig=/etc/fs/fs.conf",
+                        "fsconfig=" + fsconfig,
                         daemonParameter,
                         ip,
                         "port=3334",

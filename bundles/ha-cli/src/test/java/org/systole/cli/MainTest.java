@@ -205,6 +205,24 @@ class MainTest {
         assertThat(run("cibadmin", "-R", "-x", file.toString())).isZero();
     }
 
+    @Test
+    void editingAHeartbeatFileKeepsItsFencePluginUsable() throws IOException {
+        Files.writeString(
+                file,
+                """
+                <cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/><resources>
+                <primitive id="strip" class="stonith" type="external/site"><instance_attributes id="i"><attributes>
+                <nvpair id="n" name="unit" value="1"/></attributes></instance_attributes></primitive>
+                </resources><constraints/></configuration><status/></cib>
+                """);
+        environment.put("CIB_file", file.toString());
+
+        assertThat(run("crm_attribute", "-n", "stonith-enabled", "-v", "true")).isZero();
+
+        assertThat(run("crm_verify", "-x", file.toString())).isZero();
+        assertThat(err()).doesNotContain("can never confirm a fencing");
+    }
+
     /** What was saved of RHEL 7 or SLES 12 names a schema below pacemaker-3.0. */
     @Test
     void aSavedClusterOfAnOlderSchemaKeepsItsStatus() throws IOException {

@@ -125,6 +125,16 @@ public final class LegacyImport {
         return out;
     }
 
+    /**
+     * A file that a command may write back in the modern dialect, after which it is never imported again. With a status
+     * it is a saved cluster, whose fence devices would appear changed by further parameters.
+     */
+    public static Element editable(Element cib) {
+        boolean isConfiguration =
+                isLegacy(cib) && cib.childOrEmpty("status").children().isEmpty();
+        return isConfiguration ? ExitCodeImport.apply(saved(cib)).cib() : saved(cib);
+    }
+
     private static Element status(Element cib, Notebook notes) {
         Element status = cib.childOrEmpty("status");
         if (!status.children().isEmpty()) {
@@ -177,7 +187,7 @@ public final class LegacyImport {
         NodeImport nodes = new NodeImport(notes);
         out = mapped(out, "crm_config", s -> options.section(s, whole));
         out = mapped(out, "nodes", nodes::section);
-        out = mapped(out, "resources", resources::section);
+        out = mapped(out, "resources", s -> resources.section(new Pvfs2Import(notes).apply(s)));
         out = mapped(out, "constraints", s -> new ConstraintImport(notes, resources.removed()).section(s));
         out = withDefaults(out, "rsc_defaults", "rsc-options", options.resourceDefaults());
         out = withDefaults(out, "op_defaults", "op-options", options.operationDefaults());
