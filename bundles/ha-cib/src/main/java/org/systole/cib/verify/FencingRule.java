@@ -115,7 +115,15 @@ final class FencingRule implements Rule {
                         "add a primitive of class stonith whose pcmk_host_list (or hostname) includes " + node);
             }
         }
-        if (!listed) {
+        if (!listed && servesOnly(devices, nodes)) {
+            report.warning(
+                    "spare-without-fencing",
+                    at,
+                    "the fence devices serve only " + String.join(", ", nodes) + ": if another node, such as a spare,"
+                            + " fails, its resources cannot be recovered",
+                    "for each other node, run: systole stonith create fence-NODE external/ipmi hostname=NODE"
+                            + " ipaddr=ADDRESS userid=USER passwd=-");
+        } else if (!listed) {
             report.info(
                     "nodes-not-listed",
                     at,
@@ -123,6 +131,13 @@ final class FencingRule implements Rule {
                             + (nodes.isEmpty() ? "none" : String.join(", ", nodes)),
                     "");
         }
+    }
+
+    /** An IPMI device serves one node, and a spare appears in no constraint, so its device is easily forgotten. */
+    private static boolean servesOnly(List<FenceDevice> devices, SortedSet<String> nodes) {
+        return devices.stream()
+                .allMatch(d -> d.type().equals("external/ipmi")
+                        && nodes.contains(d.parameters().getOrDefault("hostname", "")));
     }
 
     private static SortedSet<String> named(Document document) {

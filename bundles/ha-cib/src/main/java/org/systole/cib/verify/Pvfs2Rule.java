@@ -10,7 +10,11 @@ import org.systole.cib.Element;
  * configuration.
  */
 final class Pvfs2Rule implements Rule {
+    static final String REFUSED_PATH = "pvfs2-relative-path";
+
     private static final Set<String> PATHS = Set.of("fsconfig", "serverconfig", "pidfile", "conf_dir", "fs_conf_dir");
+    private static final Set<String> SERVER_PATHS = Set.of(
+            "fsconfig", "serverconfig", "pidfile", "server_path", "check_path", "storage_mount", "metadata_mount");
 
     @Override
     public void check(Document document, Report report) {
@@ -19,14 +23,31 @@ final class Pvfs2Rule implements Rule {
                 .toList();
         document.all("nvpair")
                 .filter(n -> n.parentName().equals("instance_attributes"))
-                .filter(n -> PATHS.contains(n.element().attribute("name", "")))
-                .forEach(n -> path(n, report));
+                .forEach(n -> path(document, n, report));
         servers.forEach(s -> alias(s, report));
     }
 
-    private static void path(Occurrence nvpair, Report report) {
+    private static boolean belongsToServer(Document document, Occurrence nvpair) {
+        return nvpair.around("primitive")
+                .or(() -> nvpair.around("template"))
+                .filter(p -> document.definition(p).attribute("type", "").equals("PVFS2"))
+                .isPresent();
+    }
+
+    private static void path(Document document, Occurrence nvpair, Report report) {
+        String name = nvpair.element().attribute("name", "");
         String value = nvpair.element().attribute("value", "");
-        if (!value.isBlank() && !value.startsWith("/")) {
+        if (value.isBlank() || value.startsWith("/")) {
+            return;
+        }
+        if (SERVER_PATHS.contains(name) && belongsToServer(document, nvpair)) {
+            report.error(
+                    REFUSED_PATH,
+                    nvpair,
+                    nvpair.text() + " has " + name + "=\"" + value
+                            + "\", which is a relative path: the PVFS2 agent refuses to start the server",
+                    "use /" + value.replaceAll("/+", "/"));
+        } else if (PATHS.contains(name)) {
             report.warning(
                     "relative-path",
                     nvpair,

@@ -81,7 +81,12 @@ public final class Verifier {
      * start a cluster, which then uses a safe value, or whose agent refuses to start the resource.
      */
     public static boolean wasAcceptedByReleases(Finding error) {
-        return List.of(SettingRule.FORMERLY_ACCEPTED, AliasRule.CODE, "cloned-mount", "cloned-address")
+        return List.of(
+                        SettingRule.FORMERLY_ACCEPTED,
+                        AliasRule.CODE,
+                        "cloned-mount",
+                        "cloned-address",
+                        Pvfs2Rule.REFUSED_PATH)
                 .contains(error.code());
     }
 

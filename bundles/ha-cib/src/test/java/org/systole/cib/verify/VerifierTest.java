@@ -83,6 +83,18 @@ class VerifierTest {
                         "warning plain-text-secret fence3-passwd");
     }
 
+    @Test
+    void warnsThatASpareHasNoFenceDeviceAlthoughTheNodesAreNotListed() {
+        var repaired = (Repair.Outcome.Repaired) Repair.repair("2008.xml", FoundingExamples.of2008());
+        var loaded = (Loading.Loaded) CibFile.load("2008.xml", repaired.text(), Known.NOTHING);
+
+        assertThat(loaded.findings())
+                .filteredOn(f -> f.code().equals("spare-without-fencing"))
+                .singleElement()
+                .asString()
+                .contains("warning", "only node1, node2, node3, node4", "systole stonith create");
+    }
+
     /** Whatever is damaged, the verifier says something or nothing, and never fails itself. */
     @Test
     @Tag("extended")

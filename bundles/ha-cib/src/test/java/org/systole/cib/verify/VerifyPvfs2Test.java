@@ -7,6 +7,8 @@ import static org.systole.cib.verify.Verified.resources;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.cib.verify.Finding.Severity;
 
 class VerifyPvfs2Test {
@@ -14,10 +16,24 @@ class VerifyPvfs2Test {
     void pathsAreAbsolute() {
         only(
                 resources(agent("a", "PVFS2", "fsconfig", "etc/pvfs2//fs.conf")),
-                Severity.WARNING,
-                "relative-path",
+                Severity.ERROR,
+                "pvfs2-relative-path",
                 "a-p0",
                 "use /etc/pvfs2/fs.conf");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"serverconfig", "pidfile", "server_path", "check_path", "storage_mount", "metadata_mount"})
+    void everyPathThatTheAgentRefusesIsAnErrorThatStillLetsANodeStart(String name) {
+        List<Finding> findings = resources(agent("a", "PVFS2", name, "x/y"));
+
+        only(findings, Severity.ERROR, "pvfs2-relative-path", "a-p0", "use /x/y");
+        assertThat(Verifier.wasAcceptedByReleases(findings.get(0))).isTrue();
+    }
+
+    @Test
+    void aRelativePathOfAnotherAgentIsOnlyAWarning() {
+        only(resources(agent("a", "Other", "pidfile", "x/y")), Severity.WARNING, "relative-path", "a-p0", "use /x/y");
     }
 
     @Test
