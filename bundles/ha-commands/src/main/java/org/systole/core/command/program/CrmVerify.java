@@ -65,6 +65,7 @@ final class CrmVerify implements Command {
             List<Finding> findings = new ArrayList<>(live(session));
             findings.addAll(FailoverFindings.ofCluster(session, findings));
             findings.addAll(DrbdHandlerCheck.findings(session.cib(), DrbdHandlerCheck.CIBADMIN));
+            findings.addAll(LocalFindings.ofCluster(session));
             Loading live = withBudget(session, new Loading.Loaded(session.cib(), List.of(), findings));
             return saved(
                     session, live, Verdict.of("the running configuration", live, verbose(words), words.has("strict")));
@@ -75,9 +76,14 @@ final class CrmVerify implements Command {
         if (repaired.isPresent()) {
             return repair(session, source, text, repaired.get());
         }
+        Loading loading = load(session, source, text);
+        return saved(session, loading, Verdict.of(source, loading, verbose(words), words.has("strict")));
+    }
+
+    private static Loading load(Session session, String source, String text) {
         Loading loading = withBudget(
                 session, FailoverFindings.addTo(CibFile.load(source, text, Known.NOTHING.at(time(session))), session));
-        return saved(session, loading, Verdict.of(source, loading, verbose(words), words.has("strict")));
+        return LocalFindings.addTo(loading, session, source);
     }
 
     private static ExitCode saved(Session session, Loading loading, Verdict verdict) throws Refusal, UsageError {
@@ -146,13 +152,7 @@ final class CrmVerify implements Command {
             session.println(source + ": already well-formed; " + file + " was not written");
         }
         Parsed words = session.words();
-        return print(
-                session,
-                Verdict.of(
-                        judged,
-                        CibFile.load(judged, mended, Known.NOTHING.at(time(session))),
-                        verbose(words),
-                        words.has("strict")));
+        return print(session, Verdict.of(judged, load(session, judged, mended), verbose(words), words.has("strict")));
     }
 
     /** Findings on what the cluster uses now. */
