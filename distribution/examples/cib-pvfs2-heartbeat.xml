@@ -1,7 +1,7 @@
 <?xml version="1.0"?>
 <!--
   The cluster of cib-pvfs2.xml as it was written for Heartbeat 2: four PVFS2 servers on five nodes, one of them spare.
-  It can be imported unchanged; the import lists its conversions. New clusters should start from cib-pvfs2.xml.
+  crm_verify -x lists its conversions, and how to create the storage spaces. New clusters should start from cib-pvfs2.xml.
 -->
 <cib admin_epoch="0" epoch="1" num_updates="0">
   <configuration>
@@ -65,7 +65,6 @@
               <nvpair id="server0_daemon_ip" name="ip" value="192.168.77.101"/>
               <nvpair id="server0_daemon_port" name="port" value="3334"/>
               <nvpair id="server0_daemon_pidfile" name="pidfile" value="/run/virtual1.pvfs2.pid"/>
-              <nvpair id="server0_daemon_create_storage" name="create_storage" value="yes"/>
             </attributes>
           </instance_attributes>
           <operations>
@@ -117,7 +116,6 @@
               <nvpair id="server1_daemon_ip" name="ip" value="192.168.77.102"/>
               <nvpair id="server1_daemon_port" name="port" value="3334"/>
               <nvpair id="server1_daemon_pidfile" name="pidfile" value="/run/virtual2.pvfs2.pid"/>
-              <nvpair id="server1_daemon_create_storage" name="create_storage" value="yes"/>
             </attributes>
           </instance_attributes>
           <operations>
@@ -169,7 +167,6 @@
               <nvpair id="server2_daemon_ip" name="ip" value="192.168.77.103"/>
               <nvpair id="server2_daemon_port" name="port" value="3334"/>
               <nvpair id="server2_daemon_pidfile" name="pidfile" value="/run/virtual3.pvfs2.pid"/>
-              <nvpair id="server2_daemon_create_storage" name="create_storage" value="yes"/>
             </attributes>
           </instance_attributes>
           <operations>
@@ -221,7 +218,6 @@
               <nvpair id="server3_daemon_ip" name="ip" value="192.168.77.104"/>
               <nvpair id="server3_daemon_port" name="port" value="3334"/>
               <nvpair id="server3_daemon_pidfile" name="pidfile" value="/run/virtual4.pvfs2.pid"/>
-              <nvpair id="server3_daemon_create_storage" name="create_storage" value="yes"/>
             </attributes>
           </instance_attributes>
           <operations>
