@@ -46,10 +46,20 @@ public final class PrivateSystemd implements AutoCloseable {
             read -r _ || true
             """;
 
-    private final Process holder;
+    /** A power cut of the node kills the script above before it can remove its control group. */
+    private static final String REMOVE_GROUP =
+            """
+            mount -t cgroup2 cgroup2 /sys/fs/cgroup
+            group=/sys/fs/cgroup$(sed -n 's/^0:://p' /proc/self/cgroup)/$1
+            [ ! -d "$group" ] || find "$group" -depth -type d -exec rmdir {} +
+            """;
 
-    private PrivateSystemd(Process holder) {
+    private final Process holder;
+    private final String group;
+
+    private PrivateSystemd(Process holder, String group) {
         this.holder = holder;
+        this.group = group;
     }
 
     /** Whether systemd is installed on this machine. */
@@ -67,13 +77,14 @@ public final class PrivateSystemd implements AutoCloseable {
      */
     public static PrivateSystemd start(List<String> enter, String runtime, String units) throws IOException {
         List<String> command = new ArrayList<>(enter);
-        command.addAll(List.of("sh", "-ec", SCRIPT, "sh", runtime, units, "systole-test-" + UUID.randomUUID()));
+        String group = "systole-test-" + UUID.randomUUID();
+        command.addAll(List.of("sh", "-ec", SCRIPT, "sh", runtime, units, group));
         Process holder = new ProcessBuilder(command).redirectErrorStream(true).start();
         BufferedReader output = holder.inputReader(StandardCharsets.UTF_8);
         StringBuilder printed = new StringBuilder();
         for (String line = output.readLine(); line != null; line = output.readLine()) {
             if (line.equals("ready")) {
-                return new PrivateSystemd(holder);
+                return new PrivateSystemd(holder, group);
             }
             printed.append('\n').append(line);
         }
@@ -92,6 +103,9 @@ public final class PrivateSystemd implements AutoCloseable {
             if (!holder.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
                 throw new IOException("systemd did not exit within " + STOP_SECONDS + " s");
             }
+            new ProcessBuilder("unshare", "-m", "sh", "-ec", REMOVE_GROUP, "sh", group)
+                    .start()
+                    .waitFor(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
