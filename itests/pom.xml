@@ -29,6 +29,7 @@
     <dependency><groupId>org.systole</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>testbed</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-apc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-baytech</artifactId><scope>test</scope></dependency>

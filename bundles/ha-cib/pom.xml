@@ -20,4 +20,15 @@
     <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution><id>test-fixtures</id><phase>package</phase></execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
