@@ -42,6 +42,9 @@ class GaneshaFailoverIT {
             move(cluster, client);
 
             List<String> acknowledged = client.acknowledged();
+            for (String round : List.of("first", "second", "move")) {
+                assertThat(acknowledged).anyMatch(file -> file.matches("\\w+ " + round + "-.*-1200000"));
+            }
             assertThat(client.read(acknowledged)).containsExactlyElementsOf(acknowledged);
             assertThat(cluster.watcher().doublings()).isEmpty();
             assertThat(cluster.bed().powerEvents())

@@ -1,5 +1,6 @@
 """Writes files through libnfs until it is killed, and prints "SHA256 NAME" for each one that the server has synced.
 
+A name is PREFIX-ATTEMPT-NUMBER-SIZE.
 Usage: nfs_writer.py URL PREFIX
 """
 
@@ -12,7 +13,8 @@ import sys
 import time
 
 SIZES = (1, 4096, 70_000, 33, 300_000, 9000, 512, 20_000) * 3 + (1_200_000,)
-CHUNK = 256 * 1024
+# libnfs 4.0 cannot encode an NFS 4 request of more than 4 KiB.
+CHUNK = 3 * 1024
 TIMEOUT_SECONDS = 5
 # Limits the rate, because the test bed's disks are small.
 PAUSE_SECONDS = 0.03
@@ -36,6 +38,7 @@ class Connection:
         self.call("nfs_mount", parsed.server, parsed.path)
 
     def call(self, function, *arguments):
+        signal.alarm(TIMEOUT_SECONDS)
         result = getattr(self.library, function)(self.context, *arguments)
         if result < 0:
             raise OSError(f"{function}: {self.library.nfs_get_error(self.context)}")
@@ -53,11 +56,9 @@ class Connection:
 
 
 def write_until_error(url, prefix):
-    signal.alarm(TIMEOUT_SECONDS)
     connection = Connection(url)
     for number, size in enumerate(itertools.cycle(SIZES)):
-        signal.alarm(TIMEOUT_SECONDS)
-        name, content = f"{prefix}-{number}", os.urandom(size)
+        name, content = f"{prefix}-{number}-{size}", os.urandom(size)
         connection.store(name, content)
         print(hashlib.sha256(content).hexdigest(), name, flush=True)
         time.sleep(PAUSE_SECONDS)
