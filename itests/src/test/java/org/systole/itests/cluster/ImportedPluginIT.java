@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +35,6 @@ class ImportedPluginIT {
 
     @Test
     void survivesAPowerCut() throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         try (StoryCluster cluster = StoryCluster.create("imported-plugin", "cib-pvfs2-heartbeat.xml", List.of())) {
             Bed bed = cluster.bed();
             RelayedFenceDevice device = bed.adopt(new RelayedFenceDevice(bed, bed::powerCut, node -> {}));

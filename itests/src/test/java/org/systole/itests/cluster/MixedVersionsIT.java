@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +36,6 @@ class MixedVersionsIT {
 
     @BeforeEach
     void prepare() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         cluster = TestCluster.prepare("mixed-versions", MarkerResources.withAgent(ClusterSpec.empty(3)), bed -> {
             released.install(bed, OLD);
             return new SystoleStack(bed);

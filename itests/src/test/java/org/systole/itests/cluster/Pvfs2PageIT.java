@@ -1,7 +1,6 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Timeout;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.page.Block;
 import org.systole.itests.page.Page;
-import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.Workspace;
 import org.systole.testbed.watch.Watcher;
@@ -64,9 +62,8 @@ class Pvfs2PageIT {
             "stonith_admin --confirm node3", hosts -> hosts.loseWithItsFencing("node3"),
             "crm_attribute -n maintenance-mode -v true", Pvfs2PageIT::awaitAllServers);
 
-    private static final Map<String, Consumer<PageHosts>> AFTER = Map.of(
-            "stonith_admin --confirm node3",
-            hosts -> hosts.repairStripAndStart("node3"));
+    private static final Map<String, Consumer<PageHosts>> AFTER =
+            Map.of("stonith_admin --confirm node3", hosts -> hosts.repairStripAndStart("node3"));
 
     /** Questions whose answer takes a while to become what the page says. */
     private static final Pattern ASKED_AGAIN = Pattern.compile("crm_mon|pvfs2-check-server|systole status");
@@ -115,8 +112,8 @@ class Pvfs2PageIT {
     @Tag("cluster")
     @Timeout(value = 8, unit = TimeUnit.MINUTES)
     void everyCommandDoesWhatThePageSays() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        try (TestCluster cluster = TestCluster.prepare("pvfs2-page", PageHosts.spec().withInstalledPvfs2())) {
+        try (TestCluster cluster =
+                TestCluster.prepare("pvfs2-page", PageHosts.spec().withInstalledPvfs2())) {
             PageHosts hosts = PageHosts.withArchive(cluster);
             Watcher watcher = hosts.watchServers();
             String added = here(hosts, PAGE.files().get("/etc/hosts"));

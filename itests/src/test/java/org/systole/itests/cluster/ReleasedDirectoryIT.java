@@ -1,9 +1,7 @@
 package org.systole.itests.cluster;
 
-import org.systole.itests.fixture.TestCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.RolloutBundles;
 import org.systole.testbed.Bed;
 
@@ -29,7 +28,6 @@ class ReleasedDirectoryIT {
 
     @BeforeEach
     void createBed() {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         bed = StoredDirectories.createBed("released-directory");
         node = new ReleasedNode(bed);
     }

@@ -1,7 +1,6 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import aQute.bnd.differ.DiffPluginImpl;
 import aQute.bnd.service.diff.Delta;
@@ -31,7 +30,6 @@ class ReleasedFilesIT {
     @BeforeAll
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     static void runTheReleases(@TempDir Path work) throws IOException, ClassNotFoundException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         Programs.require(List.of("rm", "-rf", PRODUCED.toString()));
         for (Released release : Released.values()) {
             ReleasedFiles files = ReleasedFiles.below(PRODUCED, release);

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.systole.itests.cluster.ReleasedNode.LIMIT;
 
 import java.io.IOException;
@@ -77,7 +76,6 @@ class ReleasedProgramsIT {
 
     @BeforeEach
     void createBed() {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         bed = StoredDirectories.createBed("released-programs");
         node = new ReleasedNode(bed);
     }

@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
-import org.systole.testbed.Bed;
 
 /** The steps of "Rolling upgrade" in docs/how-to/upgrade.md, from the last releases, while a client uses the service. */
 @Tag("cluster")
@@ -24,7 +22,6 @@ class RollingUpgradeIT {
     @ParameterizedTest
     @CsvSource({"LOG_FORMAT_4, 2", "LOG_FORMAT_4, 3", "LOG_FORMAT_5, 2", "LOG_FORMAT_5, 3"})
     void theServiceOnlyMovesAndFailsOverAfterwards(Released release, int nodes) throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         try (TestCluster cluster = TestCluster.start("rolling-upgrade-" + nodes, ClusterSpec.ofNodes(nodes), bed -> {
             bed.nodes().forEach(node -> release.install(bed, node));
             return new SystoleStack(bed);
@@ -51,7 +48,6 @@ class RollingUpgradeIT {
     /** The workers are node1 and node2. Each version's worker runs the service under voters of the other version. */
     @Test
     void workersAndVotersOfDifferentVersionsWorkTogether() throws Exception {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         try (TestCluster cluster = TestCluster.start(
                 "rolling-upgrade-workers", ClusterSpec.ofNodes(5).withWorkers(), bed -> {
                     bed.nodes().forEach(node -> Released.LOG_FORMAT_5.install(bed, node));

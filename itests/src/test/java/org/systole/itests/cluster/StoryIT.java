@@ -2,7 +2,6 @@ package org.systole.itests.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -11,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.testbed.Bed;
 import org.systole.testbed.story.Pvfs2Programs;
 import org.systole.testbed.story.Story;
 import org.systole.testbed.story.StoryCluster;
@@ -34,7 +32,6 @@ class StoryIT {
     }
 
     private static void play(String example, List<String> settings) throws InterruptedException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         Pvfs2Programs programs = Pvfs2Programs.installedOrStandIn(Workspace.find());
         System.out.println(programs.description());
         try (StoryCluster cluster = StoryCluster.create("story-" + example, 5, example, settings, programs)) {

@@ -1,7 +1,6 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +26,6 @@ class TwoNodeUpgradeIT {
 
     @Test
     void theUpgradedClusterIsWarnedAndSwitchesWithOneCommand() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         try (TestCluster cluster = start("two-node-upgrade", Released.LOG_FORMAT_3)) {
             Bed bed = cluster.bed();
             MarkerResources lamps = new MarkerResources(cluster, "node2");
@@ -65,7 +63,6 @@ class TwoNodeUpgradeIT {
     /** The new version opens the directory of a node that gave up its vote, and that of the only voter. */
     @Test
     void aReleasedPairInTwoNodeModeIsUpgradedNodeByNode() throws IOException {
-        assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
         try (TestCluster cluster = start("two-node-mode-upgrade", Released.LOG_FORMAT_4)) {
             Bed bed = cluster.bed();
             MarkerResources lamps = new MarkerResources(cluster, "node2");

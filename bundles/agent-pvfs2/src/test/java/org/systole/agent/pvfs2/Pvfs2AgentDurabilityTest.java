@@ -44,7 +44,10 @@ class Pvfs2AgentDurabilityTest {
     }
 
     private AgentCalls calls() {
-        return server.calls().without("storage_mount").with("create_storage", "yes").withMeta("pvfs2_accept_cached_writes", "false");
+        return server.calls()
+                .without("storage_mount")
+                .with("create_storage", "yes")
+                .withMeta("pvfs2_accept_cached_writes", "false");
     }
 
     private void startWithExistingData() throws Exception {

@@ -102,20 +102,21 @@ final class StandIn implements AutoCloseable {
     /** Calls with the parameters of the founding example's later form, and the ones a test bed needs beside them. */
     AgentCalls calls() {
         return new AgentCalls(
-                agent,
-                new TreeMap<>(Map.of(
-                        "fsconfig", config().toString(),
-                        "alias", "v1",
-                        "port", Integer.toString(port),
-                        "ip", "127.0.0.1",
-                        "pidfile", pidFile().toString(),
-                        "server_path", PROGRAMS.resolve("pvfs2-server").toString(),
-                        "check_path", PROGRAMS.resolve("pvfs2-check-server").toString(),
-                        "storage_mount",
-                                MountTable.read()
-                                        .holding(dir.toString())
-                                        .orElseThrow()
-                                        .point())))
+                        agent,
+                        new TreeMap<>(Map.of(
+                                "fsconfig", config().toString(),
+                                "alias", "v1",
+                                "port", Integer.toString(port),
+                                "ip", "127.0.0.1",
+                                "pidfile", pidFile().toString(),
+                                "server_path", PROGRAMS.resolve("pvfs2-server").toString(),
+                                "check_path",
+                                        PROGRAMS.resolve("pvfs2-check-server").toString(),
+                                "storage_mount",
+                                        MountTable.read()
+                                                .holding(dir.toString())
+                                                .orElseThrow()
+                                                .point())))
                 .withMeta("pvfs2_accept_cached_writes", "true"); // not every file system has the attribute
     }
 

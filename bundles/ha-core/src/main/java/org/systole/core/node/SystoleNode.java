@@ -1,6 +1,5 @@
 package org.systole.core.node;
 
-import org.systole.core.command.SharedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +38,7 @@ import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
+import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
 import org.systole.core.executor.LeftoverPrograms;
 import org.systole.core.executor.OperationLedger;
