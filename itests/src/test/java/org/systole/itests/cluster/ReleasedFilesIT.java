@@ -91,11 +91,13 @@ class ReleasedFilesIT {
         return new DiffPluginImpl().tree(files.apiJar().toFile()).get("<api>");
     }
 
-    /** Returns the names in the archive, without the indexes and checksums in them. */
+    /** Returns the names in the archive, without the indexes, UUIDs and checksums in them. */
     private static List<String> fileNames(ReleasedFiles files) {
         return Programs.require(List.of("tar", "-tzf", files.baseArchive().toString()))
                 .lines()
-                .map(name -> name.replaceAll("[0-9a-f]{8,}|[0-9]+", "N"))
+                // A release rewrites ha.cf some time after a change of the timings, so maybe not before it stops.
+                .filter(name -> !name.equals("./ha.cf.before"))
+                .map(name -> name.replaceAll("[0-9a-f-]{36,}|[0-9]+", "N"))
                 .distinct()
                 .sorted()
                 .toList();
