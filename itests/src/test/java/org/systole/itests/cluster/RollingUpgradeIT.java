@@ -15,7 +15,7 @@ import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 
-/** The steps of "Rolling upgrade" in docs/how-to/upgrade.md, from the last releases, while a client uses the service. */
+/** The steps of "Rolling upgrade" in docs/how-to/upgrade.md, from the last releases, under a client. */
 @Tag("cluster")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class RollingUpgradeIT {

@@ -86,6 +86,7 @@ class Pvfs2SetupIT {
     void aFileIsChangedAndAServerIsAddedOnVoters() throws IOException, InterruptedException {
         try (TestCluster voters = start("pvfs2-voters", ClusterSpec.empty(3))) {
             changesTheFile();
+            changesTheFileWhileAllServersAreStopped();
             addsAServer();
             assertThat(voters.fencings()).isEmpty();
         }
@@ -126,6 +127,25 @@ class Pvfs2SetupIT {
         awaitStatus("node3", "HEALTHY");
     }
 
+    private void changesTheFileWhileAllServersAreStopped() throws IOException, InterruptedException {
+        String valid = Files.readString(cluster.bed().inside("node1", FILE));
+        String each = "for n in 1 2 3 4; do systole resource %s pvfs2-virtual$n-server; done; crm_resource --wait";
+        cluster.require("node1", each.formatted("disable"));
+        write(FILE, valid.replace("</Aliases>", "Alias other tcp://" + address(5) + ":3334\n</Aliases>"));
+        assertThat(refusal(APPLY, 78)).contains("without the new server other");
+        assertThat(cluster.run("node1", "crm_verify -L").text()).contains("pvfs2-unmanaged-alias");
+        write(FILE, valid.replace("ID 4711", "ID 4712"));
+        assertThat(refusal(APPLY, 78)).contains("ID 4711");
+
+        cluster.require("node1", APPLY + " --force; " + each.formatted("enable"));
+        awaitStatus("node3", "resource-stopped");
+        write(FILE, valid);
+        cluster.require("node1", APPLY + " --force");
+
+        assertANewClientWrites("retried");
+        cluster.require("node1", "systole rebalance");
+    }
+
     private void addsAServer() throws IOException, InterruptedException {
         String grown = Files.readString(cluster.bed().inside("node1", FILE));
         for (String section : List.of("Aliases", "MetaHandleRanges", "DataHandleRanges")) {
@@ -138,6 +158,8 @@ class Pvfs2SetupIT {
 
         assertThat(refusal(add.replace("label4", "lable4"), 1)).contains("virtual5-server did not start", "lable4");
         awaitStatus("node3", "storage-creation:pvfs2-virtual5-server");
+        assertThat(cluster.require("node2", "cat " + FILE)).doesNotContain("virtual5");
+        cluster.require("node2", APPLY + " --dry-run");
         assertANewClientWrites("meanwhile");
         cluster.require("node1", add);
 

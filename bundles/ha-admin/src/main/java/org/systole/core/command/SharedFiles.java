@@ -14,7 +14,7 @@ public interface SharedFiles {
     /** Replaces the file on these nodes. Each keeps a different version as {@link #backup}. */
     SortedMap<NodeId, Reply> install(Set<NodeId> nodes, String file, byte[] content);
 
-    /** The content of a version that a resource on this node is running with; empty if it cannot be had. */
+    /** The content of a version that this node or one of its resources has; only of a file that a resource reads. */
     Optional<byte[]> loaded(NodeId node, String file, String version);
 
     static String backup(String file) {

@@ -49,7 +49,7 @@ public final class FileClient {
         }
     }
 
-    /** Waits until files can be created, which takes a new server some seconds. Returns false if that takes too long. */
+    /** Waits until files can be created, which takes a new server some seconds. Returns false after the limit. */
     public boolean awaitWritable(Duration limit) throws InterruptedException {
         byte[] striped = new byte[1 << 20];
         return StoryCluster.await(

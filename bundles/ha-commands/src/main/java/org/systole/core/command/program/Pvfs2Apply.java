@@ -3,8 +3,10 @@ package org.systole.core.command.program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Pvfs2Server;
+import org.systole.cib.view.TargetRole;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.session.Refusal;
@@ -34,17 +36,39 @@ record Pvfs2Apply(Session session) {
             throw new Refusal(ExitCode.UNAVAILABLE, "Nothing was changed: " + unreachable.get() + ".");
         }
         List<Pvfs2File> running = copies.runningVersionsExcept(file);
-        review.refuse(aliasMismatches(file, servers, running));
+        review.refuse(aliasMismatches(file, servers, running, copies));
         review.requireSafe(session.cib(), running);
         Pvfs2Restart restart = new Pvfs2Restart(session, file, running);
         restart.requirePossible(copies);
 
         boolean copied = copies.install(file, copies.users());
         boolean restarted = restart.run(copies);
-        if (!copied && !restarted) {
+        boolean retried = retryFailedServers(file, servers);
+        copies.warnOfOfflineNodes();
+        if (!copied && !restarted && !retried) {
             session.println("Nothing to do: all nodes and running servers already have this version.");
         }
         return ExitCode.OK;
+    }
+
+    /** An earlier version of the file may be why they failed. A new server is left to {@code setup}. */
+    private boolean retryFailedServers(Pvfs2File file, List<Pvfs2Server> servers) throws Refusal, UsageError {
+        Pvfs2Starts starts = new Pvfs2Starts(session);
+        List<String> retried = starts.retry(starts.notRunning(servers.stream()
+                .filter(server ->
+                        !server.awaitsFirstStart() && server.primitive().targetRole() != TargetRole.STOPPED)
+                .map(Pvfs2Server::id)
+                .toList()));
+        if (!retried.isEmpty() && !session.words().has("dry-run")) {
+            starts.await();
+            List<String> down = starts.notRunning(retried);
+            if (!down.isEmpty()) {
+                throw new Refusal(
+                        ExitCode.ERROR,
+                        "All nodes have this version of " + file.path() + ", but " + starts.causes(down));
+            }
+        }
+        return !retried.isEmpty();
     }
 
     private List<Pvfs2Server> servers(Pvfs2File file) throws Refusal {
@@ -66,7 +90,8 @@ record Pvfs2Apply(Session session) {
         return servers;
     }
 
-    private List<String> aliasMismatches(Pvfs2File file, List<Pvfs2Server> servers, List<Pvfs2File> running) {
+    private List<String> aliasMismatches(
+            Pvfs2File file, List<Pvfs2Server> servers, List<Pvfs2File> running, Pvfs2Copies copies) {
         List<String> declared =
                 file.settings().aliases().stream().map(Pvfs2Setting::value).toList();
         List<String> down = new Pvfs2Starts(session)
@@ -77,12 +102,15 @@ record Pvfs2Apply(Session session) {
                 .toList();
         List<String> problems = new ArrayList<>();
         servers.stream()
+                .filter(server -> started.contains(server.alias()))
                 .filter(server -> !server.alias().isEmpty() && !declared.contains(server.alias()))
                 .forEach(server -> problems.add(file.path() + ": " + server.id() + " could not start without its alias "
                         + server.alias() + "; add it, or use a newer version of the file"));
-        running.stream()
-                .flatMap(version -> new Pvfs2FileChange(version, file).addedAliases().stream())
-                .filter(alias -> !started.contains(alias))
+        // An alias that running servers already know may belong to a server outside the cluster.
+        Stream<String> added = copies.servers(any -> true).isEmpty() && !started.contains("")
+                ? declared.stream()
+                : running.stream().flatMap(version -> new Pvfs2FileChange(version, file).addedAliases().stream());
+        added.filter(alias -> !started.contains(alias))
                 .forEach(alias -> problems.add(file.path() + ": no client could start without the new server " + alias
                         + "; add it with: systole pvfs2 setup " + file.path() + " --create-storage " + alias
                         + "=DEVICE"));

@@ -12,6 +12,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
+import org.systole.cib.report.ClusterReport;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Pvfs2Server;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.session.Refusal;
@@ -39,6 +42,26 @@ final class Pvfs2Copies {
 
     Pvfs2Copies refreshed() {
         return new Pvfs2Copies(session, files, path);
+    }
+
+    /** The same for steps that must complete even if the caller has gone, whose output would end the command. */
+    Pvfs2Copies refreshedQuietly() {
+        return new Pvfs2Copies(quiet(session), files, path);
+    }
+
+    static Session quiet(Session session) {
+        return session.with(session.words().with("quiet", ""));
+    }
+
+    void warnOfOfflineNodes() {
+        List<String> offline = session.snapshot().report().nodes().stream()
+                .filter(node -> !node.online())
+                .map(ClusterReport.NodeLine::name)
+                .toList();
+        if (!offline.isEmpty()) {
+            session.warn("Warning: nodes that are down do not get this version: " + NodeRanges.list(offline, ", ")
+                    + ". When they are back, run systole pvfs2 apply " + path + " here before a server moves there.");
+        }
     }
 
     /** Names the nodes whose copies are unknown. */
@@ -71,10 +94,19 @@ final class Pvfs2Copies {
                 .toList();
     }
 
-    /** The other versions that servers are running with, as far as they are known. The most common is first. */
+    /**
+     * The other versions that servers are running with, as far as they are known. The most common is first. While all
+     * servers are stopped, the other nodes' files are the best evidence of what their storage was last used with.
+     */
     List<Pvfs2File> runningVersionsExcept(Pvfs2File file) throws Refusal {
         SortedMap<String, NodeId> holders = new TreeMap<>();
         reports.forEach((node, report) -> report.loaded().values().forEach(version -> holders.put(version, node)));
+        boolean hasRun = Pvfs2Server.allOf(Configuration.of(session.cib()), path).stream()
+                .anyMatch(server -> !server.awaitsFirstStart());
+        if (holders.isEmpty() && hasRun) {
+            nodes(report -> report.needed() && report.isReadable())
+                    .forEach(node -> holders.put(reports.get(node).installed(), node));
+        }
         holders.keySet().removeAll(List.of(file.version(), SharedFileReport.UNKNOWN));
         List<Pvfs2File> versions = new ArrayList<>();
         for (String version : holders.keySet().stream().limit(MAX_VERSIONS).toList()) {
@@ -84,8 +116,8 @@ final class Pvfs2Copies {
                     files.loaded(node, path, version)
                             .orElseThrow(() -> new Refusal(
                                     ExitCode.UNAVAILABLE,
-                                    "Nothing was changed: " + node + " did not send the version of " + path
-                                            + " that its servers are running with. Try again."))));
+                                    "Nothing was changed: " + node + " did not send its version of " + path
+                                            + ". Try again."))));
         }
         versions.sort((a, b) -> servers(b.version()::equals).size()
                 - servers(a.version()::equals).size());

@@ -12,6 +12,8 @@ import org.systole.cib.verify.Finding.Severity;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Pvfs2Server;
 import org.systole.core.command.session.Terminal;
+import org.systole.core.model.NodeRanges;
+import org.systole.support.Pvfs2Setting;
 
 /** What {@code crm_verify} reports of the configuration files of PVFS2 servers. */
 final class Pvfs2FileFindings {
@@ -50,6 +52,23 @@ final class Pvfs2FileFindings {
                 .flatMap(List::stream)
                 .map(message -> message.split("; (?!.*; )", 2))
                 .forEach(parts -> findings.add(finding(server, Severity.WARNING, "pvfs2-file", parts[0], parts[1])));
+        List<String> configured = Pvfs2Server.allOf(configuration, file.path()).stream()
+                .map(Pvfs2Server::alias)
+                .toList();
+        List<String> declared =
+                file.settings().aliases().stream().map(Pvfs2Setting::value).toList();
+        List<String> unmanaged =
+                declared.stream().filter(alias -> !configured.contains(alias)).toList();
+        // A server with a wrong alias, or with none, is reported with its own remedy.
+        if (declared.containsAll(configured) && !unmanaged.isEmpty()) {
+            findings.add(finding(
+                    server,
+                    Severity.WARNING,
+                    "pvfs2-unmanaged-alias",
+                    "no resource runs " + NodeRanges.list(unmanaged, ", ") + " of " + file.path()
+                            + ", and no client can start without every server",
+                    "add the missing servers with systole pvfs2 setup, unless they run outside the cluster"));
+        }
         RetryBudget retries = new RetryBudget(file, configuration);
         retries.givingUp().ifPresent(findings::add);
         findings.add(retries.stall());

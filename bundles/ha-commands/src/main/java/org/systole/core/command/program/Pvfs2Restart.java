@@ -80,14 +80,14 @@ record Pvfs2Restart(Session session, Pvfs2File file, List<Pvfs2File> previous) {
             if (!certain || session.words().has("dry-run")) {
                 throw e;
             }
-            throw new Refusal(e.code(), e.getMessage() + restore(copies, List.of()));
+            throw new Refusal(e.code(), e.getMessage() + quietly().restore(copies, List.of()));
         }
         if (!session.words().has("dry-run")) {
             starts.await();
             List<String> down = starts.notRunning(servers);
             if (!down.isEmpty()) {
                 String causes = starts.causes(down);
-                throw new Refusal(ExitCode.ERROR, causes + restore(copies, down));
+                throw new Refusal(ExitCode.ERROR, causes + quietly().restore(copies, down));
             }
         }
     }
@@ -101,13 +101,17 @@ record Pvfs2Restart(Session session, Pvfs2File file, List<Pvfs2File> previous) {
                         .toList());
     }
 
+    private Pvfs2Restart quietly() {
+        return new Pvfs2Restart(Pvfs2Copies.quiet(session), file, previous);
+    }
+
     private String restore(Pvfs2Copies stale, List<String> down) throws Refusal, UsageError {
         if (previous.isEmpty()) {
-            return "\nThe previous version is unknown, so it was not restored. Correct the file, run this command"
-                    + " again, and then: crm_resource --cleanup";
+            return "\nThe previous version is unknown, so it was not restored. Correct the file, and run this command"
+                    + " again.";
         }
         Pvfs2File old = previous.get(0);
-        Pvfs2Copies copies = stale.refreshed();
+        Pvfs2Copies copies = stale.refreshedQuietly();
         copies.install(old, copies.users());
         Pvfs2Starts starts = new Pvfs2Starts(session);
         List<String> aliases =

@@ -9,6 +9,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Pvfs2Server;
+import org.systole.core.command.ExitCode;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
@@ -96,16 +97,34 @@ final class Pvfs2SetupRollout {
         }
         new Pvfs2Restart(session, file, running).requirePossible(copies);
         copies.install(file, targets);
+        copies.warnOfOfflineNodes();
     }
 
     void startServers(Map<String, String> disks) throws Refusal, UsageError {
         if (!session.words().has("dry-run")) {
             Pvfs2Starts starts = new Pvfs2Starts(session);
             starts.retry(starts.notRunning(awaited()));
-            new StorageInitialization(session, file.path()).finish(disks);
+            try {
+                new StorageInitialization(Pvfs2Copies.quiet(session), file.path()).finish(disks);
+            } catch (Refusal e) {
+                throw new Refusal(e.code(), e.getMessage() + (e.code() == ExitCode.ERROR ? takeFileBack() : ""));
+            }
         }
         if (addsServers && !existing.isEmpty()) {
             new Pvfs2Restart(session, file, running).run(copies);
         }
+    }
+
+    /** Otherwise the next failover would start one of the other servers with the new version. */
+    private String takeFileBack() throws Refusal {
+        if (running.isEmpty() || !addsServers) {
+            return "";
+        }
+        Pvfs2Copies now = copies.refreshedQuietly();
+        SortedSet<NodeId> others = now.users();
+        others.remove(session.snapshot().self());
+        now.install(running.get(0), others);
+        return "\nThe other servers and nodes keep the previous version of the file. To withdraw the new server instead,"
+                + " delete its group, and run systole pvfs2 apply " + file.path() + " on another node.";
     }
 }

@@ -34,19 +34,22 @@ record Pvfs2Starts(Session session) {
         }
     }
 
-    /** Clears the failures in the groups of these servers. */
-    void retry(Collection<String> servers) throws Refusal {
+    /** Clears the failures in the groups of these servers. Returns the servers that had any. */
+    List<String> retry(Collection<String> servers) throws Refusal {
         Snapshot now = session.snapshot();
         Set<String> failed = new TreeSet<>(now.blockedResources());
         now.report().failures().forEach(failure -> failed.add(failure.resource()));
         Configuration configuration = Configuration.of(now.cib());
+        Set<String> retried = new TreeSet<>();
         for (String server : servers) {
             for (String member : members(configuration, server)) {
                 if (failed.contains(member)) {
                     session.submit(new Verb.CleanUp(new ResourceId(member), Optional.empty(), session.origin()));
+                    retried.add(server);
                 }
             }
         }
+        return List.copyOf(retried);
     }
 
     void await() throws Refusal, UsageError {

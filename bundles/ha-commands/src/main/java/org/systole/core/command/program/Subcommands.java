@@ -181,6 +181,10 @@ final class Subcommands {
     Each line is a resource, group, clone, constraint, stonith, alert or property command, quoted as in a shell.
     """),
                 BatchCommand::run);
+        pvfs2();
+    }
+
+    private void pvfs2() {
         add(
                 change(
                                 "pvfs2 setup FS_CONF ALIAS=DEVICE[,MOUNT-POINT]...",

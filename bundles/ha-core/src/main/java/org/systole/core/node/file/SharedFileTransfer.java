@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
@@ -148,13 +149,16 @@ public final class SharedFileTransfer implements NodeServices.Service, SharedFil
     }
 
     private byte[] loadedCopy(Path file, String version) throws IOException {
-        for (SharedFileDeclarations.Use use : local.readers(file)) {
-            Path copy = use.declaration().loadedCopy();
+        List<Path> copies = local.readers(file).stream()
+                .flatMap(use -> Stream.of(use.declaration().loadedCopy(), file))
+                .distinct()
+                .toList();
+        for (Path copy : copies) {
             byte[] content = Files.exists(copy) ? InputLimit.SETTINGS.read(copy) : new byte[0];
             if (SharedFileReport.version(content).equals(version)) {
                 return content;
             }
         }
-        throw new IOException("no resource on " + self + " is running with that version of " + file);
+        throw new IOException(self + " does not have that version of " + file);
     }
 }

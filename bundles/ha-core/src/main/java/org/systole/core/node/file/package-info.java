@@ -1,6 +1,6 @@
 /**
- * Files that must be identical on all nodes, as agents declare them. {@link
- * org.systole.core.node.file.LocalSharedFiles} publishes this node's versions, and {@link
- * org.systole.core.node.file.SharedFileTransfer} lets commands compare and replace those of all nodes.
+ * Compares and copies the files that must be identical on all nodes, as agents declare them. It may use the node's
+ * snapshot, its agents and its requests to other nodes. Start reading at {@link
+ * org.systole.core.node.file.LocalSharedFiles}.
  */
 package org.systole.core.node.file;
