@@ -31,6 +31,7 @@ import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
+import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
@@ -265,6 +266,12 @@ public final class GuardedCluster implements ClusterAccess {
     /** A plug-in runs as root on every node, so only administrators may store a jar. */
     @Override
     public Optional<PluginJars> pluginJars() {
+        return Optional.empty();
+    }
+
+    /** Only administrators may read or replace a file on other nodes. */
+    @Override
+    public Optional<SharedFiles> sharedFiles() {
         return Optional.empty();
     }
 

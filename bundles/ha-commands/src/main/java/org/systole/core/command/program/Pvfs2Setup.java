@@ -65,11 +65,24 @@ record Pvfs2Setup(Session session) {
         ExitCode code = new DraftSubmitter(session).submit(before, after);
         if (rollout.isPresent()) {
             rollout.get().startServers(disks);
-        } else if (session.words().has("create-storage") && !session.words().has("dry-run")) {
-            session.warn("Warning: the servers may initialize empty disks. Once they run: systole pvfs2 setup "
-                    + file.path());
+        } else if (!session.words().has("dry-run")) {
+            finishWithoutRollout(file, disks);
         }
         return code;
+    }
+
+    /** For a CIB file, and for a caller whom ACLs let configure resources, but who may not copy files. */
+    private void finishWithoutRollout(Pvfs2File file, Map<String, String> disks) throws Refusal, UsageError {
+        if (Pvfs2Server.allOf(Configuration.of(session.cib()), file.path()).stream()
+                .noneMatch(Pvfs2Server::mayInitializeByAttribute)) {
+            return;
+        }
+        if (session.terminal().way().equals("file")) {
+            session.warn("Warning: the servers may initialize empty disks. Once they run: systole pvfs2 setup "
+                    + file.path());
+        } else {
+            new StorageInitialization(session, file.path()).finish(disks);
+        }
     }
 
     private static Refusal aliasCount(Pvfs2File file) {

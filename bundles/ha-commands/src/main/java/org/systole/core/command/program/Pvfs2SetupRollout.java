@@ -3,7 +3,7 @@ package org.systole.core.command.program;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
@@ -66,8 +66,8 @@ final class Pvfs2SetupRollout {
 
     /** Without a new server, a changed file is left to {@code systole pvfs2 apply}. */
     void copyFile(List<String> placementNodes) throws Refusal {
-        SortedSet<NodeId> differing = copies.nodes(report -> !report.installed().equals(file.version()));
-        SortedSet<NodeId> targets = copies.users();
+        Set<NodeId> differing = copies.nodes(report -> !report.installed().equals(file.version()));
+        Set<NodeId> targets = copies.users();
         if (!addsServers) {
             if (!running.isEmpty() || targets.stream().anyMatch(differing::contains)) {
                 session.warn("Warning: not all nodes and servers have this version of the file. To change that, run:"
@@ -78,7 +78,7 @@ final class Pvfs2SetupRollout {
         placementNodes.stream().map(NodeId::new).forEach(targets::add);
         Pvfs2Review review = new Pvfs2Review(session, file);
         if (existing.isEmpty()) {
-            SortedSet<NodeId> foreign = new TreeSet<>(copies.nodes(SharedFileReport::isReadable));
+            Set<NodeId> foreign = new TreeSet<>(copies.nodes(SharedFileReport::isReadable));
             foreign.retainAll(differing);
             foreign.retainAll(targets);
             review.refuse(
@@ -121,7 +121,7 @@ final class Pvfs2SetupRollout {
             return "";
         }
         Pvfs2Copies now = copies.refreshedQuietly();
-        SortedSet<NodeId> others = now.users();
+        Set<NodeId> others = now.users();
         others.remove(session.snapshot().self());
         now.install(running.get(0), others);
         return "\nThe other servers and nodes keep the previous version of the file. To withdraw the new server instead,"
