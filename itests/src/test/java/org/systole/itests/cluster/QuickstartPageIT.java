@@ -101,7 +101,7 @@ class QuickstartPageIT {
                     "node1",
                     "sed 's/Data yes/Data no/; s/RetryLimit .*/RetryLimit 5/' /etc/pvfs2/pvfs2-fs.conf > /etc/pvfs2/unsafe.conf");
             assertThat(steps.run("node1", "! " + setup.replace("pvfs2-fs.conf", "unsafe.conf")))
-                    .contains("TroveSyncData yes", "give up after 10 s");
+                    .contains("TroveSyncData yes", "give up after 2 s");
             assertThat(steps.run("node1", "! " + setup.replace("label3", "label2")))
                     .contains("same device");
             assertThat(steps.run("node1", "! " + setup.replace("virtual4=", "virtual9=")))

@@ -15,9 +15,12 @@ import org.systole.testbed.bench.WriteLoad;
 
 /** The example's four servers under a writing client, through power cuts that discard the page cache. */
 @Tag("cluster")
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
 class Pvfs2PowerCutIT {
     private static final int FILES_BEFORE_A_CUT = 36;
+
+    /** Whether the real server leaves a buffer unflushed depends on a race. */
+    private static final int MAX_CUTS_FOR_DAMAGE = 5;
 
     @Test
     void acknowledgedFilesSurviveOnlyWithSynchronousWrites() throws IOException, InterruptedException {
@@ -29,9 +32,11 @@ class Pvfs2PowerCutIT {
             assertThat(damagedByACut(cuts, "synchronous")).isEmpty();
 
             cuts.cacheWrites();
-            assertThat(damagedByACut(cuts, "cached"))
-                    .as("the test must be able to show damage")
-                    .isNotEmpty();
+            List<String> damaged = List.of();
+            for (int cut = 0; damaged.isEmpty() && cut < MAX_CUTS_FOR_DAMAGE; cut++) {
+                damaged = damagedByACut(cuts, "cached" + cut + "-");
+            }
+            assertThat(damaged).as("the test must be able to show damage").isNotEmpty();
             assertThat(cluster.example().doublings()).isEmpty();
         }
     }

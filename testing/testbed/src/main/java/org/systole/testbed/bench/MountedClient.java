@@ -41,6 +41,7 @@ final class MountedClient implements AutoCloseable {
     private final Process process;
     private final NavigableSet<Long> rounds = new ConcurrentSkipListSet<>();
     private final List<String> errors = new CopyOnWriteArrayList<>();
+    private volatile boolean closed;
 
     /** Without a pause between the rounds, it only creates files, as fast as it can. */
     MountedClient(StoryCluster cluster, double pauseSeconds) throws IOException {
@@ -76,7 +77,7 @@ final class MountedClient implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            if (process.isAlive()) {
+            if (!closed) {
                 throw new UncheckedIOException(e);
             }
         }
@@ -93,6 +94,7 @@ final class MountedClient implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         process.destroyForcibly().onExit().join();
     }
 }
