@@ -116,6 +116,10 @@ public final class UnderWay {
             return false;
         }
         NodeRecord node = now.node(operate.node());
+        // The plan did not see the instance on the target, where it remains after the stop on its sender.
+        if (SentCopies.target(base, base.node(node.node()), operate.resource()).isPresent()) {
+            return false;
+        }
         Optional<ResourceRecord> after = Optional.ofNullable(record(now, node, operate.resource()));
         IntentId before = Optional.ofNullable(record(base, node, operate.resource()))
                 .map(ResourceRecord::last)
