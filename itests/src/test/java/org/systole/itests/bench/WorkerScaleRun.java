@@ -201,7 +201,7 @@ public final class WorkerScaleRun {
     private void grow(int size, PrintStream toStart) throws IOException {
 
         String added = String.join(",", names(workers, size));
-        cluster.require(VOTER, "systole worker add " + added);
+        cluster.require(VOTER, "systole worker add --new " + added);
         toStart.println(added);
         awaitHealthy(VOTER);
         StringBuilder resources = new StringBuilder();

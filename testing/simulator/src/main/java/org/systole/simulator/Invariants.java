@@ -50,7 +50,7 @@ final class Invariants {
         if (before != null && before.compareTo(position) > 0) {
             violation("S6 " + node.node + " went back from " + before + " to " + position);
         }
-        if (position.index() % 64 == 0 && position.index() > 0) {
+        if (position.index() % 64 == 0 && position.index() > 0 && !node.hasDiverged()) {
             ClusterState state = node.controller().state();
             String digest = String.valueOf(java.util.Arrays.hashCode(StateCodec.encode(state)))
                     + CibRendering.cib(state, true).hashCode();
@@ -59,6 +59,10 @@ final class Invariants {
                 violation("S6 " + node.node + " differs at " + position);
             }
         }
+    }
+
+    void logReplaced() {
+        digests.clear();
     }
 
     void restarted(NodeId node) {

@@ -87,6 +87,7 @@ final class SimulatedLog {
         private int applied;
         private Leadership leadership = Leadership.NONE;
         boolean open = true;
+        boolean diverged;
 
         Replica(
                 NodeId node,
@@ -109,7 +110,7 @@ final class SimulatedLog {
         }
 
         private void catchUp() {
-            if (!open || applied >= slots.size()) {
+            if (!open || diverged || applied >= slots.size()) {
                 return;
             }
             if (slots.size() - applied > 8 && agenda.chance(0.5)) {
@@ -263,6 +264,27 @@ final class SimulatedLog {
         limbo.clear();
         append(++term, EntryCodec.encode(entry));
         connectivityChanged();
+    }
+
+    /** Drops all but the first entries. Replicas that have applied more follow the log no further. */
+    void truncate(int length, Collection<NodeId> remainingVoters) {
+        slots.subList(length, slots.size()).clear();
+        committed = ClusterState.empty();
+        slots.forEach(slot ->
+                committed = rules.apply(committed, slot.position, slot.entry).state());
+        replicas.values().forEach(replica -> replica.diverged |= replica.applied > length);
+        copies.removeIf(id -> id.index() > length);
+        voters = remainingVoters;
+        leader = Optional.empty();
+        limbo.clear();
+        term++;
+        connectivityChanged();
+    }
+
+    /** The voter continues alone, with the entries that have reached it. */
+    void outlive(NodeId survivor) {
+        truncate(replicas.get(survivor).applied, List.of(survivor));
+        append(term, EntryCodec.encode(new Entry.Voters(term, new TreeSet<>(voters), committed.time())));
     }
 
     private void noteCopy(Intent intent) {

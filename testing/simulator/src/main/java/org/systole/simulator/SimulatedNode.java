@@ -69,6 +69,7 @@ final class SimulatedNode implements Effect.Visitor<Void> {
 
     /** The process begins: it joins the log and says which agents it has. */
     void start() {
+        tell(new Event.ActivityRestored(List.copyOf(world.machine(node).records.values())));
         replica = simulation.log.open(
                 node,
                 (Position p, ClusterState s) -> tell(new Event.StateAdvanced(p, s)),
@@ -85,7 +86,21 @@ final class SimulatedNode implements Effect.Visitor<Void> {
         return incarnation;
     }
 
+    /** Whether it has applied entries that the voters' log no longer has. */
+    boolean hasDiverged() {
+        return replica != null && replica.diverged;
+    }
+
     private void tick() {
+        boolean reachesLeader = simulation
+                .log
+                .leader()
+                .filter(leader -> world.connected(node, leader))
+                .isPresent();
+        if (alive && !paused && hasDiverged() && reachesLeader) {
+            simulation.killProcess(node);
+            agenda.within(100, 3000, () -> simulation.startProcess(node));
+        }
         if (alive) {
             tell(new Event.Tick());
             readClocks();
@@ -238,6 +253,13 @@ final class SimulatedNode implements Effect.Visitor<Void> {
     }
 
     @Override
+    public Void recordActivity(Effect.RecordActivity effect) {
+        world.machine(node).records.compute(effect.resource(), (resource, before) -> effect.record()
+                .orElse(null));
+        return null;
+    }
+
+    @Override
     public Void watch(Effect.Watch effect) {
         monitors.put(effect.key(), true);
         agenda.within(10, 300, () -> monitor(effect.key()));
@@ -330,7 +352,9 @@ final class SimulatedNode implements Effect.Visitor<Void> {
         agenda.after(
                 5,
                 () -> tell(new Event.SeedFound(
-                        simulation.site.map(Site::cib).orElseGet(() -> Configurations.cib(simulation.options)),
+                        Optional.ofNullable(simulation.seed)
+                                .or(() -> simulation.site.map(Site::cib))
+                                .orElseGet(() -> Configurations.cib(simulation.options)),
                         "00000000-0000-0000-0000-000000000000")));
         return null;
     }

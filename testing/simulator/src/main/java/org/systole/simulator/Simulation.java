@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
+import org.systole.cib.Element;
 import org.systole.core.controller.Brain;
 import org.systole.core.controller.ControllerSettings;
 import org.systole.core.controller.Event;
@@ -56,6 +57,13 @@ public final class Simulation {
     final Optional<Watchdogs> watchdogs;
     private final Optional<Hearing> hearing;
     private final FabricSwitch fabric;
+    /** The configuration from which a new Raft log starts; null for the first one. */
+    Element seed;
+    /** Changes each view before a node is told. */
+    Consumer<SortedMap<NodeId, Incarnation>> viewFilter = members -> {};
+    /** When the random faults begin. */
+    long firstFaultMillis;
+
     private Chaos chaos;
     private int handled;
     private boolean troubled;
@@ -73,6 +81,7 @@ public final class Simulation {
         this.troubled = site.isEmpty();
         this.options = options;
         this.brain = brain;
+        this.firstFaultMillis = options.hasWorkers() ? 8000 : 1200;
         this.agenda = new Agenda(options.seed());
         this.causes = new Causes(agenda);
         this.mistakes = new Mistakes(options);
@@ -115,7 +124,7 @@ public final class Simulation {
         founders.forEach(n -> agenda.within(0, 500, () -> startProcess(n)));
         hearing.ifPresent(Hearing::begin);
         chaos = new Chaos(this);
-        agenda.after(options.hasWorkers() ? 8000 : 1200, chaos::strike);
+        agenda.after(firstFaultMillis, chaos::strike);
         while (handled < options.events() && world.violations().isEmpty() && agenda.step()) {
             coverage.elections = log.size();
         }
@@ -219,6 +228,13 @@ public final class Simulation {
         agenda.within(2000, 8000, () -> startProcess(process.node));
     }
 
+    /** What was observed under the previous Raft log says nothing about the next. */
+    void logReplaced() {
+        leftCleanly.clear();
+        workersRegistered = false;
+        invariants.logReplaced();
+    }
+
     /** Whether nobody starts a node, as all are to be away. */
     void stayAway(boolean now) {
         staysAway = now;
@@ -252,6 +268,7 @@ public final class Simulation {
                         && !member.equals(node)
                         && !log.committed().isWorker(member));
         hearing.ifPresent(h -> h.complete(node, members));
+        viewFilter.accept(members);
         return members;
     }
 

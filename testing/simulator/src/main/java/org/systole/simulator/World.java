@@ -8,6 +8,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.state.ActiveResource;
 import org.systole.core.state.Intent;
 import org.systole.core.state.IntentId;
 
@@ -27,6 +29,8 @@ final class World {
         final SortedSet<Identity> found = new TreeSet<>();
 
         final SortedSet<String> operating = new TreeSet<>();
+        /** The node's own records, which end with the boot. */
+        final SortedMap<ResourceId, ActiveResource> records = new TreeMap<>();
         /** Devices that withhold their feed. */
         final SortedSet<String> withheld = new TreeSet<>();
 
@@ -204,6 +208,7 @@ final class World {
         machine.running.clear();
         machine.promoted.clear();
         machine.found.clear();
+        machine.records.clear();
         machine.operating.clear();
     }
 

@@ -26,6 +26,9 @@ public sealed interface NodesChange {
             case AddWorkers.NAME -> new AddWorkers(
                     e.children("worker").map(worker -> node(worker, "name")).toList(),
                     Boolean.parseBoolean(e.attribute("may-be-active", "false")));
+            case AddDuplicate.NAME -> new AddDuplicate(
+                    node(e, "node"), e.attribute("machine", ""), e.attribute("address", ""));
+            case Identify.NAME -> new Identify(node(e, "node"), e.attribute("machine", ""));
             case Pace.NAME -> new Pace(number(e, "keepalive"), number(e, "deadtime"));
             default -> throw new IllegalArgumentException("<" + e.name() + "> is not a valid node change");
         };
@@ -147,6 +150,40 @@ public sealed interface NodesChange {
         @Override
         public String sentence() {
             return nodes.size() == 1 ? nodes.get(0) + " may join as a worker" : nodes.size() + " workers may join";
+        }
+    }
+
+    /** A machine has run under the name of a node while another machine was the member. */
+    record AddDuplicate(NodeId node, String machine, String address) implements NodesChange {
+        private static final String NAME = "add-duplicate";
+
+        @Override
+        public Element element() {
+            return Element.of(NAME, "node", node.value(), "machine", machine, "address", address);
+        }
+
+        @Override
+        public String sentence() {
+            return "a second machine uses the name " + node;
+        }
+    }
+
+    /**
+     * An operator says which of several machines with one name is the node.
+     *
+     * @param machine its UUID, or the beginning of it
+     */
+    record Identify(NodeId node, String machine) implements NodesChange {
+        private static final String NAME = "identify";
+
+        @Override
+        public Element element() {
+            return Element.of(NAME, "node", node.value(), "machine", machine);
+        }
+
+        @Override
+        public String sentence() {
+            return node + " is the machine " + machine + "; the others cannot join under that name";
         }
     }
 }

@@ -19,12 +19,14 @@ import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.JoinRsp;
+import org.jgroups.stack.IpAddress;
 import org.jgroups.stack.Protocol;
 import org.jgroups.util.MessageBatch;
 import org.jgroups.util.Util;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
+import org.systole.core.model.Outsider;
 import org.systole.core.transport.MemberAddress;
 
 /**
@@ -50,6 +52,7 @@ public final class JoinGuard extends Protocol {
     private final Border border;
     private final Map<String, Long> reported = new LinkedHashMap<>();
     private volatile View view;
+    private volatile OutsiderWatch outsiders = new OutsiderWatch();
 
     /** @param nodes the names that may be members, as far as this node knows now */
     public JoinGuard(NodeId self, Supplier<Collection<NodeId>> nodes) {
@@ -73,6 +76,11 @@ public final class JoinGuard extends Protocol {
     /** Tells the name of a node and the IDs of the logs that it has given up, each time it shows them. */
     public void onGivenUp(BiConsumer<String, List<String>> listener) {
         border.onGivenUp(listener);
+    }
+
+    /** Reports second machines of one name to it, and refuses those that it refuses. */
+    public void use(OutsiderWatch watch) {
+        outsiders = watch;
     }
 
     /** Whether the border keeps out the sender of this message. */
@@ -199,16 +207,27 @@ public final class JoinGuard extends Protocol {
             return Optional.of(self + " refuses " + member.node() + ": this cluster's nodes are " + known
                     + ". Add it with 'systole invite' here and 'systole join' there, or correct its name");
         }
-        View present = view;
-        if (present == null) {
-            return Optional.empty();
+        String machine = member.incarnation().uuid();
+        Optional<String> conflict = outsiders
+                .refusal(member.node(), machine)
+                .map(why -> self + " refuses " + member.node() + ": " + why)
+                .or(() -> namesake(joiner, member).map(other -> sameName(member, other)));
+        if (conflict.isPresent()) {
+            Object physical = down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, joiner));
+            String address =
+                    physical instanceof IpAddress ip ? ip.getIpAddress().getHostAddress() : "";
+            outsiders.heard(new Outsider(member.node(), machine, address, List.of()));
         }
-        return present.getMembers().stream()
+        return conflict;
+    }
+
+    private Optional<MemberAddress> namesake(Address joiner, MemberAddress member) {
+        return Optional.ofNullable(view).stream()
+                .flatMap(present -> present.getMembers().stream())
                 .filter(address -> !address.equals(joiner))
                 .flatMap(address -> MemberAddress.of(address).stream())
                 .filter(other -> other.node().equals(member.node()))
-                .findFirst()
-                .map(other -> sameName(member, other));
+                .findFirst();
     }
 
     private String sameName(MemberAddress joiner, MemberAddress present) {

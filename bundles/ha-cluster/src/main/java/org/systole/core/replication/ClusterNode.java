@@ -22,6 +22,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.membership.JGroupsMembership;
 import org.systole.core.membership.JoinGuard;
 import org.systole.core.membership.Membership;
+import org.systole.core.membership.OutsiderWatch;
 import org.systole.core.membership.Passport;
 import org.systole.core.model.Incarnation;
 import org.systole.core.settings.KeyRing;
@@ -44,6 +45,7 @@ public final class ClusterNode implements AutoCloseable {
     private static final long MOST_RETRY_MILLIS = 10_000;
     private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(3);
 
+    private final OutsiderWatch outsiders = new OutsiderWatch();
     private final NodeSettings settings;
     private final LogStore store;
     private final GivenUpLogs givenUp;
@@ -194,6 +196,10 @@ public final class ClusterNode implements AutoCloseable {
     /** Recognises restored members by these incarnations, which the log has recorded. */
     public void useRecorded(Function<NodeId, Optional<Incarnation>> incarnations) {
         replicated.useRecorded(incarnations);
+    }
+
+    public OutsiderWatch outsiders() {
+        return outsiders;
     }
 
     /** The log; starting it lets the node join. Close the node, not the log. */
@@ -405,6 +411,7 @@ public final class ClusterNode implements AutoCloseable {
         NodeSettings begun = timed;
         JoinGuard guard = new JoinGuard(
                 settings.self(), () -> belonging, () -> passport.get().withGivenUp(givenUp.ids()));
+        guard.use(outsiders);
         guard.onGivenUp(this::heardOfGivenUp);
         ClusterChannel next = new ClusterChannel(begun, self, guard, replicated.protocols());
         beforeConnecting.accept(next);

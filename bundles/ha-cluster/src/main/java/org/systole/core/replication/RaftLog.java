@@ -26,6 +26,7 @@ import org.systole.core.transport.TimeLimit;
  * listener is told, and proposals complete, on one thread of this class, in order.
  */
 final class RaftLog implements ReplicatedLog {
+    private static final long TERMS_OF_LOST_VOTERS = 10_000;
     private static final Logger log = LoggerFactory.getLogger(RaftLog.class);
 
     private final NodeId self;
@@ -227,6 +228,8 @@ final class RaftLog implements ReplicatedLog {
             failed(e.getMessage());
             throw new IOException(e.getMessage(), e);
         }
+        // Workers may have applied entries of the lost voters. They recognize those by a term that is not used again.
+        raft.alone(() -> raft.currentTerm(raft.currentTerm() + TERMS_OF_LOST_VOTERS));
         raft.hear(left, true);
     }
 

@@ -37,6 +37,7 @@ final class RpcChannel implements AutoCloseable {
     private static final byte FAILURE = 1;
 
     private final NodeId peer;
+    private final String address;
     private final EncryptedStream stream;
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong queuedBytes = new AtomicLong();
@@ -54,13 +55,18 @@ final class RpcChannel implements AutoCloseable {
         CompletableFuture<byte[]> handle(byte kind, byte[] body) throws IOException;
     }
 
-    RpcChannel(NodeId peer, EncryptedStream stream) {
+    RpcChannel(NodeId peer, String address, EncryptedStream stream) {
         this.peer = peer;
+        this.address = address;
         this.stream = stream;
     }
 
     NodeId peer() {
         return peer;
+    }
+
+    String address() {
+        return address;
     }
 
     boolean isOpen() {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
@@ -44,6 +45,8 @@ final class VoterConnection implements AutoCloseable {
 
         /** Empty while the worker must not appear alive. */
         Optional<Incarnation> announced();
+
+        List<ResourceId> activeResources();
 
         void leasesChanged();
     }
@@ -106,8 +109,9 @@ final class VoterConnection implements AutoCloseable {
         if (current != null && current.isOpen() && incarnation.isPresent()) {
             long requested = System.nanoTime();
             unanswered.incrementAndGet();
-            var unused = current.ask(
-                            WorkerProtocol.HEARTBEAT, new Heartbeat(incarnation.get(), LogLevel.NEWEST).encode())
+            Heartbeat heartbeat = new Heartbeat(
+                    incarnation.get(), LogLevel.NEWEST, grant().isPresent() ? List.of() : owner.activeResources());
+            var unused = current.ask(WorkerProtocol.HEARTBEAT, heartbeat.encode())
                     .thenAccept(response -> granted(current, response, requested))
                     .exceptionally(error -> {
                         failure = RpcChannel.messageOf(error);

@@ -24,8 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.Membership;
+import org.systole.core.membership.OutsiderWatch;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.Outsider;
 import org.systole.core.model.Position;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
@@ -58,6 +60,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private final Messenger messenger;
     private final Supplier<Leadership> leadership;
     private final Supplier<KeyRing> keys;
+    private final OutsiderWatch outsiders;
     private final CombinedMembership membership;
     private final WorkerListener listener;
     private final LogFeed feed = new LogFeed();
@@ -81,7 +84,9 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             Membership members,
             Messenger messenger,
             Supplier<Leadership> leadership,
-            Supplier<KeyRing> keys) {
+            Supplier<KeyRing> keys,
+            OutsiderWatch outsiders) {
+        this.outsiders = outsiders;
         this.self = settings.self();
         this.deadtime = settings.deadtime();
         this.members = members;
@@ -123,8 +128,11 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         synchronized (leases) {
             ended = leases.tick(TICK_MILLIS, deadtime.toMillis(), fencingLimit);
             ended |= leases.holders()
-                    .removeIf(holder -> !channels.get(holder).isOpen()
-                            && state.node(holder.node()).drained(holder.incarnation()));
+                    .removeIf(holder -> (!channels.get(holder).isOpen()
+                                    && state.node(holder.node()).drained(holder.incarnation()))
+                            || outsiders
+                                    .refusal(holder.node(), holder.incarnation().uuid())
+                                    .isPresent());
             if (ended) {
                 channels.keySet().retainAll(leases.holders());
             }
@@ -207,6 +215,9 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private CompletableFuture<byte[]> fromWorker(RpcChannel channel, byte kind, byte[] body) throws IOException {
         NodeId worker = channel.peer();
         if (!state.isWorker(worker)) {
+            if (kind == WorkerProtocol.HEARTBEAT) {
+                report(channel, Heartbeat.decode(body));
+            }
             throw new IOException(
                     worker + " is not a worker of this cluster; on a voter, run: systole worker add " + worker);
         }
@@ -224,6 +235,15 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         if (heartbeat.level() < state.level()) {
             throw new IOException("this worker's version of Systole is older than the cluster's; update it");
         }
+        String machine = heartbeat.incarnation().uuid();
+        Optional<String> refusal = outsiders.refusal(channel.peer(), machine);
+        Incarnation member = membership.view().members().get(channel.peer());
+        if (refusal.isPresent() || (member != null && !member.uuid().equals(machine))) {
+            report(channel, heartbeat);
+        }
+        if (refusal.isPresent()) {
+            throw new IOException(refusal.get());
+        }
         Holder holder = new Holder(channel.peer(), heartbeat.incarnation());
         synchronized (leases) {
             channels.put(holder, channel);
@@ -232,6 +252,11 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             }
         }
         return lease;
+    }
+
+    private void report(RpcChannel channel, Heartbeat heartbeat) {
+        outsiders.heard(
+                new Outsider(channel.peer(), heartbeat.incarnation().uuid(), channel.address(), heartbeat.resources()));
     }
 
     @Override

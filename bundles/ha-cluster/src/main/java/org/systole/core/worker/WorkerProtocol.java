@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.transport.EncryptedStream;
@@ -51,17 +52,24 @@ final class WorkerProtocol {
         void write(DataOutputStream out) throws IOException;
     }
 
-    record Heartbeat(Incarnation incarnation, int level) {
+    /** @param resources what the worker may be running; sent only until it has a lease */
+    record Heartbeat(Incarnation incarnation, int level, List<ResourceId> resources) {
         byte[] encode() {
             return bytes(out -> {
                 out.writeUTF(incarnation.toString());
                 out.writeInt(level);
+                writeList(out, resources.stream().map(ResourceId::value).toList());
             });
         }
 
         static Heartbeat decode(byte[] bytes) throws IOException {
             DataInputStream in = reader(bytes);
-            return new Heartbeat(Incarnation.parse(in.readUTF()), in.readInt());
+            return new Heartbeat(
+                    Incarnation.parse(in.readUTF()),
+                    in.readInt(),
+                    in.available() == 0
+                            ? List.of()
+                            : readList(in).stream().map(ResourceId::new).toList());
         }
     }
 
@@ -136,7 +144,7 @@ final class WorkerProtocol {
         if (!worker) {
             stream.write(name);
         }
-        return new RpcChannel(peer, stream);
+        return new RpcChannel(peer, socket.getInetAddress().getHostAddress(), stream);
     }
 
     static byte[] bytes(Encoder encoder) {

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
@@ -66,6 +67,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
     private volatile Optional<Grant> source = Optional.empty();
     private volatile BiFunction<NodeId, byte[], CompletableFuture<byte[]>> handler;
     private volatile ReplicatedLog.Listener listener;
+    private volatile Supplier<List<ResourceId>> activeResources = List::of;
     private List<Object> viewInputs = List.of();
     private long warnAtNanos;
 
@@ -93,6 +95,11 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
         @Override
         public Optional<Incarnation> announced() {
             return suspended ? Optional.empty() : Optional.of(incarnation);
+        }
+
+        @Override
+        public List<ResourceId> activeResources() {
+            return activeResources.get();
         }
 
         @Override
@@ -223,6 +230,11 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
             problems.add("authkeys of " + self + " lacks a key of the voters; copy the file, also into the boot image");
         }
         return problems;
+    }
+
+    /** Voters that do not know this worker are told these resources, so that they do not start them. */
+    public void announce(Supplier<List<ResourceId>> resources) {
+        activeResources = resources;
     }
 
     public void applied(ClusterState next) {

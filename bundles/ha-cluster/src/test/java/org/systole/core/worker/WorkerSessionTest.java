@@ -31,6 +31,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.TestPorts;
 import org.systole.core.membership.Membership;
+import org.systole.core.membership.OutsiderWatch;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
@@ -57,8 +58,9 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
 
     private final int port = TestPorts.next();
     private final NodeSettings voter = settings(VOTER, "right");
-    private final WorkerGateway gateway =
-            new WorkerGateway(voter, this, this, () -> new Leadership(1, Optional.of(VOTER), true), voter::keys);
+    private final OutsiderWatch outsiders = new OutsiderWatch();
+    private final WorkerGateway gateway = new WorkerGateway(
+            voter, this, this, () -> new Leadership(1, Optional.of(VOTER), true), voter::keys, outsiders);
     private final AtomicBoolean diverged = new AtomicBoolean();
     private final AtomicInteger snapshots = new AtomicInteger();
     private WorkerSession session;

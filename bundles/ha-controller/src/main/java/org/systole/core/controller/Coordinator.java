@@ -15,6 +15,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.ExclusiveClaims;
 import org.systole.core.state.Intent;
@@ -24,6 +25,7 @@ import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OptionCompatibility;
 import org.systole.core.state.Return;
 import org.systole.core.state.TwoNodeMode;
+import org.systole.core.state.UnrecordedActivity;
 import org.systole.core.transition.Leftovers;
 import org.systole.core.transition.Walk;
 import org.systole.policy.Action;
@@ -53,6 +55,7 @@ final class Coordinator {
     private final SortedMap<NodeId, Long> missing = new TreeMap<>();
 
     private final Absences absences;
+    private final Outsiders outsiders;
     private final WorkerRegistration workers;
     private final WorkerFencingGuard workerFencing;
     private final OutstandingGrace grace;
@@ -79,7 +82,12 @@ final class Coordinator {
     private List<String> leftovers = List.of();
 
     Coordinator(Knowledge known) {
+        this(known, new Outsiders(known));
+    }
+
+    Coordinator(Knowledge known, Outsiders outsiders) {
         this.known = known;
+        this.outsiders = outsiders;
         this.fencing = new FencingDecisions(known);
         this.unfencing = new Unfencing(known);
         this.fabricFenced = new FabricFencedNodes(known);
@@ -122,7 +130,8 @@ final class Coordinator {
         all.addAll(ProblemCode.NODE_OFFLINE.each("", reboots.problems()));
         all.addAll(ProblemCode.NODE_STALLED.each("", deadlines.problems()));
         all.addAll(workerFencing.problems());
-        workers.problem().ifPresent(all::add);
+        all.addAll(workers.problems());
+        all.addAll(DuplicateMachines.problems(known.state));
         List<String> blocked = new ArrayList<>(leftovers());
         blocked.addAll(grace.problems());
         if (!planning.trouble().isEmpty()) {
@@ -204,7 +213,8 @@ final class Coordinator {
             }
         });
         reboots.observe();
-        if (grace.update()) {
+        boolean released = outsiders.decide();
+        if (grace.update() || released) {
             planning.askAgain();
         }
         missing.keySet().removeAll(known.view.members().keySet());
@@ -261,6 +271,7 @@ final class Coordinator {
             boolean admitted = other
                     && joinable(record, incarnation)
                     && !possibleClone
+                    && !outsiders.refuses(node, incarnation)
                     && !fabricFenced.blocks(record, incarnation);
             if (admitted || Return.isOpen(known.state, node, incarnation)) {
                 membership(node, new Entry.Joined(term(), node, incarnation, known.at()));
@@ -273,6 +284,7 @@ final class Coordinator {
             } else if (record.isLiving(incarnation)
                     && record.draining()
                     && record.idle()
+                    && !UnrecordedActivity.isPossible(known.state, node)
                     && planning.leaving().isTurn(node)
                     && !RebootCompletion.mustStayMember(known, node)) {
                 membership(node, new Entry.Drained(term(), node, incarnation, known.at()));
@@ -328,7 +340,7 @@ final class Coordinator {
     /** A member is given up when it leaves the view; a node that has not joined, when the cold start is over. */
     private boolean giveUp(NodeRecord record) {
         boolean candidate = record.life() == Life.ONLINE || record.life() == Life.UNSEEN;
-        boolean expected = isExpected(record);
+        boolean expected = isExpected(record) || workers.isAwaited(record);
         boolean over = known.nowMillis >= coldStartEnds;
         return candidate
                 && (over || hasJoinedAndLeft(record))
@@ -414,6 +426,7 @@ final class Coordinator {
 
     private void begin(List<Intent> wanted) {
         List<Intent> due = planning.announced(wanted.stream()
+                .filter(i -> !outsiders.holds(i) && !UnrecordedActivity.isLeftToNode(known.state, i))
                 .filter(i -> !unfencing.holds(i) && !(i.activates() && (grace.holdsStarts() || workers.holdsStarts())))
                 .toList());
         if (!due.isEmpty()) {

@@ -6,9 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.view.Definition;
 import org.systole.core.request.Answer;
+import org.systole.core.state.ActiveResource;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Intent;
@@ -23,6 +25,8 @@ public sealed interface Effect {
         R submit(Submit effect);
 
         R operate(Operate effect);
+
+        R recordActivity(RecordActivity effect);
 
         R watch(Watch effect);
 
@@ -70,6 +74,14 @@ public sealed interface Effect {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.operate(this);
+        }
+    }
+
+    /** Stores or removes this node's own record of a resource, before any later {@link Operate} begins. */
+    record RecordActivity(ResourceId resource, Optional<ActiveResource> record) implements Effect {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.recordActivity(this);
         }
     }
 

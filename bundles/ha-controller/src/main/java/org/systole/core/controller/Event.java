@@ -1,6 +1,7 @@
 package org.systole.core.controller;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import org.systole.api.model.NodeId;
@@ -8,9 +9,11 @@ import org.systole.cib.Element;
 import org.systole.cib.view.Operation;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.Outsider;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.request.Verb;
+import org.systole.core.state.ActiveResource;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DiagnosticText;
 import org.systole.core.state.Fencing;
@@ -103,6 +106,12 @@ public sealed interface Event {
      * @param trouble why not, in a sentence; empty if it was made
      */
     record Planned(PlanRequest request, Optional<Plan> plan, String trouble) implements Event {}
+
+    /** What an earlier process of this boot stored with {@link Effect.RecordActivity}. Comes before other events. */
+    record ActivityRestored(List<ActiveResource> records) implements Event {}
+
+    /** Repeated for as long as the machine tries to join. */
+    record OutsiderHeard(Outsider outsider) implements Event {}
 
     /** The operator wants this node to leave. */
     record DrainSelf() implements Event {}

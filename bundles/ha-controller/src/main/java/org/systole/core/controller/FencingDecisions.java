@@ -20,6 +20,7 @@ import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.fencing.config.FencingTopology.Levels;
 import org.systole.core.state.Demand;
+import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
@@ -90,6 +91,11 @@ final class FencingDecisions {
 
     private void decide(NodeId target, Walk.Fence fence) {
         Kind kind = fence.how().equals(FencingOrder.ON) ? Kind.ON : Kind.OFF;
+        Optional<String> ambiguous = DuplicateMachines.fencingObstacle(known.state, target);
+        if (kind == Kind.OFF && ambiguous.isPresent()) {
+            problems.put(target, ambiguous.get());
+            return;
+        }
         Levels levels = kind == Kind.ON ? levels(target, kind) : lateUnfencing.usable(target, levels(target, kind));
         FencingRound round = round(target, levels, kind, action(target, fence));
         if (round.tries().isEmpty()) {

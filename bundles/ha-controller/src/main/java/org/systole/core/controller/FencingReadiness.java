@@ -29,6 +29,7 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.DeviceReports;
+import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
@@ -112,6 +113,10 @@ public final class FencingReadiness {
                 .map(FencingReadiness::sharedOutlet);
         if (shared.isPresent()) {
             return Coverage.none(shared.get());
+        }
+        Optional<String> ambiguous = DuplicateMachines.fencingObstacle(state, target);
+        if (ambiguous.isPresent()) {
+            return Coverage.none(ProblemCode.FAILOVER_NO_FENCING.of(target, ambiguous.get()));
         }
         Levels levels = levels(target);
         TakeoverFencing takeover = new TakeoverFencing(known);

@@ -105,11 +105,25 @@ final class NodeChanges {
             pace(ticket, verb, pace);
             return;
         }
+        if (verb.change() instanceof NodesChange.Identify) {
+            put(ticket, entry(verb, verb.change()), verb.change().sentence());
+            return;
+        }
         afterRollCall(ticket, () -> {
             boolean covered = !(verb.change() instanceof Replace replace) || isCovered(replace, verb);
             NodesChange change = covered ? verb.change() : ((Replace) verb.change()).inStandby();
-            put(ticket, entry(verb, change), verb.change().sentence() + (covered ? "" : uncovered(change)));
+            put(
+                    ticket,
+                    entry(verb, change),
+                    verb.change().sentence() + (covered ? "" : uncovered(change)) + awaited(change));
         });
+    }
+
+    private String awaited(NodesChange change) {
+        return change instanceof NodesChange.AddWorkers workers && workers.mayBeActive()
+                ? "; until a new worker has joined, resources that it may run cannot start, and after "
+                        + known.settings.initdead().toSeconds() + " s it counts as lost. For idle machines, use --new"
+                : "";
     }
 
     private void pace(long ticket, Verb.ChangeNodes verb, Pace pace) {

@@ -30,6 +30,9 @@ public final class NodeController {
     private final Participant participant;
     private final Coordinator coordinator;
     private final Alone alone;
+    private final LocalActivity activity;
+    private final UnrecordedResources unrecorded;
+    private final Outsiders outsiders;
     private final Requests requests;
     private final SelfFencing selfFencing;
     private final TwoNodeQuorum twoNodes;
@@ -42,7 +45,10 @@ public final class NodeController {
     public NodeController(ControllerSettings settings, Brain brain, Incarnation incarnation) {
         known = new Knowledge(settings, brain, incarnation);
         participant = new Participant(known);
-        coordinator = new Coordinator(known);
+        outsiders = new Outsiders(known);
+        coordinator = new Coordinator(known, outsiders);
+        activity = new LocalActivity(known);
+        unrecorded = new UnrecordedResources(known, activity);
         alone = new Alone(known, participant);
         requests = new Requests(known);
         selfFencing = new SelfFencing(known, participant);
@@ -68,11 +74,15 @@ public final class NodeController {
             if (event instanceof Event.Tick) {
                 selfFencing.tick();
             }
+            if (activity.follow()) {
+                participant.reportUnrecorded(activity.unrecorded());
+            }
             participant.decide();
             boolean shutsDown = alone.leaves() && !participant.reboots().isRebootingAnotherNode();
             twoNodes.decide(shutsDown || alone.isRejoining(), participant.isProved());
             alone.keepResources(twoNodes.keepsResources() || alone.freezesAsWorker());
             alone.decide();
+            unrecorded.decide(alone.leaves());
             if (!known.isWorker()) {
                 coordinator.decide();
             }
@@ -80,7 +90,7 @@ public final class NodeController {
             breakerRelease.decide();
             leaveIfDrained();
         }
-        return known.takeEffects();
+        return activity.withRecords(known.takeEffects());
     }
 
     private void take(Event event) {
@@ -116,7 +126,8 @@ public final class NodeController {
         } else if (event instanceof Event.Submitted e) {
             known.settled(e.ticket(), e.submission());
         } else if (event instanceof Event.OperationEnded e) {
-            if (!alone.ended(e)) {
+            activity.ended(e);
+            if (!unrecorded.ended(e) && !alone.ended(e)) {
                 participant.ended(e);
             }
         } else if (event instanceof Event.MonitorEnded e) {
@@ -127,6 +138,10 @@ public final class NodeController {
             participant.proved(e);
         } else if (event instanceof Event.AgentsChanged e) {
             participant.offered(e.offered());
+        } else if (event instanceof Event.ActivityRestored e) {
+            activity.restore(e.records());
+        } else if (event instanceof Event.OutsiderHeard e) {
+            outsiders.heard(e.outsider());
         } else if (event instanceof Event.Asked e) {
             asked(e);
         } else if (event instanceof Event.SeedFound e) {
@@ -135,6 +150,7 @@ public final class NodeController {
             participant.paused(e.millis());
             twoNodes.paused(e.millis());
             coordinator.paused();
+            outsiders.paused();
         } else if (event instanceof Event.WasAway) {
             alone.wasAway();
         } else if (event instanceof Event.LifeBegan e) {
@@ -163,9 +179,12 @@ public final class NodeController {
     private void leaveIfDrained() {
         Optional<String> why =
                 participant.mayLeave().filter(reason -> !alone.executes()).or(alone::mayLeave);
-        if (why.isPresent() && !participant.reboots().delaysExit(twoNodes.keepsResources()) && twoNodes.handOver()) {
+        if (why.isPresent()
+                && !unrecorded.delaysExit()
+                && !participant.reboots().delaysExit(twoNodes.keepsResources())
+                && twoNodes.handOver()) {
             leaving = true;
-            known.effect(new Effect.Leave(why.get()));
+            known.effect(new Effect.Leave(why.get() + unrecorded.leftRunning()));
         }
     }
 
@@ -229,6 +248,8 @@ public final class NodeController {
                 known.coordinating() ? coordinator.problems() : ProblemCode.FENCING_BLOCKED.each("", held()));
         twoNodes.problem().ifPresent(cause -> all.add(ProblemCode.TWO_NODE.of("", cause)));
         all.addAll(ProblemCode.NODE_STALLED.each(known.self(), participant.problems()));
+        all.addAll(outsiders.problems());
+        unrecorded.problem().ifPresent(all::add);
         all.addAll(ProblemCode.CLOCK.each("", known.clock.problems()));
         all.addAll(ProblemCode.SETTINGS.each("", settingProblems.of(known.state)));
         return all;

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.XmlCharacters;
+import org.systole.core.state.ActiveResource;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.IntentId;
@@ -19,6 +20,7 @@ import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
 import org.systole.core.state.OperationRecord;
 import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.UnrecordedActivity;
 
 /**
  * Carries out on this node what the log decided for it, and reports back until the log has the report. Works on the
@@ -53,6 +55,7 @@ final class Participant {
     private NodeRecord settledIn;
     private NodeRecord begunIn;
     private SortedSet<String> offered = new TreeSet<>();
+    private List<String> unrecorded = List.of();
     private SortedSet<String> agreedOn;
     private boolean agentsUnderWay;
     private boolean drainUnderWay;
@@ -85,7 +88,18 @@ final class Participant {
         offered.removeIf(word -> word.isBlank() || word.contains(" ") || !XmlCharacters.areLegal(word));
         offered.add(NodeRecord.SPOKEN);
         offered.add(LogLevel.WORD + LogLevel.NEWEST);
+        offered.addAll(unrecorded);
         agreedOn = null;
+    }
+
+    void reportUnrecorded(List<ActiveResource> records) {
+        unrecorded.forEach(offered::remove);
+        unrecorded = records.stream()
+                .map(record -> UnrecordedActivity.WORD + record.id())
+                .toList();
+        if (!offered.isEmpty()) {
+            offered(offered);
+        }
     }
 
     /** Everything about to be begun is dropped until a commit after the pause proves that this node still counts. */
@@ -322,7 +336,7 @@ final class Participant {
                 && known.me().agents().equals(NodesChanges.counting(known.state, known.self(), offered))) {
             agreedOn = known.me().agents();
         }
-        return known.me().agents() == agreedOn;
+        return known.me().agents() == agreedOn && !UnrecordedActivity.isReportDue(known.state, known.self());
     }
 
     private void pauseUnlessAccepted(Event.Submission submission) {

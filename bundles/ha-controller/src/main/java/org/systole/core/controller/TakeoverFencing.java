@@ -14,6 +14,7 @@ import org.systole.core.fencing.config.FencingTimes;
 import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.NodeRecord;
@@ -36,6 +37,11 @@ final class TakeoverFencing {
     Optional<String> obstacle(NodeRecord survivor) {
         if (!known.state.fencingEnabled()) {
             return Optional.of("fencing is disabled. Set stonith-enabled=true");
+        }
+        Optional<String> ambiguous = DuplicateMachines.fencingObstacle(
+                known.state, TwoNodeMode.peerOf(known.state, survivor.node()).node());
+        if (ambiguous.isPresent()) {
+            return ambiguous;
         }
         return levels(survivor).stream()
                         .allMatch(level -> level.devices().stream().anyMatch(TakeoverFencing::isKdump))

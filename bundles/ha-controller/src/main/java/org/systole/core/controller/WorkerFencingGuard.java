@@ -24,6 +24,7 @@ import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Known;
 import org.systole.core.state.Life;
+import org.systole.core.state.UnrecordedActivity;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -155,6 +156,7 @@ final class WorkerFencingGuard {
     private Set<NodeId> fencingsThatEnableNothing(Plan plan) {
         Deque<Plan.Step> open = new ArrayDeque<>(
                 plan.steps().stream().filter(this::activatesOnReachableNode).toList());
+        boolean activates = !open.isEmpty();
         BitSet awaited = new BitSet();
         while (!open.isEmpty()) {
             for (int before : open.remove().after()) {
@@ -170,6 +172,8 @@ final class WorkerFencingGuard {
                 targets.add(fence.node());
             }
         }
+        // A plan does not know that its starts wait for these.
+        targets.removeIf(node -> activates && UnrecordedActivity.isPossible(known.state, node));
         return targets;
     }
 

@@ -1,16 +1,24 @@
 package org.systole.core.controller;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.WorkerDeclarations;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.Life;
+import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
+import org.systole.core.state.UnrecordedActivity;
+import org.systole.core.state.WorkerRecords;
 
 /** On the coordinator, registers the workers that the configuration declares, and gives workers time to connect. */
 final class WorkerRegistration {
@@ -18,6 +26,9 @@ final class WorkerRegistration {
     private List<Object> evaluated = List.of();
     private List<NodeId> unregistered = List.of();
     private Optional<String> refusal = Optional.empty();
+    private final SortedMap<NodeId, Long> unseenSince = new TreeMap<>();
+    private ClusterState problemsIn;
+    private List<Problem> stateProblems = List.of();
     private boolean submitting;
     private long holdStartsUntil = Long.MIN_VALUE;
     private long reconnectUntil = Long.MIN_VALUE;
@@ -28,11 +39,23 @@ final class WorkerRegistration {
 
     /** After an election or a pause, the view says little about workers until they have had a whole lease period. */
     void restartLeases() {
+        unseenSince.clear();
         reconnectUntil = known.nowMillis + known.me().deadtime().toMillis();
     }
 
     boolean mayReconnect(NodeId node) {
         return known.nowMillis < reconnectUntil && known.state.isWorker(node);
+    }
+
+    /** A worker has {@code initdead} from its registration to join, and unlimited time if it would not be fenced. */
+    boolean isAwaited(NodeRecord record) {
+        if (record.life() != Life.UNSEEN || !known.state.isWorker(record.node())) {
+            unseenSince.remove(record.node());
+            return false;
+        }
+        long since = unseenSince.computeIfAbsent(record.node(), node -> known.nowMillis);
+        return known.nowMillis - since < known.settings.initdead().toMillis()
+                || WorkerRecords.wouldBeAssumedIdle(known.state, record);
     }
 
     /** Returns whether starts have just been released. */
@@ -61,13 +84,9 @@ final class WorkerRegistration {
         return false;
     }
 
-    /** The remote nodes of an initial configuration may still run what another cluster manager has started. */
+    /** A declared worker may still run what another cluster, or another cluster manager, has started. */
     private NodesChange change() {
-        boolean initial = known.state.lastChange().endsWith("\tseed")
-                && known.state.nodes().values().stream()
-                        .flatMap(node -> node.resources().values().stream())
-                        .noneMatch(record -> record.runs() && !record.agent().startsWith("stonith:"));
-        return new NodesChange.AddWorkers(unregistered, initial);
+        return new NodesChange.AddWorkers(unregistered, true);
     }
 
     /** Newly declared workers that are already running get to probe before anything starts. */
@@ -75,7 +94,34 @@ final class WorkerRegistration {
         return holdStartsUntil != Long.MIN_VALUE;
     }
 
-    Optional<Problem> problem() {
-        return refusal.map(reason -> ProblemCode.SETTINGS.of("", "the configured remote nodes cannot join: " + reason));
+    @SuppressWarnings("ReferenceEquality") // states are immutable
+    List<Problem> problems() {
+        if (problemsIn != known.state) {
+            problemsIn = known.state;
+            stateProblems = new ArrayList<>(UnrecordedActivity.problems(known.state));
+            unjoined().ifPresent(stateProblems::add);
+        }
+        List<Problem> all = new ArrayList<>(stateProblems);
+        refusal.ifPresent(
+                reason -> all.add(ProblemCode.SETTINGS.of("", "the configured remote nodes cannot join: " + reason)));
+        return all;
+    }
+
+    private Optional<Problem> unjoined() {
+        ClusterState state = known.state;
+        List<String> names = state.roll().workers().stream()
+                .filter(worker -> state.node(worker).life() == Life.UNSEEN)
+                .filter(worker -> !UnrecordedActivity.isReportDue(state, worker))
+                .map(NodeId::value)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ProblemCode.RECOVERY_BLOCKED
+                        .of(
+                                "",
+                                "these workers have not joined, so the resources that they may run cannot start: "
+                                        + NodeRanges.fold(names))
+                        .withRemedy(
+                                "Start or reconnect them. If one is switched off, run: stonith_admin --confirm NODE"));
     }
 }

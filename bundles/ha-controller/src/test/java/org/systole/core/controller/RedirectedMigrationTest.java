@@ -11,7 +11,8 @@ import org.systole.api.model.NodeId;
 
 /** A resource is wanted on a third node while its migration from node1 to node3 has not finished. */
 class RedirectedMigrationTest {
-    private static final String PRIMITIVE = SteppedCluster.primitive("vm", SteppedCluster.meta("m", "allow-migrate", "1"));
+    private static final String PRIMITIVE =
+            SteppedCluster.primitive("vm", SteppedCluster.meta("m", "allow-migrate", "1"));
     private static final String CLONE =
             "<clone id='vms'>" + SteppedCluster.meta("c", "clone-max", "1") + PRIMITIVE + "</clone>";
 

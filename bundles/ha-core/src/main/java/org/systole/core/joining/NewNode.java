@@ -1,14 +1,18 @@
 package org.systole.core.joining;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import org.systole.core.executor.ActivityFiles;
 import org.systole.core.joining.Join.Stop;
 import org.systole.core.membership.IncarnationSource;
+import org.systole.core.membership.SimulatedMachine;
 import org.systole.core.replication.Newcomer;
 import org.systole.core.settings.NodeDirectory;
+import org.systole.support.BootId;
 
 /** The directory of a machine that becomes a node. */
 final class NewNode {
@@ -28,6 +32,28 @@ final class NewNode {
                     base.resolve("ha.cf")
                             + " already exists: this machine is or was a node. To join another cluster, or the same cluster"
                             + " again, add --again");
+        }
+        refuseIfActive();
+    }
+
+    /** A node that joins counts as idle until it has started. */
+    private void refuseIfActive() throws Stop {
+        try {
+            ActivityFiles files = new ActivityFiles(base, BootId.read(SimulatedMachine.proc()));
+            List<String> active = files.read().stream()
+                    .map(record -> record.id().value())
+                    .sorted()
+                    .toList();
+            if (!active.isEmpty()) {
+                throw new Stop(
+                        JoinWords.CANNOT_WRITE,
+                        "this machine may still be running " + String.join(", ", active)
+                                + ", which the cluster could then start a second time. Reboot it, or stop them and remove "
+                                + files.directory() + ". A worker can instead keep them: run 'systole worker add' on a"
+                                + " voter, and copy authkeys from there");
+            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new Stop(JoinWords.CANNOT_READ, e.getMessage());
         }
     }
 

@@ -15,6 +15,7 @@ import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
 import org.systole.core.controller.NodeController;
 import org.systole.core.controller.PolicyBrain;
+import org.systole.core.executor.ActivityFiles;
 import org.systole.core.executor.SignsOfLife;
 import org.systole.core.fencing.MachineReset;
 import org.systole.core.fencing.SbdWatch;
@@ -85,7 +86,9 @@ final class ControllerRuntime {
                 services.add(new LocalFencing(settings, plugIns, this::now, dispatch, this::publishCapabilities));
         this.capabilities = new NodeCapabilities(settings, plugIns, driverTraits(), timings(), fencing);
         this.signs = new SignsOfLife(plugIns.ledger(), resource -> ControllerRuntime.this.edge.look(resource));
-        this.edge = new NodeEdge(edgeParts(dispatch, fencing));
+        ActivityFiles activity =
+                new ActivityFiles(settings.base(), link.incarnation().boot());
+        this.edge = new NodeEdge(edgeParts(dispatch, fencing, activity));
         Stalls stalls = new Stalls(link, timer, this::tell, exit::fail);
         Consumer<String> stalled = what -> stalls.begins(what, ControllerRuntime.this.loop.stackTrace());
         this.watchdog = new StallWatchdog(stepLimit, System::nanoTime, stalled, stalls::ends);
@@ -97,14 +100,16 @@ final class ControllerRuntime {
                 () -> TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
                 new NodeLoop.Timing(settings.deadtime(), settings.watchdog().isPresent()),
                 watchdog);
+        tell(new Event.ActivityRestored(activity.read()));
     }
 
-    private NodeEdge.Parts edgeParts(Dispatch dispatch, LocalFencing fencing) {
+    private NodeEdge.Parts edgeParts(Dispatch dispatch, LocalFencing fencing, ActivityFiles activity) {
         PlanKeeper plans = services.add(new PlanKeeper(planFiles));
         SeedSearch seedSearch = services.add(new SeedSearch(settings, this::now, dispatch, this::tell));
         return new NodeEdge.Parts(
                 dispatch,
                 plugIns.operations(settings.self(), signs, () -> now.state(), dispatch),
+                activity,
                 plugIns.fencing(),
                 new TakeoverExecutor(plugIns.fencing(), link, this::now),
                 MachineReset.local(),
@@ -147,6 +152,7 @@ final class ControllerRuntime {
             tell(new Event.ServiceNetwork(ServiceNetworkCheck.isUp(now.state())));
             tell(new Event.ViewChanged(view));
         });
+        link.onOutsider(outsider -> tell(new Event.OutsiderHeard(outsider)));
         membership.onDoubt(members -> tell(new Event.OutOfTouch(members)));
     }
 

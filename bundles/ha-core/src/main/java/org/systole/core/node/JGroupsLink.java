@@ -6,12 +6,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.IncarnationSource;
 import org.systole.core.membership.Membership;
 import org.systole.core.membership.Passport;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Outsider;
 import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -40,8 +42,8 @@ final class JGroupsLink implements ClusterLink {
     private JGroupsLink(
             NodeSettings settings, IncarnationSource lives, ClusterNode node, KeyRounds keys, Incarnation incarnation) {
         this.self = settings.self();
-        this.workers =
-                new WorkerGateway(settings, node.membership(), node.messenger(), node.log()::leadership, keys::used);
+        this.workers = new WorkerGateway(
+                settings, node.membership(), node.messenger(), node.log()::leadership, keys::used, node.outsiders());
         this.lives = lives;
         this.node = node;
         this.keys = keys;
@@ -85,6 +87,11 @@ final class JGroupsLink implements ClusterLink {
     }
 
     @Override
+    public void onOutsider(Consumer<Outsider> listener) {
+        node.outsiders().listen(listener);
+    }
+
+    @Override
     public List<String> voterAddresses() {
         return workers.exchangePresence().join();
     }
@@ -112,6 +119,7 @@ final class JGroupsLink implements ClusterLink {
     @Override
     public void applied(ClusterState state) {
         state.node(self).incarnation().ifPresent(recorded -> lives.recorded(recorded.counter()));
+        node.outsiders().applied(state);
         node.useRecorded(member -> state.node(member).incarnation());
         AtomicReference<Passport> made = new AtomicReference<>(); // when it is first shown, as most never are
         node.show(() -> made.updateAndGet(before -> before == null ? Passport.of(state) : before));

@@ -24,6 +24,7 @@ import org.systole.cib.view.Operation;
 import org.systole.core.alert.AlertWorker;
 import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
+import org.systole.core.executor.ActivityFiles;
 import org.systole.core.executor.MonitorSchedule;
 import org.systole.core.executor.RecurringMonitors;
 import org.systole.core.executor.Timers;
@@ -52,6 +53,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
     record Parts(
             Dispatch dispatch,
             LocalOperations operations,
+            ActivityFiles activity,
             FencingWorker fencing,
             TakeoverExecutor takeover,
             MachineReset reset,
@@ -115,6 +117,12 @@ final class NodeEdge implements Effect.Visitor<Void> {
     public Void operate(Effect.Operate effect) {
         ClusterState state = state();
         beginner.execute(() -> begin(effect, state));
+        return null;
+    }
+
+    @Override
+    public Void recordActivity(Effect.RecordActivity effect) {
+        beginner.execute(() -> parts.activity().write(effect.resource(), effect.record()));
         return null;
     }
 

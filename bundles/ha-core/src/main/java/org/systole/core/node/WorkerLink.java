@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.systole.core.executor.ActivityFiles;
 import org.systole.core.membership.IncarnationSource;
 import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
@@ -15,6 +16,7 @@ import org.systole.core.settings.AuthKeys;
 import org.systole.core.settings.BadSettings;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
+import org.systole.core.state.ActiveResource;
 import org.systole.core.state.ClusterState;
 import org.systole.core.transport.Messenger;
 import org.systole.core.worker.WorkerSession;
@@ -39,6 +41,9 @@ final class WorkerLink implements ClusterLink {
                 () -> keys,
                 () -> restart.accept(
                         "the voters have another Raft log now; this worker must restart, and its resources keep running"));
+        ActivityFiles files =
+                new ActivityFiles(settings.base(), session.incarnation().boot());
+        session.announce(() -> files.read().stream().map(ActiveResource::id).toList());
     }
 
     @Override

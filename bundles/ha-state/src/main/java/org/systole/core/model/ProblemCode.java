@@ -19,6 +19,11 @@ public enum ProblemCode {
     RESOURCE_STOPPED(true, "To see the cause: systole why RESOURCE"),
     NO_PRIMARY(true, "To see the promotion scores: crm_mon -1 -A"),
     RECOVERY_BLOCKED(true, "To see the blocked steps: systole diagnose"),
+    UNRECORDED_RESOURCE(
+            true, "Add the resource to the configuration, or stop it by draining the node: systole drain NODE"),
+    DUPLICATE_NAME(
+            true,
+            "Rename or switch off the wrong machine; var/node-uuid has each one's ID. Then run: systole identify NODE ID"),
     SHARED_OUTLET(true, "Correct pcmk_host_map, or the address of the device."),
     SHARED_FILE_CONFLICT(true, "Put one version of the file on all nodes, and restart the resources that read it."),
     STATUS_INCOMPLETE(false, "If this lasts, read the status on another node."),

@@ -31,6 +31,16 @@ public final class Admission {
 
     /** Why the intent must not be carried out in this state; empty if it may. */
     public static Optional<String> refusal(ClusterState state, Intent intent) {
+        return refusalByRecords(state, intent)
+                .or(() -> UnrecordedActivity.refusal(state, intent).flatMap(why -> because(intent, why)));
+    }
+
+    /** The same by the rules that all nodes know. A coordinator follows the newer ones at every level. */
+    static Optional<String> refusalAtLevel(ClusterState state, Intent intent) {
+        return state.level() >= LogLevel.UNRECORDED_ACTIVITY ? refusal(state, intent) : refusalByRecords(state, intent);
+    }
+
+    private static Optional<String> refusalByRecords(ClusterState state, Intent intent) {
         NodeRecord node = state.node(intent.node());
         if (!node.isLiving(intent.incarnation())) {
             return because(

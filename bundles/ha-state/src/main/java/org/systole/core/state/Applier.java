@@ -115,6 +115,9 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             if (entry.running() && !state.fencingEnabled() && state.level() >= LogLevel.RUNNING_NODES) {
                 return refused(entry.node() + " is still running, and fencing is disabled");
             }
+            if (WorkerRecords.wouldBeAssumedIdle(state, node) && state.level() >= LogLevel.UNRECORDED_ACTIVITY) {
+                return refused(entry.node() + " has not joined, and may be running resources");
+            }
             Brake breaker = state.fencing().brake();
             Optional<String> held =
                     entry.running() ? breaker.holdsRunning(entry.node(), state, entry.at()) : Optional.empty();
@@ -176,7 +179,8 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         }
         NodeRecord asked = History.askedAgain(state, node, entry.offered());
         SortedSet<String> counting = NodesChanges.counting(state, entry.node(), entry.offered());
-        Applied applied = changed(state.withNode(asked.withAgents(counting)), entry.at());
+        Applied applied = changed(
+                state.withNode(asked.withAgents(counting)).withRoll(state.roll().withReport(entry.node())), entry.at());
         String doubt = node.online() ? "" : entry.node() + " is " + node.life();
         return new Applied(applied.state(), new Verdict(true, doubt));
     }
@@ -190,7 +194,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                 Intent intent = entry.intents().get(i);
                 ClusterState before = next;
                 Optional<String> refusal = Admission.refusalAfter(before, intent, entry.seen())
-                        .or(() -> Admission.refusal(before, intent));
+                        .or(() -> Admission.refusalAtLevel(before, intent));
                 if (refusal.isPresent()) {
                     refusals.add(refusal.get());
                 } else {
@@ -389,10 +393,8 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
     /** Never refused: the log counts by it already. */
     @Override
     public Applied voters(Entry.Voters entry) {
-        return changed(
-                WorkerRecords.afterVotersChanged(state, entry.voters())
-                        .withRoll(state.roll().withVoters(entry.voters())),
-                entry.at());
+        ClusterState next = WorkerRecords.afterVotersChanged(state, entry.voters());
+        return changed(next.withRoll(next.roll().withVoters(entry.voters())), entry.at());
     }
 
     @Override

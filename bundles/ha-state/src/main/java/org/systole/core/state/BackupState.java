@@ -40,11 +40,15 @@ public final class BackupState {
         witnesses.retainAll(state.nodes().keySet());
         ClusterState withWorkers =
                 WorkerRecords.registered(state, EntryCodec.nodes(saved.attribute("workers", "")), true);
-        Roll roll = withWorkers.roll();
+        // The backup may be older than a change that moved a resource out of a worker's scope.
+        Roll roll = withWorkers.roll().withUnreported(withWorkers.roll().workers());
+        for (NodeId witness : witnesses) {
+            roll = roll.withWitness(witness, true);
+        }
         return withWorkers
                 .withSecrets(KeptSecrets.read(saved.children("secret")))
                 .withUsers(ClusterUsers.read(saved.children("user")))
                 .withPlugins(PluginCodec.state(saved.childOrEmpty("plugins")))
-                .withRoll(new Roll(roll.voters(), roll.addresses(), witnesses, roll.pace(), roll.workers()));
+                .withRoll(roll);
     }
 }

@@ -72,6 +72,8 @@ final class FencingRules {
                     order.target() + " need not be fenced: it is " + target.life());
             Optional<String> held = fencing.held(order.target(), state, order.at());
             refuseIf(held.isPresent(), held.orElse(""));
+            Optional<String> ambiguous = DuplicateMachines.fencingObstacle(state, order.target());
+            refuseIf(ambiguous.isPresent(), ambiguous.orElse(""));
         }
         refuseIf(state.fencings().containsKey(order.target()), order.target() + " is already being fenced");
         refuseIf(
@@ -133,6 +135,8 @@ final class FencingRules {
         }
         refuseIf(node.life() == Life.DOWN, entry.node() + " need not be fenced: it is " + node.life());
         refuseIf(!state.fencingEnabled(), "fencing is disabled (stonith-enabled=false); set it to true first");
+        Optional<String> ambiguous = DuplicateMachines.fencingObstacle(state, entry.node());
+        refuseIf(ambiguous.isPresent(), ambiguous.orElse(""));
         ClusterState next = state.withNode(
                 node.life() == Life.UNCLEAN ? node : node.withLife(Life.UNCLEAN, "is to be fenced: " + entry.reason()));
         return demanded(next, demand);

@@ -157,6 +157,12 @@ public final class LogLevel {
     /** A monitor that stays degraded is recorded again when its reason changes. */
     public static final int CHANGED_WARNINGS = 6;
 
+    /** A resource does not start while a node reports it, or has not reported since the log was replaced. */
+    public static final int UNRECORDED_ACTIVITY = 6;
+
+    /** A machine that has run beside the member of its name cannot join, and that name is not fenced. */
+    public static final int DUPLICATE_MACHINES = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 
@@ -197,6 +203,9 @@ public final class LogLevel {
         }
         if (!state.roll().workers().isEmpty()) {
             uses.add(new Use(WORKERS_AND_SCOPES, "workers"));
+        }
+        if (state.roll().duplicates().keySet().stream().anyMatch(node -> DuplicateMachines.isUnresolved(state, node))) {
+            uses.add(new Use(DUPLICATE_MACHINES, "a name that several machines have used"));
         }
         if (TwoNodeMode.isActive(state)) {
             uses.add(new Use(TWO_NODES, "two-node mode"));

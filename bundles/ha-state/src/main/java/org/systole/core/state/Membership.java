@@ -73,6 +73,11 @@ final class Membership {
             return entry.node() + " is not a node of this cluster; nodes are "
                     + state.nodes().keySet();
         }
+        Optional<String> duplicate = DuplicateMachines.refusal(
+                state, entry.node(), entry.incarnation().uuid());
+        if (duplicate.isPresent() && state.level() >= LogLevel.DUPLICATE_MACHINES) {
+            return duplicate.get();
+        }
         if (node.incarnation().isEmpty()) {
             return "";
         }

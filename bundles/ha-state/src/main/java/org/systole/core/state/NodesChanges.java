@@ -20,6 +20,12 @@ public final class NodesChanges {
         if (change instanceof NodesChange.AddWorkers workers) {
             return WorkerRecords.refusal(state, workers);
         }
+        if (change instanceof NodesChange.AddDuplicate duplicate) {
+            return DuplicateMachines.refusal(state, duplicate);
+        }
+        if (change instanceof NodesChange.Identify identify) {
+            return DuplicateMachines.refusal(state, identify);
+        }
         if (change instanceof Witness witness && state.isWorker(witness.node())) {
             return Optional.of(witness.node() + " is a worker, which has no vote");
         }
@@ -103,6 +109,12 @@ public final class NodesChanges {
     public static ClusterState made(ClusterState state, Entry.ChangeNodes entry) {
         if (entry.change() instanceof NodesChange.AddWorkers workers) {
             return WorkerRecords.added(state, workers, entry);
+        }
+        if (entry.change() instanceof NodesChange.AddDuplicate duplicate) {
+            return DuplicateMachines.added(state, duplicate);
+        }
+        if (entry.change() instanceof NodesChange.Identify identify) {
+            return DuplicateMachines.identified(state, identify);
         }
         if (entry.change() instanceof Replace replace) {
             return replaced(state, replace, entry);

@@ -22,13 +22,17 @@ import org.systole.cib.change.NodesChange.Pace;
  * @param witnesses nodes that only vote, whatever they offer
  * @param pace how nodes watch each other; empty while the settings of the nodes say it
  * @param workers nodes that never vote
+ * @param unreported workers that may run anything until they report; see {@link UnrecordedActivity}
+ * @param duplicates the machines that must not join under a name
  */
 public record Roll(
         SortedSet<NodeId> voters,
         SortedMap<NodeId, List<String>> addresses,
         SortedSet<NodeId> witnesses,
         Optional<Pace> pace,
-        SortedSet<NodeId> workers) {
+        SortedSet<NodeId> workers,
+        SortedSet<NodeId> unreported,
+        SortedMap<NodeId, List<DuplicateMachines.Duplicate>> duplicates) {
     static final Roll NONE = new Roll(new TreeSet<>(), new TreeMap<>());
 
     public Roll {
@@ -37,11 +41,13 @@ public record Roll(
         witnesses = Collections.unmodifiableSortedSet(new TreeSet<>(witnesses));
         Objects.requireNonNull(pace);
         workers = Collections.unmodifiableSortedSet(new TreeSet<>(workers));
+        unreported = Collections.unmodifiableSortedSet(new TreeSet<>(unreported));
+        duplicates = Collections.unmodifiableSortedMap(new TreeMap<>(duplicates));
     }
 
     /** Where all nodes may run services and watch each other as their settings say. */
     public Roll(SortedSet<NodeId> voters, SortedMap<NodeId, List<String>> addresses) {
-        this(voters, addresses, new TreeSet<>(), Optional.empty(), new TreeSet<>());
+        this(voters, addresses, new TreeSet<>(), Optional.empty(), new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
     }
 
     /** Whether the log says whose votes count. */
@@ -50,13 +56,13 @@ public record Roll(
     }
 
     Roll withVoters(SortedSet<NodeId> now) {
-        return new Roll(now, addresses, witnesses, pace, workers);
+        return new Roll(now, addresses, witnesses, pace, workers, unreported, duplicates);
     }
 
     Roll with(NodeId node, List<String> at) {
         TreeMap<NodeId, List<String>> all = new TreeMap<>(addresses);
         all.put(node, List.copyOf(at));
-        return new Roll(voters, all, witnesses, pace, workers);
+        return new Roll(voters, all, witnesses, pace, workers, unreported, duplicates);
     }
 
     Roll without(NodeId node) {
@@ -64,13 +70,16 @@ public record Roll(
         all.remove(node);
         TreeSet<NodeId> remaining = new TreeSet<>(workers);
         remaining.remove(node);
-        return new Roll(voters, all, witnesses, pace, remaining).withWitness(node, false);
+        return new Roll(voters, all, witnesses, pace, remaining, unreported, duplicates)
+                .withWitness(node, false)
+                .withReport(node)
+                .withDuplicates(node, List.of());
     }
 
     Roll withWorkers(Collection<NodeId> added) {
         TreeSet<NodeId> all = new TreeSet<>(workers);
         all.addAll(added);
-        return new Roll(voters, addresses, witnesses, pace, all);
+        return new Roll(voters, addresses, witnesses, pace, all, unreported, duplicates);
     }
 
     Roll withWitness(NodeId node, boolean votesOnly) {
@@ -80,11 +89,31 @@ public record Roll(
         } else {
             all.remove(node);
         }
-        return new Roll(voters, addresses, all, pace, workers);
+        return new Roll(voters, addresses, all, pace, workers, unreported, duplicates);
+    }
+
+    Roll withUnreported(SortedSet<NodeId> now) {
+        return new Roll(voters, addresses, witnesses, pace, workers, now, duplicates);
+    }
+
+    Roll withReport(NodeId node) {
+        if (!unreported.contains(node)) {
+            return this;
+        }
+        TreeSet<NodeId> remaining = new TreeSet<>(unreported);
+        remaining.remove(node);
+        return withUnreported(remaining);
+    }
+
+    Roll withDuplicates(NodeId node, List<DuplicateMachines.Duplicate> machines) {
+        TreeMap<NodeId, List<DuplicateMachines.Duplicate>> all = new TreeMap<>(duplicates);
+        all.put(node, List.copyOf(machines));
+        all.values().removeIf(List::isEmpty);
+        return new Roll(voters, addresses, witnesses, pace, workers, unreported, all);
     }
 
     Roll withPace(Pace now) {
-        return new Roll(voters, addresses, witnesses, Optional.of(now), workers);
+        return new Roll(voters, addresses, witnesses, Optional.of(now), workers, unreported, duplicates);
     }
 
     /** What counts of what a node says it offers: nothing that runs anything, where it is to vote only. */

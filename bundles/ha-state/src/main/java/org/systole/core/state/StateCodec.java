@@ -9,6 +9,7 @@ import static org.systole.core.state.EntryCodec.text;
 import static org.systole.core.state.EntryCodec.words;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -108,7 +109,20 @@ public final class StateCodec {
                 : Stream.of(of("witnesses", "nodes", EntryCodec.names(roll.witnesses())));
         Stream<Element> pace = roll.pace().stream().map(NodesChange::element);
         Stream<Element> workers = roll.workers().stream().map(worker -> of("worker", "name", worker));
-        return Stream.of(voters, addresses, witnesses, pace, workers).flatMap(x -> x);
+        Stream<Element> unreported = roll.unreported().stream().map(worker -> of("unreported", "name", worker));
+        Stream<Element> duplicates = roll.duplicates().entrySet().stream().flatMap(name -> name.getValue().stream()
+                .map(d -> of(
+                        "duplicate",
+                        "name",
+                        name.getKey(),
+                        "machine",
+                        d.machine(),
+                        "address",
+                        d.address(),
+                        "rejected",
+                        d.rejected())));
+        return Stream.of(voters, addresses, witnesses, pace, workers, unreported, duplicates)
+                .flatMap(x -> x);
     }
 
     private static Roll roll(Element e) {
@@ -118,13 +132,22 @@ public final class StateCodec {
         e.children("reached").forEach(r -> addresses.put(node(r, "node"), words(need(r, "at"))));
         TreeSet<NodeId> witnesses = new TreeSet<>();
         e.children("witnesses").forEach(w -> witnesses.addAll(EntryCodec.nodes(need(w, "nodes"))));
+        TreeMap<NodeId, List<DuplicateMachines.Duplicate>> duplicates = new TreeMap<>();
+        e.children("duplicate").forEach(d -> duplicates
+                .computeIfAbsent(node(d, "name"), name -> new ArrayList<>())
+                .add(new DuplicateMachines.Duplicate(
+                        need(d, "machine"), need(d, "address"), Boolean.parseBoolean(need(d, "rejected")))));
         return new Roll(
                 voters,
                 addresses,
                 witnesses,
                 e.child("pace").map(NodesChange::of).map(NodesChange.Pace.class::cast),
                 new TreeSet<>(
-                        e.children("worker").map(worker -> node(worker, "name")).toList()));
+                        e.children("worker").map(worker -> node(worker, "name")).toList()),
+                new TreeSet<>(e.children("unreported")
+                        .map(worker -> node(worker, "name"))
+                        .toList()),
+                duplicates);
     }
 
     private static Element write(NodeRecord n) {

@@ -69,11 +69,24 @@ public final class WorkerRecords {
         return next;
     }
 
+    /** Whether {@link Entry.Lost} would take a worker for idle only because it has never joined. */
+    public static boolean wouldBeAssumedIdle(ClusterState state, NodeRecord node) {
+        return node.life() == Life.UNSEEN
+                && state.isWorker(node.node())
+                && !(state.fencingEnabled() && AppliedOption.STARTUP_FENCING.in(state));
+    }
+
     /** After {@code systole give-up}, the log may lack operations that workers have executed. */
     static ClusterState afterVotersChanged(ClusterState state, Set<NodeId> voters) {
         Collection<NodeId> before = state.roll().called() ? state.roll().voters() : state.fullMembers();
         long lost = before.stream().filter(voter -> !voters.contains(voter)).count();
-        return lost < 2 ? state : state.mapNodes(node -> state.isWorker(node.node()) ? unprobed(node) : node);
+        if (lost < 2) {
+            return state;
+        }
+        ClusterState next = state.mapNodes(node -> state.isWorker(node.node()) ? unprobed(node) : node);
+        return state.level() < LogLevel.UNRECORDED_ACTIVITY
+                ? next
+                : next.withRoll(next.roll().withUnreported(next.roll().workers()));
     }
 
     private static NodeRecord unprobed(NodeRecord worker) {

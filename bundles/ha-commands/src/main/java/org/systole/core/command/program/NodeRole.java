@@ -2,10 +2,12 @@ package org.systole.core.command.program;
 
 import java.util.List;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.NodesChange.Witness;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
@@ -31,8 +33,26 @@ final class NodeRole {
         List<NodeId> nodes = expand(session.words().operand(2, "the list of nodes")).stream()
                 .map(NodeId::new)
                 .toList();
+        boolean idle = session.words().has("new");
+        List<String> awaited = session.snapshot().report().nodes().stream()
+                .filter(node -> idle && node.unclean() && nodes.contains(new NodeId(node.name())))
+                .map(node -> node.name())
+                .toList();
+        if (!awaited.isEmpty()) {
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed, because --new applies only to new names, and these may be running resources: "
+                            + NodeRanges.fold(awaited) + ". If one is switched off, run: stonith_admin --confirm NODE");
+        }
         return session.submit(new Verb.ChangeNodes(
-                new NodesChange.AddWorkers(nodes, false), session.terminal().user(), session.program()));
+                new NodesChange.AddWorkers(nodes, !idle), session.terminal().user(), session.program()));
+    }
+
+    static ExitCode identify(Session session) throws Refusal, UsageError {
+        Element node = new ResourceTree(session.cib()).node(session.words().operand(1, "the node"));
+        NodesChange change = new NodesChange.Identify(
+                new NodeId(node.attribute("uname", node.id())), session.words().operand(2, "the machine"));
+        return session.submit(new Verb.ChangeNodes(change, session.terminal().user(), session.program()));
     }
 
     static List<String> expand(String ranges) throws UsageError {

@@ -253,8 +253,15 @@ final class Subcommands {
     private void nodes() {
         add(change("invite", "print a token with which a new machine can join", ADMINISTRATOR), Invitation::run);
         add(
-                change("worker add NODES", "let nodes such as io[001-256] join without a vote", ADMINISTRATOR),
+                change(
+                        "worker add NODES",
+                        "let nodes such as io[001-256] join without a vote",
+                        ADMINISTRATOR,
+                        Option.flag(' ', "new", "they run no resources, so nothing waits for them to join")),
                 NodeRole::addWorkers);
+        add(
+                change("identify NODE MACHINE", "say which of two machines with one name is the node", ADMINISTRATOR),
+                NodeRole::identify);
         add(
                 change(
                         "remove NODE",

@@ -118,6 +118,7 @@ class SubcommandsTest {
     (un)?acknowledge = clock
     remove|replace|witness = node5
     worker add = io[1-4]
+    identify = node1 1a2b3c4d
     give-up = node5 --confirm
     timings = deadtime=9s
     plugin install = demo.jar

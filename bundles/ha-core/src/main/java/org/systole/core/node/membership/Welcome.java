@@ -28,6 +28,7 @@ import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.UnrecordedActivity;
 import org.systole.core.transport.Ports;
 import org.systole.support.InputLimit;
 
@@ -68,7 +69,12 @@ final class Welcome implements Reception.Household {
                     + place.get().next());
         }
         boolean itself = place.filter(p -> p.old().equals(name)).isPresent();
-        boolean replacesWorker = state.isWorker(name) && (record.life() == Life.DOWN || record.life() == Life.UNSEEN);
+        if (UnrecordedActivity.isReportDue(state, name)) {
+            return Optional.of("the worker " + name + " may still be running resources. If that machine is off or has"
+                    + " rebooted, first run on a voter: stonith_admin --confirm " + name);
+        }
+        boolean replacesWorker = state.isWorker(name)
+                && (record.life() == Life.DOWN || record.incarnation().isEmpty());
         if (record != null && !record.isAwaited() && !itself && !replacesWorker) {
             return Optional.of("the cluster already has a node " + name
                     + "; to replace it with this machine, run 'systole replace " + name

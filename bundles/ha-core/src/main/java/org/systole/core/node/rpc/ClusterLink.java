@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Outsider;
 import org.systole.core.model.Position;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.replication.ReplicatedLog;
@@ -61,6 +63,9 @@ public interface ClusterLink extends NodeServices.Service, AutoCloseable {
     default Optional<String> takeOver(byte[] entry, long view, boolean giveUpPeerLog) {
         return Optional.of("this link has no voters");
     }
+
+    /** The listener must not block. */
+    default void onOutsider(Consumer<Outsider> listener) {}
 
     @Override
     default void register(NodeServices services) {

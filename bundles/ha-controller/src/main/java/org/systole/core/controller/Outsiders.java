@@ -1,0 +1,165 @@
+package org.systole.core.controller;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.change.NodesChange;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Outsider;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.state.DuplicateMachines;
+import org.systole.core.state.Entry;
+import org.systole.core.state.Intent;
+import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+
+/** Evaluates the {@link Outsider}s that this voter hears: unregistered workers, and second machines of one name. */
+final class Outsiders {
+    /** A refused machine tries again within this time for as long as it runs. */
+    private static final long FORGET_MILLIS = 30_000;
+
+    private static final long RETRY_MILLIS = 1000;
+
+    private final Knowledge known;
+    /** Kept until the name is registered, because a worker that falls silent still runs its resources. */
+    private final SortedMap<NodeId, List<ResourceId>> unregistered = new TreeMap<>();
+    /** By name and machine. */
+    private final SortedMap<String, Sighting> sightings = new TreeMap<>();
+
+    private long nextSubmission = Long.MIN_VALUE;
+
+    /**
+     * A machine that was heard while another one was the member.
+     *
+     * @param confirmed whether the member has shown a sign of life since, so that it was not merely replaced
+     */
+    private record Sighting(Outsider outsider, Incarnation member, long first, long last, boolean confirmed) {}
+
+    Outsiders(Knowledge known) {
+        this.known = known;
+    }
+
+    void heard(Outsider outsider) {
+        NodeId node = outsider.node();
+        if (!known.state.nodes().containsKey(node)) {
+            if (outsider.resources().isEmpty()) {
+                unregistered.remove(node);
+            } else if (known.state.seeded()) {
+                unregistered.put(node, outsider.resources());
+            }
+            return;
+        }
+        String key = node + " " + outsider.machine();
+        Sighting before = sightings.get(key);
+        Incarnation member = known.view.members().get(node);
+        long now = known.nowMillis;
+        if (before != null && (before.confirmed() || before.member().equals(member))) {
+            // A member that has failed leaves the view within one and a half times deadtime.
+            boolean outlasted =
+                    now - before.first() >= 2 * known.me().deadtime().toMillis();
+            sightings.put(
+                    key, new Sighting(outsider, before.member(), before.first(), now, before.confirmed() || outlasted));
+        } else if (member != null
+                && !member.uuid().equals(outsider.machine())
+                && known.state.node(node).isLiving(member)) {
+            sightings.put(key, new Sighting(outsider, member, now, now, false));
+        }
+    }
+
+    /** After a pause, the view is too old to show that a member is alive. */
+    void paused() {
+        sightings.values().removeIf(sighting -> !sighting.confirmed());
+    }
+
+    /** Returns whether starts have just been released. */
+    boolean decide() {
+        sightings
+                .values()
+                .removeIf(sighting -> known.nowMillis - sighting.last() > FORGET_MILLIS || isMember(sighting));
+        sightings.replaceAll((key, sighting) -> record(sighting).drained(sighting.member())
+                ? new Sighting(sighting.outsider(), sighting.member(), sighting.first(), sighting.last(), true)
+                : sighting);
+        if (known.quorate() && known.nowMillis >= nextSubmission) {
+            sightings.values().stream().filter(this::awaitsLog).findFirst().ifPresent(this::submit);
+        }
+        return unregistered.keySet().removeIf(this::isAccountedFor);
+    }
+
+    private NodeRecord record(Sighting sighting) {
+        return known.state.node(sighting.outsider().node());
+    }
+
+    private boolean isMember(Sighting sighting) {
+        return record(sighting).life() != Life.DOWN
+                && record(sighting)
+                        .incarnation()
+                        .filter(recorded ->
+                                recorded.uuid().equals(sighting.outsider().machine()))
+                        .isPresent();
+    }
+
+    private boolean isAccountedFor(NodeId worker) {
+        NodeRecord record = known.state.node(worker);
+        return record.life() == Life.DOWN || !record.agents().isEmpty();
+    }
+
+    private boolean awaitsLog(Sighting sighting) {
+        Outsider outsider = sighting.outsider();
+        return sighting.confirmed()
+                && known.state.level() >= LogLevel.DUPLICATE_MACHINES
+                && !DuplicateMachines.isListed(known.state, outsider.node(), outsider.machine())
+                && record(sighting)
+                        .incarnation()
+                        .filter(sighting.member()::sameBoot)
+                        .isPresent();
+    }
+
+    private void submit(Sighting sighting) {
+        Outsider outsider = sighting.outsider();
+        nextSubmission = known.nowMillis + RETRY_MILLIS;
+        NodesChange change = new NodesChange.AddDuplicate(outsider.node(), outsider.machine(), outsider.address());
+        known.submit(new Entry.ChangeNodes(change, "", "systole node", known.at()), result -> {});
+    }
+
+    /** Whether the machine must not join under this name. */
+    boolean refuses(NodeId node, Incarnation incarnation) {
+        Sighting sighting = sightings.get(node + " " + incarnation.uuid());
+        return (sighting != null && awaitsLog(sighting))
+                || DuplicateMachines.refusal(known.state, node, incarnation.uuid())
+                        .isPresent();
+    }
+
+    boolean holds(Intent intent) {
+        return intent.activates()
+                && (intent.operation().equals("promote") || known.state.facts().exclusive(intent.resource()))
+                && unregistered.values().stream().anyMatch(resources -> resources.contains(intent.resource()));
+    }
+
+    List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        unregistered.forEach((worker, resources) -> problems.add(ProblemCode.UNRECORDED_RESOURCE
+                .of(
+                        worker,
+                        "the worker " + worker + " is not a member, but may be running "
+                                + resources.stream().map(ResourceId::value).collect(Collectors.joining(", "))
+                                + ", which cannot start elsewhere")
+                .withRemedy("Register it: systole worker add " + worker)));
+        sightings.values().stream()
+                .filter(Sighting::confirmed)
+                .map(Sighting::outsider)
+                .filter(outsider -> !DuplicateMachines.isUnresolved(known.state, outsider.node()))
+                .forEach(outsider -> problems.add(ProblemCode.DUPLICATE_NAME
+                        .of(
+                                outsider.node(),
+                                "the machine " + DuplicateMachines.describe(outsider.machine(), outsider.address())
+                                        + " also runs under the name " + outsider.node())
+                        .withRemedy("Rename that machine, or stop Systole on it.")));
+        return problems;
+    }
+}

@@ -1,0 +1,199 @@
+package org.systole.core.controller;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.systole.api.agent.AgentTemplate;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Definition;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.state.ActiveResource;
+import org.systole.core.state.Entry;
+import org.systole.core.state.Intent;
+import org.systole.core.state.IntentId;
+import org.systole.core.state.Known;
+import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.ResourceRecord;
+import org.systole.policy.Action;
+
+/**
+ * Handles the resources that {@link LocalActivity} has and the Raft log lacks. A configured one is probed with the
+ * parameters that it was started with, after which the cluster manages it. The others keep running until the node
+ * shuts down.
+ */
+final class UnrecordedResources {
+    private static final int NOT_RUNNING = 7;
+    private static final long RETRY_MILLIS = 1000;
+    /** A stop can fail because its order is not known, so it is repeated after the others. */
+    private static final int STOP_ATTEMPTS = 2;
+
+    private final Knowledge known;
+    private final LocalActivity activity;
+    private final SortedMap<ResourceId, Integer> stopAttempts = new TreeMap<>();
+    private Optional<IntentId> stopping = Optional.empty();
+    private int stops;
+    private long nextProbe = Long.MIN_VALUE;
+
+    UnrecordedResources(Knowledge known, LocalActivity activity) {
+        this.known = known;
+        this.activity = activity;
+    }
+
+    void decide(boolean leaves) {
+        if (!activity.unrecorded().isEmpty()
+                && known.quorate()
+                && known.me().isLiving(known.incarnation)
+                && known.nowMillis >= nextProbe
+                && keepsParameters()) {
+            probe();
+        }
+        if (leaves && stopping.isEmpty()) {
+            toStop().stream()
+                    .filter(record -> attempts(record) < STOP_ATTEMPTS && !activity.isOperating(record.id()))
+                    .max(Comparator.comparingInt((ActiveResource record) -> -attempts(record))
+                            .thenComparingLong(ActiveResource::order))
+                    .ifPresent(this::stop);
+        }
+    }
+
+    /** A new log takes all parameters for the configured ones at the moment when the last voter has reported. */
+    private boolean keepsParameters() {
+        return known.state.level() >= LogLevel.DEFINITIONS
+                || known.state.nodes().values().stream()
+                        .allMatch(node ->
+                                node.life() == Life.DOWN || !node.agents().isEmpty());
+    }
+
+    private void probe() {
+        List<Intent> probes = activity.unrecorded().stream()
+                .filter(record -> isConfigured(record) && canProbe(record))
+                .map(this::probeOf)
+                .toList();
+        if (!probes.isEmpty()) {
+            nextProbe = known.nowMillis + RETRY_MILLIS;
+            known.submit(
+                    new Entry.Intents(known.leadership.term(), probes, known.at(), known.position.index()),
+                    result -> {});
+        }
+    }
+
+    private boolean isConfigured(ActiveResource record) {
+        return known.state.view().primitive(record.id()).isPresent();
+    }
+
+    /** A record that may be active has its own parameters, so the cluster must stop that instance first. */
+    private boolean canProbe(ActiveResource own) {
+        ResourceRecord record = known.me().resources().get(own.id());
+        boolean free = record == null
+                || (record.pending().isEmpty() && (record.certainlyInactive() || record.known() == Known.UNHEARD));
+        return free
+                && AgentTemplate.covers(known.me().agents(), own.definition().agent());
+    }
+
+    private Intent probeOf(ActiveResource record) {
+        Optional<Definition> definition = Optional.of(record.definition());
+        Duration timeout = known.state
+                .view()
+                .primitive(record.id())
+                .orElseThrow()
+                .operation("monitor", Duration.ZERO)
+                .timeout();
+        known.brain.configuration(known.state.view());
+        String digest = known.brain.of(
+                new Action.ResourceAction(
+                        Action.Operation.PROBE,
+                        record.id(),
+                        record.id(),
+                        known.self(),
+                        Duration.ZERO,
+                        timeout,
+                        definition),
+                definition);
+        return new Intent(
+                "monitor",
+                record.id(),
+                known.self(),
+                known.incarnation,
+                timeout.toMillis(),
+                NOT_RUNNING,
+                digest,
+                known.at(),
+                "",
+                Optional.empty(),
+                definition);
+    }
+
+    /** What a shutdown must stop, and no plan will. */
+    private List<ActiveResource> toStop() {
+        return activity.unrecorded().stream()
+                .filter(record -> !known.inMaintenance())
+                .filter(record -> known.inMajority()
+                        ? !isConfigured(record) && known.me().isLiving(known.incarnation)
+                        : record.managed())
+                .toList();
+    }
+
+    private int attempts(ActiveResource record) {
+        return stopAttempts.getOrDefault(record.id(), 0);
+    }
+
+    private void stop(ActiveResource record) {
+        // No log has this index.
+        IntentId id = new IntentId(Long.MAX_VALUE, stops++);
+        stopping = Optional.of(id);
+        stopAttempts.merge(record.id(), 1, Integer::sum);
+        known.info("SY-1125 stopping " + record.id() + ", which this node started before its restart");
+        Intent intent = new Intent(
+                "stop", record.id(), known.self(), known.incarnation, record.stopMillis(), 0, "", known.at());
+        known.effect(new Effect.Operate(id, intent, Optional.of(record.definition())));
+    }
+
+    /** Returns whether the operation was one of these stops. */
+    boolean ended(Event.OperationEnded event) {
+        if (stopping.filter(event.id()::equals).isEmpty()) {
+            return false;
+        }
+        stopping = Optional.empty();
+        if (event.execution().notRun() || event.execution().rc() != 0) {
+            known.warn("SY-1126 the stop has failed, so the resource may still be running: "
+                    + event.execution().reason());
+        }
+        return true;
+    }
+
+    /** Whether a shutdown must wait. After a failed stop it waits for ever, because an exit would claim success. */
+    boolean delaysExit() {
+        return stopping.isPresent() || !toStop().isEmpty();
+    }
+
+    /** An addition to the last log line, for what a shutdown has left running. */
+    String leftRunning() {
+        return activity.unrecorded().isEmpty()
+                ? ""
+                : "; these unmanaged resources were not stopped: " + names(activity.unrecorded());
+    }
+
+    /** With quorum, the coordinator reports them. */
+    Optional<Problem> problem() {
+        return known.inMajority() || activity.unrecorded().isEmpty()
+                ? Optional.empty()
+                : Optional.of(ProblemCode.UNRECORDED_RESOURCE
+                        .of(
+                                known.self(),
+                                known.self()
+                                        + " has restarted without quorum, and does not monitor what it may still be"
+                                        + " running: " + names(activity.unrecorded()))
+                        .withRemedy(
+                                "Start or reconnect the voters. To stop these resources, stop Systole on this node."));
+    }
+
+    private static String names(List<ActiveResource> records) {
+        return records.stream().map(record -> record.id().value()).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,38 @@
+package org.systole.core.state;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.cib.Xml;
+import org.systole.cib.view.Definition;
+
+/**
+ * A node's own record of a resource that may be active on it. It has all that a probe or a stop needs without a Raft
+ * log. See decision 0046.
+ *
+ * @param order resources with a higher number stop first
+ * @param managed whether the cluster was last allowed to stop it
+ */
+public record ActiveResource(ResourceId id, Definition definition, long order, long stopMillis, boolean managed) {
+    public byte[] encode() {
+        Element element = EntryCodec.of("active", "id", id, "order", order, "stop", stopMillis, "managed", managed);
+        return Xml.compact(EntryCodec.with(element, Optional.of(definition))).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** @throws IllegalArgumentException if {@link #encode} did not write the bytes */
+    public static ActiveResource decode(byte[] bytes) {
+        try {
+            Element element = Xml.parseStored("record", new String(bytes, StandardCharsets.UTF_8));
+            return new ActiveResource(
+                    new ResourceId(EntryCodec.need(element, "id")),
+                    EntryCodec.definition(element)
+                            .orElseThrow(() -> new IllegalArgumentException("it has no definition")),
+                    EntryCodec.number(element, "order"),
+                    EntryCodec.number(element, "stop"),
+                    Boolean.parseBoolean(EntryCodec.need(element, "managed")));
+        } catch (Xml.Malformed e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+}

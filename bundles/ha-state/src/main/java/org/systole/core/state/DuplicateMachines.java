@@ -1,0 +1,155 @@
+package org.systole.core.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.cib.change.NodesChange.AddDuplicate;
+import org.systole.cib.change.NodesChange.Identify;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+
+/**
+ * The rules for machines that have run at the same time under one node name. A fence device acts on the name, and the
+ * cluster cannot know which machine it reaches. See decision 0047.
+ */
+public final class DuplicateMachines {
+    private static final int MAX_PER_NAME = 16;
+    private static final int SHOWN_LENGTH = 8;
+    private static final String EARLIER_VERSION = "this needs version 0.3.0 on all nodes";
+
+    /**
+     * A machine that must not join under a name.
+     *
+     * @param machine the UUID of its {@link Incarnation}
+     * @param rejected whether an operator has identified another machine as the node
+     */
+    public record Duplicate(String machine, String address, boolean rejected) {}
+
+    private DuplicateMachines() {}
+
+    private static List<Duplicate> of(ClusterState state, NodeId node) {
+        return state.roll().duplicates().getOrDefault(node, List.of());
+    }
+
+    private static String recorded(ClusterState state, NodeId node) {
+        return state.node(node).incarnation().map(Incarnation::uuid).orElse("");
+    }
+
+    public static boolean isListed(ClusterState state, NodeId node, String machine) {
+        return of(state, node).stream().anyMatch(other -> other.machine().equals(machine));
+    }
+
+    /** Whether an operator has yet to say which machine is the node. */
+    public static boolean isUnresolved(ClusterState state, NodeId node) {
+        return of(state, node).stream().anyMatch(other -> !other.rejected());
+    }
+
+    /** Why the machine must not be a member under this name. */
+    public static Optional<String> refusal(ClusterState state, NodeId node, String machine) {
+        boolean refused =
+                isListed(state, node, machine) || (isUnresolved(state, node) && !machine.equals(recorded(state, node)));
+        return refused
+                ? Optional.of("another machine uses the name " + node + "; rename the machine " + shown(machine)
+                        + ", or, if it is the real " + node + ", run: systole identify " + node + " " + shown(machine))
+                : Optional.empty();
+    }
+
+    /** Why a fencing of the node would prove nothing. */
+    public static Optional<String> fencingObstacle(ClusterState state, NodeId node) {
+        return isUnresolved(state, node)
+                ? Optional.of(node + " cannot be fenced, because its fence device may switch off another machine of"
+                        + " that name; run: systole identify " + node + " MACHINE")
+                : Optional.empty();
+    }
+
+    public static List<Problem> problems(ClusterState state) {
+        return state.roll().duplicates().keySet().stream()
+                .filter(node -> isUnresolved(state, node))
+                .map(node -> ProblemCode.DUPLICATE_NAME.of(
+                        node,
+                        "several machines have used the name " + node + " at the same time, so it cannot be fenced: "
+                                + describeAll(state, node)))
+                .toList();
+    }
+
+    public static String describe(String machine, String address) {
+        return shown(machine) + (address.isEmpty() ? "" : " at " + address);
+    }
+
+    private static String describeAll(ClusterState state, NodeId node) {
+        return Stream.concat(
+                        Stream.of(recorded(state, node))
+                                .filter(machine -> !machine.isEmpty() && !isListed(state, node, machine))
+                                .map(machine -> shown(machine) + " (the member)"),
+                        of(state, node).stream().map(other -> describe(other.machine(), other.address())))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String shown(String machine) {
+        return machine.length() > 2 * SHOWN_LENGTH ? machine.substring(0, SHOWN_LENGTH) : machine;
+    }
+
+    static Optional<String> refusal(ClusterState state, AddDuplicate change) {
+        NodeId node = change.node();
+        if (state.level() < LogLevel.DUPLICATE_MACHINES) {
+            return Optional.of(EARLIER_VERSION);
+        }
+        boolean applies = state.nodes().containsKey(node)
+                && !change.machine().equals(recorded(state, node))
+                && !isListed(state, node, change.machine());
+        return applies ? Optional.empty() : Optional.of("the machine is no new duplicate of " + node);
+    }
+
+    static ClusterState added(ClusterState state, AddDuplicate change) {
+        List<Duplicate> all = new ArrayList<>(of(state, change.node()));
+        all.add(new Duplicate(change.machine(), change.address(), false));
+        return state.withRoll(state.roll()
+                .withDuplicates(change.node(), all.subList(Math.max(0, all.size() - MAX_PER_NAME), all.size())));
+    }
+
+    static Optional<String> refusal(ClusterState state, Identify change) {
+        NodeId node = change.node();
+        if (state.level() < LogLevel.DUPLICATE_MACHINES) {
+            return Optional.of(EARLIER_VERSION);
+        }
+        if (of(state, node).isEmpty()) {
+            return Optional.of("no two machines have used the name " + node);
+        }
+        List<String> matches = matches(state, change);
+        if (matches.size() != 1) {
+            return Optional.of("'" + change.machine() + "' does not identify one of the machines named " + node + ": "
+                    + describeAll(state, node));
+        }
+        if (!matches.get(0).equals(recorded(state, node)) && state.node(node).life() != Life.DOWN) {
+            return Optional.of("the machine " + shown(recorded(state, node)) + " may be running resources as " + node
+                    + "; first run 'systole drain " + node + "', or switch that machine off and run 'stonith_admin"
+                    + " --confirm " + node + "'");
+        }
+        return Optional.empty();
+    }
+
+    private static List<String> matches(ClusterState state, Identify change) {
+        return Stream.concat(
+                        Stream.of(recorded(state, change.node())),
+                        of(state, change.node()).stream().map(Duplicate::machine))
+                .filter(machine -> !change.machine().isEmpty() && machine.startsWith(change.machine()))
+                .distinct()
+                .toList();
+    }
+
+    static ClusterState identified(ClusterState state, Identify change) {
+        NodeId node = change.node();
+        String chosen = matches(state, change).get(0);
+        List<Duplicate> others = new ArrayList<>();
+        of(state, node).forEach(other -> others.add(new Duplicate(other.machine(), other.address(), true)));
+        if (!recorded(state, node).isEmpty() && !isListed(state, node, recorded(state, node))) {
+            others.add(new Duplicate(recorded(state, node), "", true));
+        }
+        others.removeIf(other -> other.machine().equals(chosen));
+        return state.withRoll(state.roll().withDuplicates(node, others));
+    }
+}

@@ -1,0 +1,91 @@
+package org.systole.core.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.model.NodeRanges;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+
+/**
+ * What may be active on a node although this Raft log has no record of it, because the node has outlived another log.
+ * Discovery scopes do not limit it. See decision 0046.
+ */
+public final class UnrecordedActivity {
+    /** In {@link Entry.Agents}, the prefix of a resource that the node's own records have and the log lacks. */
+    public static final String WORD = "systole:unrecorded:";
+
+    private UnrecordedActivity() {}
+
+    /** Whether the node may run any resource, because it has not reported since a restore or a quorum recovery. */
+    public static boolean isReportDue(ClusterState state, NodeId node) {
+        return state.roll().unreported().contains(node) && state.node(node).life() != Life.DOWN;
+    }
+
+    /** Whether the node's resource records may be incomplete. */
+    public static boolean isPossible(ClusterState state, NodeId node) {
+        return isReportDue(state, node) || !state.node(node).offered(WORD).isEmpty();
+    }
+
+    /** Whether the coordinator leaves this probe to the node, which knows the parameters of the instance. */
+    public static boolean isLeftToNode(ClusterState state, Intent intent) {
+        NodeRecord node = state.node(intent.node());
+        ResourceRecord record = node.resources().get(intent.resource());
+        return intent.isProbe()
+                && (record == null || record.known() == Known.UNHEARD)
+                && (isReportDue(state, node.node()) || node.agents().contains(WORD + intent.resource()));
+    }
+
+    /** Why the intent could make a resource active twice. */
+    static Optional<String> refusal(ClusterState state, Intent intent) {
+        boolean promotes = intent.operation().equals("promote");
+        if (!promotes && !intent.operation().equals("start") && !intent.sends()) {
+            return Optional.empty();
+        }
+        boolean exclusive = promotes || state.facts().exclusive(intent.resource());
+        String word = WORD + intent.resource();
+        for (NodeRecord node : state.nodes().values()) {
+            if (exclusive || node.node().equals(intent.node())) {
+                if (isReportDue(state, node.node())) {
+                    return Optional.of(node.node() + " has not reported what it runs");
+                }
+                if (node.agents().contains(word)) {
+                    return Optional.of(node.node() + " reports that it may be running it");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    public static List<Problem> problems(ClusterState state) {
+        List<Problem> problems = new ArrayList<>();
+        List<String> silent = state.roll().unreported().stream()
+                .filter(node -> isReportDue(state, node))
+                .map(NodeId::value)
+                .toList();
+        if (!silent.isEmpty()) {
+            problems.add(ProblemCode.RECOVERY_BLOCKED
+                    .of(
+                            "",
+                            "no resource can start until these workers have reported what they run, because the Raft log"
+                                    + " may be older than their resources: " + NodeRanges.fold(silent))
+                    .withRemedy("Start or reconnect them. If one is switched off, run: stonith_admin --confirm NODE"));
+        }
+        for (NodeRecord node : state.nodes().values()) {
+            for (String resource : node.offered(WORD)) {
+                boolean configured = state.facts().of(new ResourceId(resource)).isPresent();
+                Problem problem = ProblemCode.UNRECORDED_RESOURCE.of(
+                        node.node(),
+                        node.node() + " may be running " + resource
+                                + (configured
+                                        ? ", which cannot start elsewhere until it has been probed there"
+                                        : ", which is not in the configuration, and is neither monitored nor recovered"));
+                problems.add(
+                        configured ? problem.withRemedy("If this lasts, check that the node has its agent.") : problem);
+            }
+        }
+        return problems;
+    }
+}
