@@ -41,6 +41,7 @@ class DuplicateNameIT {
             cluster.awaitService("node1");
             await().during(PAST_A_JOIN).atMost(PAST_A_JOIN.multipliedBy(3)).until(() -> !isMounted(cluster, "node3"));
             cluster.startSoftware("node2");
+            cluster.require("node4", "systole constraint location service prefers node2=5000");
             cluster.awaitService("node2");
 
             cluster.bed().pause("node2");

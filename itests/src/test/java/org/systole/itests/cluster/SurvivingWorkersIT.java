@@ -48,7 +48,7 @@ class SurvivingWorkersIT {
         cluster.require(VOTER, "cibadmin -D -X '<rsc_location id=\"service-on-node2\"/>'");
         cluster.awaitService("node1");
         cluster.require(VOTER, "systole backup /var/tmp/backup");
-        cluster.require(VOTER, "systole constraint location service prefers node2=50 resource-discovery=exclusive");
+        cluster.require(VOTER, "systole constraint location service prefers node2=5000 resource-discovery=exclusive");
         cluster.awaitService("node2");
         cluster.device().setReachable(false);
         loseVoter();

@@ -81,7 +81,7 @@ final class Outsiders {
     boolean decide() {
         sightings
                 .values()
-                .removeIf(sighting -> known.nowMillis - sighting.last() > FORGET_MILLIS || isMember(sighting));
+                .removeIf(sighting -> known.nowMillis - sighting.last() > FORGET_MILLIS || isMember(sighting) || isMemberRejected(sighting));
         sightings.replaceAll((key, sighting) -> record(sighting).drained(sighting.member())
                 ? new Sighting(sighting.outsider(), sighting.member(), sighting.first(), sighting.last(), true)
                 : sighting);
@@ -102,6 +102,10 @@ final class Outsiders {
                         .filter(recorded ->
                                 recorded.uuid().equals(sighting.outsider().machine()))
                         .isPresent();
+    }
+
+    private boolean isMemberRejected(Sighting sighting) {
+        return DuplicateMachines.isListed(known.state, sighting.outsider().node(), sighting.member().uuid());
     }
 
     private boolean isAccountedFor(NodeId worker) {

@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import org.systole.core.model.Incarnation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,12 +27,14 @@ final class WorkerRegistration {
     private List<Object> evaluated = List.of();
     private List<NodeId> unregistered = List.of();
     private Optional<String> refusal = Optional.empty();
-    private final SortedMap<NodeId, Long> unseenSince = new TreeMap<>();
+    private final SortedMap<NodeId, Absence> absences = new TreeMap<>();
     private ClusterState problemsIn;
     private List<Problem> stateProblems = List.of();
     private boolean submitting;
     private long holdStartsUntil = Long.MIN_VALUE;
     private long reconnectUntil = Long.MIN_VALUE;
+
+    private record Absence(Optional<Incarnation> incarnation, long since) {}
 
     WorkerRegistration(Knowledge known) {
         this.known = known;
@@ -39,7 +42,7 @@ final class WorkerRegistration {
 
     /** After an election or a pause, the view says little about workers until they have had a whole lease period. */
     void restartLeases() {
-        unseenSince.clear();
+        absences.clear();
         reconnectUntil = known.nowMillis + known.me().deadtime().toMillis();
     }
 
@@ -47,14 +50,22 @@ final class WorkerRegistration {
         return known.nowMillis < reconnectUntil && known.state.isWorker(node);
     }
 
-    /** A worker has {@code initdead} from its registration to join, and unlimited time if it would not be fenced. */
+    /**
+     * An absent worker that has not reported to this log has {@code initdead} to do so: it must restart if it has
+     * followed another log. One that would not be fenced has unlimited time.
+     */
     boolean isAwaited(NodeRecord record) {
-        if (record.life() != Life.UNSEEN || !known.state.isWorker(record.node())) {
-            unseenSince.remove(record.node());
+        boolean unreported = record.agents().isEmpty() || UnrecordedActivity.isReportDue(known.state, record.node());
+        if (!unreported || record.life() == Life.DOWN || !known.state.isWorker(record.node())) {
+            absences.remove(record.node());
             return false;
         }
-        long since = unseenSince.computeIfAbsent(record.node(), node -> known.nowMillis);
-        return known.nowMillis - since < known.settings.initdead().toMillis()
+        Absence absence = absences.compute(
+                record.node(),
+                (node, before) -> before != null && before.incarnation().equals(record.incarnation())
+                        ? before
+                        : new Absence(record.incarnation(), known.nowMillis));
+        return known.nowMillis - absence.since() < known.settings.initdead().toMillis()
                 || WorkerRecords.wouldBeAssumedIdle(known.state, record);
     }
 

@@ -89,6 +89,8 @@ class OutsidersTest {
 
         assertThat(change(new NodesChange.Identify(NODE1, "sec")).accepted()).isTrue();
 
+        hearSecondMachine(2);
+        assertThat(outsiders.refuses(NODE1, SECOND)).isFalse();
         assertThat(joins(new Incarnation(Members.life(NODE1).uuid(), "later", 9)))
                 .isFalse();
         assertThat(joins(SECOND)).isTrue();

@@ -49,6 +49,14 @@ class UnjoinedWorkerTest {
     }
 
     @Test
+    void itMayRestartBeforeItHasReported() {
+        CoordinatedCluster cluster = added(true, "stonith-enabled=true").runFor(10);
+        cluster.members.apply(new Entry.Joined(1, WORKER, Members.life(WORKER), cluster.members.known.at()));
+
+        assertThat(cluster.runFor(15).state().node(WORKER).life()).isEqualTo(Life.ONLINE);
+    }
+
+    @Test
     void nothingWaitsForOneThatIsDeclaredIdle() {
         assertThat(added(false, "stonith-enabled=true").running()).anyMatch(service -> service.startsWith("disk"));
     }

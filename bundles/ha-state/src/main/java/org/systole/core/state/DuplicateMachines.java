@@ -100,7 +100,8 @@ public final class DuplicateMachines {
         }
         boolean applies = state.nodes().containsKey(node)
                 && !change.machine().equals(recorded(state, node))
-                && !isListed(state, node, change.machine());
+                && !isListed(state, node, change.machine())
+                && !isListed(state, node, recorded(state, node));
         return applies ? Optional.empty() : Optional.of("the machine is no new duplicate of " + node);
     }
 
