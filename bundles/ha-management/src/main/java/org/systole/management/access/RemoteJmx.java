@@ -2,8 +2,6 @@ package org.systole.management.access;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.rmi.server.RemoteServer;
-import java.rmi.server.ServerNotActiveException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -103,7 +101,7 @@ public final class RemoteJmx implements AutoCloseable {
             if (!(credentials instanceof String[] pair) || pair.length != 2 || pair[0] == null || pair[1] == null) {
                 throw new SecurityException("user name and password are required");
             }
-            String from = from();
+            String from = RmiEndpoint.clientHost();
             String seal = logins.seal(pair[0], "jmx").orElse("");
             Logins.Attempt attempt = logins.logIn(pair[0], pair[1], from, "JMX");
             if (attempt.seconds() > 0) {
@@ -117,14 +115,6 @@ public final class RemoteJmx implements AutoCloseable {
                         + " may read only part of the cluster, but JMX requires read access to all of it");
             }
             return CallingUser.subject(account.name(), from, seal);
-        }
-
-        private static String from() {
-            try {
-                return RemoteServer.getClientHost();
-            } catch (ServerNotActiveException e) {
-                return ""; // from this process
-            }
         }
     }
 

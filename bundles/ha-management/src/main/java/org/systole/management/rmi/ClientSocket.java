@@ -101,9 +101,17 @@ final class ClientSocket extends Socket {
         return out;
     }
 
+    InetAddress clientAddress() {
+        return accepted.getInetAddress();
+    }
+
+    /**
+     * Hides the client's address from RMI. The JDK's registry accepts {@code bind}, {@code rebind} and {@code unbind}
+     * from every local address, but refuses them from an unknown one before it reads their arguments.
+     */
     @Override
     public InetAddress getInetAddress() {
-        return accepted.getInetAddress();
+        return null;
     }
 
     @Override

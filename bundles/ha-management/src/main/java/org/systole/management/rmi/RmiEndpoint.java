@@ -84,7 +84,12 @@ public final class RmiEndpoint implements AutoCloseable {
         return server;
     }
 
-    /** Starts to answer lookups. */
+    /** The address of the client whose call this thread executes. RMI itself does not know it. */
+    public static String clientHost() {
+        return ClientSocket.current().clientAddress().getHostAddress();
+    }
+
+    /** Starts to answer lookups. No client can change the registry. */
     public synchronized void open() throws IOException {
         registry = Optional.of(LocateRegistry.createRegistry(port, null, sockets));
     }

@@ -12,19 +12,25 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.rmi.AccessException;
+import java.rmi.Remote;
 import java.rmi.registry.LocateRegistry;
 import java.rmi.registry.Registry;
 import java.rmi.server.RMIClientSocketFactory;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.management.MBeanServerFactory;
+import javax.management.remote.JMXAuthenticator;
 import javax.management.remote.JMXConnectorServer;
 import javax.management.remote.JMXServiceURL;
 import javax.management.remote.rmi.RMIConnectorServer;
 import javax.management.remote.rmi.RMIServer;
 import javax.net.ssl.SSLContext;
 import javax.rmi.ssl.SslRMIClientSocketFactory;
+import javax.security.auth.Subject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,13 +38,14 @@ class RmiEndpointTest {
     private RmiEndpoint endpoint;
     private JMXConnectorServer connector;
     private int port;
+    private Map<String, ?> environment = Map.of();
 
     private Registry open(Optional<SSLContext> tls) throws IOException {
         try (ServerSocket socket = new ServerSocket(0)) {
             port = socket.getLocalPort();
         }
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        endpoint = new RmiEndpoint(address, tls, Optional.empty(), Map.of(), user -> false);
+        endpoint = new RmiEndpoint(address, tls, Optional.empty(), environment, user -> false);
         connector = new RMIConnectorServer(
                 new JMXServiceURL("rmi", "127.0.0.1", port),
                 Map.of(),
@@ -106,5 +113,30 @@ class RmiEndpointTest {
         assertThatThrownBy(() -> withoutTls.newClient(new String[] {"user", "password"}))
                 .isInstanceOf(SecurityException.class)
                 .hasMessageContaining("only over TLS");
+    }
+
+    @Test
+    void aLocalClientCannotChangeTheRegistry() throws Exception {
+        Registry registry = open(Optional.empty());
+        Remote stub = registry.lookup("jmxrmi");
+
+        assertThatThrownBy(() -> registry.bind("other", stub)).hasRootCauseInstanceOf(AccessException.class);
+        assertThatThrownBy(() -> registry.rebind("jmxrmi", stub)).hasRootCauseInstanceOf(AccessException.class);
+        assertThatThrownBy(() -> registry.unbind("jmxrmi")).hasRootCauseInstanceOf(AccessException.class);
+        assertThat(registry.list()).containsExactly("jmxrmi");
+    }
+
+    @Test
+    void aLoginStillKnowsTheClientsAddress() throws Exception {
+        List<String> hosts = new CopyOnWriteArrayList<>();
+        JMXAuthenticator login = credentials -> {
+            hosts.add(RmiEndpoint.clientHost());
+            return new Subject();
+        };
+        environment = Map.of(JMXConnectorServer.AUTHENTICATOR, login);
+
+        ((RMIServer) open(Optional.empty()).lookup("jmxrmi")).newClient(null).close();
+
+        assertThat(hosts).containsExactly("127.0.0.1");
     }
 }
