@@ -51,4 +51,12 @@ class ConsoleSettingsTest {
         assertThat(set.problems()).hasSize(6).allMatch(p -> p.contains("management.conf: "));
         assertThat(of("console.address=10.0.0.300").problems()).hasSize(1);
     }
+
+    @Test
+    void aFileThatCannotBeReadAdmitsNoGuests() throws IOException {
+        assertThat(of("console.key=C:\\users\nconsole.guests=no\n").guests()).isFalse();
+        assertThat(ConsoleSettings.of(Files.createSymbolicLink(base.resolve("link"), base.resolve("unmounted")))
+                        .guests())
+                .isFalse();
+    }
 }

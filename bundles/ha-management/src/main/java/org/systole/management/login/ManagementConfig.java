@@ -3,6 +3,7 @@ package org.systole.management.login;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +24,8 @@ public final class ManagementConfig {
     private final Properties values = new Properties();
     private final List<String> problems = new ArrayList<>();
 
+    private boolean unreadable;
+
     private ManagementConfig(Path file) {
         this.file = file;
     }
@@ -30,10 +33,11 @@ public final class ManagementConfig {
     /** Reads the file. A read or syntax error is recorded as a problem, and the settings before it apply. */
     public static ManagementConfig read(Path file) {
         ManagementConfig config = new ManagementConfig(file);
-        if (Files.exists(file)) {
+        if (!Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
             try {
                 config.values.load(new StringReader(String.join("\n", FileText.lines(InputLimit.SETTINGS.read(file)))));
             } catch (IOException | IllegalArgumentException e) {
+                config.unreadable = true;
                 config.problems.add(file + " cannot be read: " + e.getMessage());
             }
         }
@@ -43,7 +47,11 @@ public final class ManagementConfig {
     /** Reads the file. After a read or syntax error no setting applies, and no problem is recorded. */
     public static ManagementConfig readOrEmpty(Path file) {
         ManagementConfig config = read(file);
-        return config.problems.isEmpty() ? config : new ManagementConfig(file);
+        if (config.unreadable) {
+            config.values.clear();
+            config.problems.clear();
+        }
+        return config;
     }
 
     /** Records a problem for each setting that is the caller's responsibility but is not among the known names. */
@@ -70,9 +78,9 @@ public final class ManagementConfig {
         return defaultPort;
     }
 
-    /** Returns whether the setting is {@code yes} or missing. An invalid value counts as {@code no}. */
+    /** Returns whether the setting is {@code yes} or missing. An invalid value or file counts as no. */
     public boolean isAllowed(String name) {
-        String value = text(name, "yes");
+        String value = text(name, unreadable ? "no" : "yes");
         if (!value.matches("yes|no")) {
             addProblem(name + "=" + value + " is invalid (expected yes or no); using no");
         }
