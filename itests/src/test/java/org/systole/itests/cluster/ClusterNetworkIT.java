@@ -98,7 +98,7 @@ class ClusterNetworkIT {
     @Test
     void aClusterPortThatIsBlockedOnOneNetworkIsAProblem() throws Exception {
         cluster = TestCluster.start("blocked-port", spec(false, 2), SystoleStack::new);
-        awaitSwitch();
+        awaitStatus("HEALTHY");
         LinkCuts firewall = new LinkCuts(cluster.bed());
 
         firewall.matching(LinkCuts.onNetwork(0) + " udp dport " + NetworkLayout.PORT, (from, to) -> to == 3);

@@ -14,6 +14,7 @@ import org.systole.core.transport.FormatProbe.Stage;
 /**
  * Decides which wire format a node sends and reads. A node always reads format 2. It sends it once every node has
  * exchanged probes with every other one, or another node has switched. It returns to format 1 for a downgraded node.
+ * A new node starts in format 2, and returns to format 1 if the first node that it meets uses that.
  *
  * <p>The Raft log cannot carry this decision, because a node needs it to receive the log. Pure; times are in
  * milliseconds.
@@ -34,6 +35,10 @@ final class FormatNegotiation {
 
     private final Map<NodeId, Long> memberSince = new TreeMap<>();
     private boolean switched;
+
+    /** Whether format 2 is only this node's default. It must not make an existing cluster switch untested. */
+    private boolean provisional;
+
     private long readsLegacyUntil = Long.MIN_VALUE;
     private long sendsBothUntil = Long.MIN_VALUE;
 
@@ -45,6 +50,13 @@ final class FormatNegotiation {
         nodes(nodes);
     }
 
+    /** For a node that has never run. */
+    static FormatNegotiation ofNewNode(NodeId self, Collection<NodeId> nodes) {
+        FormatNegotiation negotiation = new FormatNegotiation(self, nodes, WireFormat.CURRENT);
+        negotiation.provisional = true;
+        return negotiation;
+    }
+
     void nodes(Collection<NodeId> nodes) {
         others.clear();
         others.addAll(nodes);
@@ -52,6 +64,7 @@ final class FormatNegotiation {
     }
 
     void members(Set<NodeId> members, long now) {
+        provisional &= members.size() <= 1;
         memberSince.keySet().retainAll(members);
         members.forEach(member -> memberSince.putIfAbsent(member, now));
     }
@@ -67,12 +80,16 @@ final class FormatNegotiation {
             probes.clear();
         }
         switched = false;
+        provisional = false;
     }
 
     /** Only the first network counts as a test of the path, because only there do the formats use different ports. */
     void received(FormatProbe probe, boolean firstNetwork, long now) {
         outdated.remove(probe.sender().value());
         blocked.remove(probe.sender());
+        if (provisional && probe.stage() != Stage.SWITCHED) {
+            revert(now);
+        }
         if (probe.stage() == Stage.BLOCKED) {
             blocked.put(probe.sender(), now);
             revert(now);

@@ -32,7 +32,9 @@ final class FormatSwitch {
         this.format = file.wireFormat();
         this.formatsToSend = List.of(format);
         this.readsLegacy = format == WireFormat.LEGACY;
-        this.negotiation = new FormatNegotiation(settings.self(), settings.nodes(), format);
+        this.negotiation = file.isFirstStart()
+                ? FormatNegotiation.ofNewNode(settings.self(), settings.nodes())
+                : new FormatNegotiation(settings.self(), settings.nodes(), format);
         this.port = settings.transport().port();
         this.intervalMillis = Math.min(
                 FormatNegotiation.VALID_MILLIS / 3,

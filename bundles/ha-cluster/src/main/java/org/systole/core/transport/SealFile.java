@@ -29,6 +29,7 @@ final class SealFile implements SealMemory {
     private final Map<String, Long> epochs = new TreeMap<>();
     private final Executor writer;
     private final Object writing = new Object();
+    private final boolean firstStart;
     private boolean reported;
 
     SealFile(Path file) {
@@ -40,6 +41,12 @@ final class SealFile implements SealMemory {
         this.file = file;
         this.writer = writer;
         load();
+        firstStart = !epochs.containsKey(OWN);
+    }
+
+    /** Whether no earlier process of this node has stored an epoch. */
+    boolean isFirstStart() {
+        return firstStart;
     }
 
     @Override
@@ -56,8 +63,9 @@ final class SealFile implements SealMemory {
         return epoch;
     }
 
+    /** A node without any epoch starts in format 2. */
     synchronized WireFormat wireFormat() {
-        return epochs.getOrDefault(CURRENT_FORMAT, 0L) == newestEpoch(OWN) ? WireFormat.CURRENT : WireFormat.LEGACY;
+        return newestEpoch(CURRENT_FORMAT) == newestEpoch(OWN) ? WireFormat.CURRENT : WireFormat.LEGACY;
     }
 
     void storeWireFormat(WireFormat format) {

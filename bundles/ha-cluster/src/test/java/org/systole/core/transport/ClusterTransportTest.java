@@ -30,6 +30,7 @@ class ClusterTransportTest {
     @Test
     void aRestartedNodeUsesOnlyUdpAndANewDiskCatchesUp() throws Exception {
         TestChannels channels = new TestChannels(base, false, 2);
+        channels.upgraded(1, 2);
         try (ClusterChannel first = channels.connect(1, KEYS).channel();
                 ClusterChannel second = channels.connect(2, KEYS).channel()) {
             await().atMost(LIMIT).until(() -> channels.stored(1).wireFormat() == WireFormat.CURRENT);
@@ -49,6 +50,20 @@ class ClusterTransportTest {
             replaced.send(restarted, large);
             await().atMost(LIMIT).until(() -> restarted.heard().contains(large));
         }
+    }
+
+    @Test
+    void aNewClusterUsesFormat2BeforeAllItsNodesHaveRun() throws Exception {
+        TestChannels channels = new TestChannels(base, false, 3);
+        try (ClusterChannel first = channels.connect(1, KEYS).channel();
+                ClusterChannel second = channels.connect(2, KEYS).channel()) {
+            await().atMost(LIMIT)
+                    .until(() -> first.view().size() == 2 && second.view().size() == 2);
+
+            assertThatThrownBy(() -> new Socket(first.bind(), channels.port).close())
+                    .isInstanceOf(ConnectException.class);
+        }
+        assertThat(channels.stored(1).wireFormat()).isEqualTo(WireFormat.CURRENT);
     }
 
     @Test

@@ -118,4 +118,47 @@ class FormatNegotiationTest {
                             .hasValue(FormatProbe.Stage.READY));
         }
     }
+
+    @Test
+    void aNewClusterNeverReadsFormat1() {
+        nodes.clear();
+        NAMES.forEach(name -> nodes.add(FormatNegotiation.ofNewNode(name, NAMES)));
+        assertThat(nodes).noneMatch(node -> node.readsLegacy(now));
+
+        exchange(1, (from, to) -> from != 2 && to != 2);
+
+        assertAllSend(WireFormat.CURRENT);
+        assertThat(nodes).noneMatch(node -> node.readsLegacy(now));
+    }
+
+    @Test
+    void aNewNodeDoesNotSwitchAClusterThatCannotUseFormat2() {
+        nodes.set(2, FormatNegotiation.ofNewNode(NAMES.get(2), NAMES));
+        nodes.get(2).received(nodes.get(0).probe(), true, now);
+
+        exchange(20, (from, to) -> from == 2 || to == 2);
+        assertAllSend(WireFormat.LEGACY);
+
+        exchange(3);
+        assertAllSend(WireFormat.CURRENT);
+    }
+
+    @Test
+    void aNewNodeFollowsAnEarlierRelease() {
+        FormatNegotiation node = FormatNegotiation.ofNewNode(NAMES.get(2), NAMES);
+
+        node.heardOutdated("a", now);
+
+        assertThat(node.format()).isEqualTo(WireFormat.LEGACY);
+    }
+
+    @Test
+    void aNewClusterThatHasFormedMakesALateNodeSwitch() {
+        nodes.set(0, FormatNegotiation.ofNewNode(NAMES.get(0), NAMES));
+        nodes.get(0).members(Set.copyOf(NAMES.subList(0, 2)), now);
+
+        nodes.get(0).received(nodes.get(2).probe(), true, now);
+
+        assertThat(nodes.get(0).probe().stage()).isEqualTo(FormatProbe.Stage.SWITCHED);
+    }
 }

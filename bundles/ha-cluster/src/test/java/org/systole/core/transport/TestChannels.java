@@ -115,6 +115,11 @@ final class TestChannels {
         return new StackDesign(settings).protocols(transport, admission, List.of());
     }
 
+    /** Makes it appear that a release with only format 1 has run on these nodes. */
+    void upgraded(int... numbers) {
+        IntStream.of(numbers).forEach(node -> stored(node).rememberEpoch("own", 1));
+    }
+
     /** The file in which a node stores its wire format. */
     SealFile stored(int node) {
         return new SealFile(base.resolve("n" + node + "/var/seal-epochs"));

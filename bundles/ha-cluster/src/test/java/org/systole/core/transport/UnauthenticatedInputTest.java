@@ -55,6 +55,7 @@ class UnauthenticatedInputTest {
     void start(@TempDir Path base) throws IOException {
         channels = new TestChannels(base, false);
         channels.udpPorts = true;
+        channels.upgraded(1); // format 1 has the most ports, and the second node is new
         node = channels.connect(1, TestChannels.keys(1, "secret"));
     }
 
