@@ -42,8 +42,9 @@ record BackupCommand(Path base, Terminal terminal) {
                 .run(List.of("systole", "backup-state"));
         terminal.err(errors.toString(UTF_8));
         if (code == 0) {
-            BackupArchive archive = new BackupCollector(base, Path.of("/"))
-                    .collect(Xml.parseStored("the node's state", state.toString(UTF_8)));
+            BackupCollector collector = new BackupCollector(base, Path.of("/"));
+            BackupArchive archive = collector.collect(Xml.parseStored("the node's state", state.toString(UTF_8)));
+            collector.omissions().forEach(omission -> terminal.err("Warning: " + omission + "\n"));
             archive.write(file);
             terminal.out("Saved " + archive.size() + " files in " + file + ". It contains keys and secrets.\n");
         }

@@ -2,17 +2,22 @@ package org.systole.launcher.deploy;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodePlugins;
+import org.systole.support.TrustedWriters;
 
 /**
  * Keeps a copy of each local plug-in that works, and puts it back in place of an update that was refused. A starting
@@ -35,23 +40,39 @@ record AcceptedJars(Optional<Path> directory) {
     Map<PlugInFile, PlugInFile> predecessors(List<PlugInFile> files) {
         Map<PlugInFile, PlugInFile> found = new HashMap<>();
         for (PlugInFile file : files) {
-            Optional<Path> copy = copyOf(file).filter(Files::exists).filter(path -> !hasContent(path, file));
-            try {
-                if (copy.isPresent()) {
-                    PlugInFile kept = PlugInFile.read(copy.get(), Stamp.of(copy.get()), file.origin());
-                    found.put(
+            lastWorking(file)
+                    .filter(kept -> !kept.sha256().equals(file.sha256()))
+                    .ifPresent(kept -> found.put(
                             file,
                             files.stream()
                                     .filter(other -> other.origin() == kept.origin()
                                             && other.sha256().equals(kept.sha256()))
                                     .findFirst()
-                                    .orElse(kept));
-                }
-            } catch (IOException | PlugInFile.NotABundle e) {
-                warn(file, e);
-            }
+                                    .orElse(kept)));
         }
         return found;
+    }
+
+    /** The copy of the file's plug-in that worked last. */
+    Optional<PlugInFile> lastWorking(PlugInFile file) {
+        Optional<Path> copy = copyOf(file).filter(Files::exists);
+        try {
+            if (copy.isEmpty()) {
+                return Optional.empty();
+            }
+            Optional<String> violation = TrustedWriters.NODE.violationOfEntry(directory.orElseThrow());
+            if (violation.isPresent()) {
+                throw new IOException(directory.orElseThrow() + " is not trusted, because " + violation.get());
+            }
+            if (TrustedWriters.NODE.violationOfEntry(copy.get()).isPresent()) {
+                // Version 0.2.0 has run this jar, and gave the copy its owner and mode. This happens once.
+                copy(copy.get(), copy.get());
+            }
+            return Optional.of(PlugInFile.read(copy.get(), Stamp.of(copy.get()), file.origin()));
+        } catch (IOException | PlugInFile.NotABundle e) {
+            warn(file, e);
+            return Optional.empty();
+        }
     }
 
     /** Deletes the copies of plug-ins that are no longer in {@code deploy}. */
@@ -113,8 +134,18 @@ record AcceptedJars(Optional<Path> directory) {
         return Checksums.orEmpty(path).equals(file.sha256());
     }
 
+    /** Only the node's user can modify the copy. */
     private static void copy(Path from, Path to) throws IOException {
-        Files.copy(from, hidden(to), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+        Set<PosixFilePermission> mode = Files.getPosixFilePermissions(from);
+        mode.retainAll(PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.deleteIfExists(hidden(to));
+        Files.createFile(
+                hidden(to), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try (OutputStream out = Files.newOutputStream(hidden(to))) {
+            Files.copy(from, out);
+        }
+        Files.setPosixFilePermissions(hidden(to), mode);
+        Files.setLastModifiedTime(hidden(to), Files.getLastModifiedTime(from));
         ClusterStore.sync(hidden(to));
         Files.move(hidden(to), to, StandardCopyOption.ATOMIC_MOVE);
     }

@@ -48,6 +48,7 @@ public final class Deployer implements AutoCloseable {
     private final Optional<NodePlugins> service;
     private final List<Thread> threads = new ArrayList<>();
     private final AcceptedJars acceptedJars;
+    private final Map<PlugInFile, Optional<PlugInFile>> substitutes = new HashMap<>();
 
     /** Jars that were replaced before the start, with the versions that run until they can be tried. */
     private Map<PlugInFile, PlugInFile> deferred;
@@ -173,8 +174,9 @@ public final class Deployer implements AutoCloseable {
         deployment.collect();
         changes.ifPresent(ClusterChanges::execute);
         List<String> problems = readDirectories();
-        List<PlugInFile> all =
-                directories.stream().flatMap(d -> d.plugIns().stream()).toList();
+        List<PlugInFile> untrusted = local.map(Directory::untrustedPlugIns).orElse(List.of());
+        List<PlugInFile> all = withSubstitutes(
+                directories.stream().flatMap(d -> d.plugIns().stream()).toList(), untrusted);
         deferUpdates(all);
         Map<Path, Stamp> settingsFiles = new HashMap<>();
         local.ifPresent(directory -> settingsFiles.putAll(directory.settings()));
@@ -185,8 +187,9 @@ public final class Deployer implements AutoCloseable {
         if (problems.isEmpty()) {
             quarantine.retainLocal(
                     Stream.concat(all.stream(), deferred.values().stream()).toList());
-            acceptedJars.retain(
-                    Stream.concat(all.stream(), deployment.allActive().stream().map(ActivePlugIn::file)));
+            acceptedJars.retain(Stream.concat(
+                    Stream.concat(all.stream(), untrusted.stream()),
+                    deployment.allActive().stream().map(ActivePlugIn::file)));
         }
         SortedMap<String, List<PlugInFile>> files = Wanted.bySymbolicName(all.stream()
                 .map(file -> deferred.getOrDefault(file, file))
@@ -206,6 +209,25 @@ public final class Deployer implements AutoCloseable {
                 problems);
         changes.ifPresent(ClusterChanges::reply);
         return busy;
+    }
+
+    /** Adds the last working version of each untrusted jar, so that its resources keep their agent after a restart. */
+    private List<PlugInFile> withSubstitutes(List<PlugInFile> trusted, List<PlugInFile> untrusted) {
+        List<PlugInFile> all = new ArrayList<>(trusted);
+        for (PlugInFile file : untrusted) {
+            boolean provided = all.stream()
+                            .anyMatch(other -> other.origin() == file.origin()
+                                    && other.symbolicName().equals(file.symbolicName()))
+                    || deployment
+                            .active(file.symbolicName())
+                            .filter(active -> isUnreadable(active.file().path()))
+                            .isPresent();
+            if (!provided) {
+                substitutes.computeIfAbsent(file, acceptedJars::lastWorking).ifPresent(all::add);
+            }
+        }
+        substitutes.keySet().retainAll(untrusted);
+        return all;
     }
 
     private void deferUpdates(List<PlugInFile> files) {

@@ -9,12 +9,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.systole.boot.NodePlugins.Origin;
+import org.systole.support.TrustedWriters;
 
 /**
  * One plug-in directory as it was seen last. Files whose name begins with a dot or ends in {@code .tmp .part .new ~}
@@ -34,7 +38,10 @@ final class Directory {
     private final SortedMap<Path, Seen> seen = new TreeMap<>();
     private final SortedMap<Path, Stamp> settings = new TreeMap<>();
 
-    /** What came of looking at a file; {@code file} or {@code reason} is null. */
+    /** The files that another user could have written, with the reason. */
+    private final SortedMap<Path, String> untrusted = new TreeMap<>();
+
+    /** What came of looking at a file; {@code file} is null if it is no bundle, {@code reason} if it is used. */
     private record Seen(Stamp stamp, long since, PlugInFile file, String reason) {}
 
     /** @param nanos elapsed time */
@@ -54,20 +61,38 @@ final class Directory {
      */
     void look() throws IOException {
         SortedMap<Path, Stamp> present = present();
-        settings.clear();
-        present.forEach((file, stamp) -> {
-            if (origin == Origin.LOCAL && file.toString().endsWith(ConfigurationFiles.SUFFIX)) {
-                settings.put(file, stamp);
-            }
-        });
-        present.keySet().removeAll(settings.keySet());
+        Map<Path, String> previous = Map.copyOf(untrusted);
+        untrusted.clear();
+        settings.keySet().retainAll(present.keySet());
         seen.keySet().retainAll(present.keySet());
         present.forEach((file, stamp) -> {
+            violation(file).ifPresent(reason -> untrusted.put(file, reason));
+            if (isSettings(file) && !untrusted.containsKey(file)) {
+                settings.put(file, stamp);
+                seen.remove(file);
+                return;
+            }
+            // Untrusted settings keep their previous stamp, so they are not read again.
             Seen before = seen.get(file);
-            if (before == null || !before.stamp().equals(stamp)) {
+            if (before == null
+                    || !before.stamp().equals(stamp)
+                    || !Objects.equals(previous.get(file), untrusted.get(file))) {
                 seen.put(file, read(file, stamp));
             }
         });
+    }
+
+    private boolean isSettings(Path file) {
+        return origin == Origin.LOCAL && file.toString().endsWith(ConfigurationFiles.SUFFIX);
+    }
+
+    /** Shipped plug-ins are as trustworthy as the code that would check them. */
+    private Optional<String> violation(Path file) {
+        try {
+            return origin == Origin.SHIPPED ? Optional.empty() : TrustedWriters.NODE.violation(file);
+        } catch (IOException e) {
+            return Optional.of("its owner and mode cannot be read: " + e);
+        }
     }
 
     private SortedMap<Path, Stamp> present() throws IOException {
@@ -97,6 +122,10 @@ final class Directory {
     }
 
     private Seen read(Path file, Stamp stamp) {
+        if (untrusted.containsKey(file)) {
+            String reason = "is not trusted, because " + untrusted.get(file);
+            return new Seen(stamp, nanos.getAsLong(), bundle(file, stamp).orElse(null), reason);
+        }
         if (!file.toString().endsWith(".jar")) {
             return new Seen(
                     stamp,
@@ -111,11 +140,30 @@ final class Directory {
         }
     }
 
+    private Optional<PlugInFile> bundle(Path file, Stamp stamp) {
+        try {
+            return file.toString().endsWith(".jar")
+                    ? Optional.of(PlugInFile.read(file, stamp, origin))
+                    : Optional.empty();
+        } catch (PlugInFile.NotABundle e) {
+            return Optional.empty();
+        }
+    }
+
     /** The files that can be deployed. */
     List<PlugInFile> plugIns() {
+        return bundles(true);
+    }
+
+    /** The bundles that must not be deployed, because another user could have written them. */
+    List<PlugInFile> untrustedPlugIns() {
+        return bundles(false);
+    }
+
+    private List<PlugInFile> bundles(boolean trusted) {
         return seen.values().stream()
+                .filter(look -> look.file() != null && trusted == (look.reason() == null))
                 .map(Seen::file)
-                .filter(java.util.Objects::nonNull)
                 .toList();
     }
 
@@ -124,23 +172,24 @@ final class Directory {
         return Collections.unmodifiableSortedMap(settings);
     }
 
-    /** A file that is not a bundle. */
-    record Rejected(Path path, Stamp stamp, Origin origin, String problem) {}
+    /** A file that is not a bundle, or is not trusted. Only the latter has a symbolic name. */
+    record Rejected(Path path, Stamp stamp, Origin origin, Optional<String> symbolicName, String problem) {}
 
-    /** The files that are not bundles and have been unchanged for a second. */
+    /** The files that are not used and have been unchanged for a second. */
     List<Rejected> rejected() {
         List<Rejected> rejected = new ArrayList<>();
         long now = nanos.getAsLong();
         seen.forEach((file, look) -> {
             if (look.reason() != null && now - look.since() >= LEFT_ALONE.toNanos()) {
                 String problem = PlugInFile.shortName(file, origin) + " is not used: it " + look.reason();
-                rejected.add(new Rejected(file, look.stamp(), origin, problem));
+                Optional<String> name = Optional.ofNullable(look.file()).map(PlugInFile::symbolicName);
+                rejected.add(new Rejected(file, look.stamp(), origin, name, problem));
             }
         });
         return rejected;
     }
 
-    /** Whether the file exists but is not a bundle, for example because it is incomplete. */
+    /** Whether the file exists but cannot be used, for example because it is incomplete. */
     boolean isUnreadable(Path file) {
         Seen look = seen.get(file);
         return look != null && look.reason() != null;

@@ -119,7 +119,9 @@ final class Inventory {
     private static Entry rejectedEntry(Deployment deployment, Directory.Rejected file) {
         String stays = deployment.allActive().stream()
                 .map(ActivePlugIn::file)
-                .filter(active -> active.path().equals(file.path()))
+                .filter(active -> active.path().equals(file.path())
+                        || (active.origin() == file.origin()
+                                && file.symbolicName().equals(Optional.of(active.symbolicName()))))
                 .map(active -> "; the previous version (" + active.nameAndVersion() + ") stays active")
                 .findFirst()
                 .orElse("");

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Arrays;
@@ -329,5 +331,64 @@ class DeployerTest {
         awaitListed("a", "LOCAL 1.0.0 ACTIVE");
         assertThat(plugins.inspect(base.resolve("deploy/a.jar")).version()).isEqualTo("1.0.0");
         assertThat(base.resolve("deploy/a.jar.refused")).exists();
+    }
+
+    private static void chmod(Path path, String mode) throws IOException {
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
+    }
+
+    private void awaitProblem(String... parts) {
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(deployer.problems().toString()).contains(parts));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"deploy,deploy", "deploy,deploy/a.jar", "var/plugins,var/plugins"})
+    void aJarThatOthersCanModifyWaitsUntilThatIsCorrected(String directory, String writable) throws Exception {
+        jar(directory + "/a.jar", "a", "1");
+        chmod(base.resolve(writable), "rwxr-xrwx");
+        start();
+
+        assertThat(listed("a")).isEmpty();
+        awaitProblem("a.jar is not used", "everybody can modify", "chmod go-w " + base.resolve(writable));
+
+        chmod(base.resolve(writable), "rwxr-xr-x");
+        await().atMost(SOON).until(() -> listed("a").toString().contains("1.0.0 ACTIVE"));
+    }
+
+    @Test
+    void anActivePlugInOutlastsAFileThatOthersCanModify() throws Exception {
+        jar("deploy/a.jar", "a", "1");
+        start();
+
+        chmod(base.resolve("deploy"), "rwxrwxrwx");
+        Files.move(jar("upload", "a", "2"), base.resolve("deploy/a.jar"), StandardCopyOption.ATOMIC_MOVE);
+
+        awaitProblem("everybody can modify", "(a 1.0.0) stays active");
+        assertThat(listed("a")).containsExactly("LOCAL 1.0.0 ACTIVE");
+    }
+
+    @Test
+    void afterAnUpgradeTheVersionThatRanBeforeStillRuns() throws Exception {
+        Path copy = jar("var/accepted-plugins/a.jar", "a", "1");
+        chmod(copy, "rw-rw-rw-");
+        chmod(jar("deploy/a.jar", "a", "2"), "rw-rw-rw-");
+        start();
+
+        awaitProblem("deploy/a.jar is not used", "(a 1.0.0) stays active");
+        assertThat(listed("a")).containsExactly("LOCAL 1.0.0 ACTIVE");
+        assertThat(Files.getPosixFilePermissions(copy)).isEqualTo(PosixFilePermissions.fromString("rw-r--r--"));
+
+        chmod(base.resolve("deploy/a.jar"), "rw-r--r--");
+        awaitListed("a", "LOCAL 2.0.0 ACTIVE");
+    }
+
+    @Test
+    void aKeptCopyInADirectoryThatOthersCanModifyIsNotRun() throws Exception {
+        chmod(jar("var/accepted-plugins/a.jar", "a", "1").getParent(), "rwxrwxrwx");
+        chmod(jar("deploy/a.jar", "a", "2"), "rw-rw-rw-");
+        start();
+
+        assertThat(listed("a")).isEmpty();
     }
 }

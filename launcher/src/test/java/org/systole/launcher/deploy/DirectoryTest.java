@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -136,5 +138,23 @@ class DirectoryTest {
 
         assertThat(directory.plugIns()).isEmpty();
         assertThat(directory.rejected()).isEmpty();
+    }
+
+    @Test
+    void settingsThatOthersCanModifyAreNeitherNewNorChanged() throws IOException {
+        Path applied = Files.writeString(path.resolve("a.cfg"), "x=1");
+        directory.look();
+        Map<Path, Stamp> before = Map.copyOf(directory.settings());
+
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxrwxrwx"));
+        Files.writeString(applied, "x=22");
+        Files.writeString(path.resolve("b.cfg"), "x=1");
+        directory.look();
+        now.addAndGet(SECOND);
+
+        assertThat(directory.settings()).isEqualTo(before);
+        assertThat(directory.rejected())
+                .hasSize(2)
+                .allMatch(file -> file.problem().contains("chmod go-w " + path));
     }
 }

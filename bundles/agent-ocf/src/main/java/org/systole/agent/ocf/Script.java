@@ -5,11 +5,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 import org.systole.api.agent.AgentGone;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.support.TrustedWriters;
 
 /**
  * A program on disk that is an agent.
@@ -67,13 +67,9 @@ record Script(String type, Path file, String stamp) {
             throw new AgentGone(file + ", the script of agent " + type + ", is missing; reinstall it");
         }
         try {
-            PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
-            Optional<Result> open = changeable(file, attributes);
-            if (open.isPresent()) {
-                return open;
-            }
-            Path directory = file.toRealPath().getParent();
-            open = changeable(directory, Files.readAttributes(directory, PosixFileAttributes.class));
+            Optional<Result> open = TrustedWriters.NODE
+                    .violation(file)
+                    .map(why -> new Result(Status.INSUFFICIENT_PRIVILEGES, file + " is not run, because " + why));
             return open.isPresent() || Files.isExecutable(file)
                     ? open
                     : Optional.of(
@@ -82,26 +78,5 @@ record Script(String type, Path file, String stamp) {
             return Optional.of(new Result(
                     Status.NOT_INSTALLED, file + ", the script of agent " + type + ", cannot be accessed: " + e));
         }
-    }
-
-    /** Whoever can change what the node runs is the node. */
-    private static Optional<Result> changeable(Path path, PosixFileAttributes attributes) throws IOException {
-        boolean sharedGroup = attributes.permissions().contains(PosixFilePermission.GROUP_WRITE)
-                && !attributes.group().getName().equals("root");
-        boolean everybody = attributes.permissions().contains(PosixFilePermission.OTHERS_WRITE);
-        int owner = (Integer) Files.getAttribute(path, "unix:uid");
-        int self = (Integer) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
-        if (!sharedGroup && !everybody && (owner == 0 || owner == self)) {
-            return Optional.empty();
-        }
-        String who = everybody
-                ? "everybody"
-                : sharedGroup
-                        ? "the group " + attributes.group().getName()
-                        : attributes.owner().getName();
-        return Optional.of(new Result(
-                Status.INSUFFICIENT_PRIVILEGES,
-                path + " is not run, because " + who + " can modify it; run as root: chown root " + path
-                        + " && chmod go-w " + path));
     }
 }

@@ -19,7 +19,9 @@ public enum AlertFault {
     NOT_EXECUTABLE(
             "cannot be run by hacluster (or by the account 'nobody', if hacluster does not exist)",
             "check the permissions of the program and of its directories"),
-    WORLD_WRITABLE("is not run, because it is world-writable", "run chmod o-w on it"),
+    WORLD_WRITABLE(
+            "is not run, because users other than root and hacluster can modify it",
+            "run chown root and chmod go-w on it"),
     SHADOWED("is not run, because a notifier has the same name and is used instead", "rename the program");
 
     private final String problem;

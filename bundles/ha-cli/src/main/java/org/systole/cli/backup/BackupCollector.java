@@ -10,7 +10,10 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.api.process.SecretFile;
 import org.systole.cib.Element;
@@ -23,6 +26,7 @@ import org.systole.core.plugin.PluginJar;
 import org.systole.core.state.BackupState;
 import org.systole.support.InputLimit;
 import org.systole.support.SecretNames;
+import org.systole.support.TrustedWriters;
 
 /** Collects the files from which a node of the restored cluster starts. */
 public final class BackupCollector {
@@ -31,6 +35,7 @@ public final class BackupCollector {
     private final Path base;
     private final Path root;
     private final BackupArchive archive = new BackupArchive();
+    private final List<String> omissions = new ArrayList<>();
 
     public BackupCollector(Path base, Path root) {
         this.base = base;
@@ -46,7 +51,7 @@ public final class BackupCollector {
         addXml(BackupState.FILE, state.childOrEmpty(BackupState.ELEMENT));
         addPlugins(PluginCodec.state(state.childOrEmpty(BackupState.ELEMENT).childOrEmpty("plugins")));
         addAll(base, 1, "ha\\.cf|authkeys|.*\\.(conf|pem|key|crt)");
-        addAll(base.resolve("deploy"), 1, "[^.].*\\.(jar|cfg)");
+        addDeployed();
         addAll(base.resolve("var/admin.password"), 0, ".*");
         addAll(root.resolve("etc/systole"), 8, ".*");
         for (String path : configuration
@@ -58,6 +63,24 @@ public final class BackupCollector {
             addAll(Path.of(root + path), path.endsWith("/") ? 1 : 0, ".*");
         }
         return archive;
+    }
+
+    /** Why files were left out of the backup, one sentence each. */
+    public List<String> omissions() {
+        return List.copyOf(omissions);
+    }
+
+    /** A restore makes root the owner of each file, so it would activate one that this node refuses. */
+    private void addDeployed() throws IOException {
+        TrustedWriters writers = new TrustedWriters(Set.of(Files.getOwner(base).getName()), true);
+        for (Path file : find(base.resolve("deploy"), 1, "[^.].*\\.(jar|cfg)")) {
+            Optional<String> violation = writers.violation(file);
+            if (violation.isPresent()) {
+                omissions.add(file + " is not in the backup, because " + violation.get());
+            } else {
+                add(file);
+            }
+        }
     }
 
     /** The site's own agents and alert scripts, and files with secrets. */
@@ -107,20 +130,28 @@ public final class BackupCollector {
     }
 
     private void addAll(Path start, int depth, String names) throws IOException {
+        for (Path file : find(start, depth, names)) {
+            add(file);
+        }
+    }
+
+    private void add(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            archive.add(
+                    file.startsWith(base) ? "base/" + base.relativize(file) : "root/" + root.relativize(file),
+                    PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
+                    in);
+        }
+    }
+
+    private static List<Path> find(Path start, int depth, String names) throws IOException {
         if (Files.notExists(start)) {
-            return;
+            return List.of();
         }
         try (Stream<Path> found = Files.walk(start.normalize(), depth, FileVisitOption.FOLLOW_LINKS)) {
-            for (Path file : found.filter(Files::isRegularFile)
+            return found.filter(Files::isRegularFile)
                     .filter(path -> path.getFileName().toString().matches(names))
-                    .toList()) {
-                try (InputStream in = Files.newInputStream(file)) {
-                    archive.add(
-                            file.startsWith(base) ? "base/" + base.relativize(file) : "root/" + root.relativize(file),
-                            PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
-                            in);
-                }
-            }
+                    .toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
@@ -12,12 +11,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.Notifier.Delivery;
 import org.systole.api.process.Command;
 import org.systole.cib.verify.AlertFault;
 import org.systole.cib.view.Alert;
+import org.systole.support.TrustedWriters;
 
 /** Runs programs that were written as Pacemaker alert agents. As there, a run that fails is not repeated. */
 final class AlertAgents {
@@ -67,7 +68,9 @@ final class AlertAgents {
             if (!Files.isRegularFile(Path.of(path))) {
                 return Optional.of(AlertFault.MISSING);
             }
-            if (Files.getPosixFilePermissions(Path.of(path)).contains(PosixFilePermission.OTHERS_WRITE)) {
+            if (new TrustedWriters(Set.of("hacluster"), true)
+                    .violationOfEntry(Path.of(path))
+                    .isPresent()) {
                 return Optional.of(AlertFault.WORLD_WRITABLE);
             }
         } catch (IOException | InvalidPathException e) {

@@ -126,7 +126,7 @@ class AlertAgentsTest {
 
     @Test
     void aProgramThatEverybodyCanChangeIsNotRun() throws Exception {
-        assertThat(test(alert(agent("open", RECORD, "rwxrwxrwx"), ""))).contains("chmod o-w");
+        assertThat(test(alert(agent("open", RECORD, "rwxrwxrwx"), ""))).contains("chmod go-w");
         assertThat(directory.resolve("seen")).doesNotExist();
     }
 

@@ -3,14 +3,13 @@ package org.systole.notify.command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
-import java.util.Set;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.Notifier;
 import org.systole.api.process.Command;
+import org.systole.support.TrustedWriters;
 
 /**
  * Runs a program of the site for each event, without a shell. Exit code 0 is delivered; the codes of sysexits(3) except
@@ -64,10 +63,10 @@ public final class CommandNotifier implements Notifier {
             return program + " is not an executable file on this node; every node needs it";
         }
         try {
-            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
-            boolean others = permissions.contains(PosixFilePermission.GROUP_WRITE)
-                    || permissions.contains(PosixFilePermission.OTHERS_WRITE);
-            return others ? program + " is writable by users other than its owner; chmod go-w it" : "";
+            return TrustedWriters.OWNER_ONLY
+                    .violationOfEntry(path)
+                    .map(why -> program + " is not run, because " + why)
+                    .orElse("");
         } catch (IOException e) {
             return program + " cannot be accessed: " + e.getMessage();
         }

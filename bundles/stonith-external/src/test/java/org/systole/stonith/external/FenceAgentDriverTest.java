@@ -96,7 +96,7 @@ class FenceAgentDriverTest {
             Files.setPosixFilePermissions(bench.script(), PosixFilePermissions.fromString(mode));
             assertThat(bench.calls().off("2")).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(
                             failed.reason())
-                    .contains(bench.script().toString(), "is writable by users other than its owner", "chmod go-w"));
+                    .contains(bench.script().toString(), "can modify it", "chmod go-w"));
         }
         Files.setPosixFilePermissions(bench.script(), PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(bench.calls().off("2")).isInstanceOf(Outcome.Failed.class);

@@ -5,19 +5,22 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
+import java.util.Optional;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.plugin.PluginJar;
 import org.systole.core.request.Caller;
+import org.systole.support.TrustedWriters;
 
 /** The caller of an installation from {@code deploy/cluster}: it supplies one jar, and keeps the error messages. */
 final class InboxTerminal implements Terminal {
     private final Caller caller;
     private final Path jar;
+    private final TrustedWriters writers;
     private final StringBuilder errors = new StringBuilder();
 
-    InboxTerminal(Caller caller, Path jar) {
+    InboxTerminal(Caller caller, Path jar, TrustedWriters writers) {
         this.caller = caller;
+        this.writers = writers;
         this.jar = jar;
     }
 
@@ -51,8 +54,9 @@ final class InboxTerminal implements Terminal {
         if (!Files.isRegularFile(jar, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(path + " is not a regular file; copy the jar itself");
         }
-        if (Files.getPosixFilePermissions(jar).contains(PosixFilePermission.OTHERS_WRITE)) {
-            throw new IOException(path + " is world-writable; run chmod o-w on the jar before you copy it");
+        Optional<String> violation = writers.violation(jar);
+        if (violation.isPresent()) {
+            throw new IOException(path + " is not installed, because " + violation.get());
         }
         try (InputStream in = Files.newInputStream(jar, LinkOption.NOFOLLOW_LINKS)) {
             return in.readNBytes(PluginJar.MAX_BYTES + 1);

@@ -25,6 +25,7 @@ import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.request.Caller;
+import org.systole.support.TrustedWriters;
 
 /**
  * Runs {@code systole plugin install} for each jar in {@code deploy/cluster}, on behalf of the file's owner. The file
@@ -149,7 +150,9 @@ final class PluginInbox {
         Path taken = rename(jar, withSuffix(jar, INSTALLING));
         String owner = Files.getOwner(taken, LinkOption.NOFOLLOW_LINKS).getName();
         InboxTerminal terminal = new InboxTerminal(
-                administrators.contains(owner) ? Caller.administrator(owner) : Caller.user(owner, List.of()), taken);
+                administrators.contains(owner) ? Caller.administrator(owner) : Caller.user(owner, List.of()),
+                taken,
+                new TrustedWriters(administrators, true));
         ExitCode code = commands.apply(List.of("systole", "plugin", "install", jar.toString()), terminal);
         if (code == ExitCode.OK) {
             Files.deleteIfExists(taken);

@@ -98,7 +98,7 @@ class PluginInboxTest {
 
         assertThat(cluster.requests).isEmpty();
         assertThat(cluster.rejected.values().toString())
-                .containsSubsequence("world-writable", "not a regular file", "permission denied");
+                .containsSubsequence("everybody can modify it", "not a regular file", "permission denied");
     }
 
     @Test
@@ -118,5 +118,15 @@ class PluginInboxTest {
 
         poll();
         assertThat(inbox.poll()).isFalse();
+    }
+
+    @Test
+    void aDirectoryThatOthersCanModifyInstallsNothing() throws IOException {
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
+        drop("a.jar");
+        poll();
+
+        assertThat(cluster.requests).isEmpty();
+        assertThat(cluster.rejected.values().toString()).contains("chmod go-w " + directory);
     }
 }

@@ -1,0 +1,28 @@
+package org.systole.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.systole.cib.Element;
+
+class BackupCollectorTest {
+    @Test
+    void aRestoreDoesNotActivateAJarThatTheNodeRefuses(@TempDir Path root) throws IOException {
+        Path deploy = Files.createDirectories(root.resolve("node/deploy"));
+        Files.writeString(deploy.resolve("a.jar"), "a");
+        Element state = Element.of("cib").and(Element.of("configuration").and(Element.of("crm_config")));
+        assertThat(new BackupCollector(deploy.getParent(), root).collect(state).files())
+                .containsKey("base/deploy/a.jar");
+
+        Files.setPosixFilePermissions(deploy, PosixFilePermissions.fromString("rwxrwxrwx"));
+        BackupCollector collector = new BackupCollector(deploy.getParent(), root);
+
+        assertThat(collector.collect(state).files()).doesNotContainKey("base/deploy/a.jar");
+        assertThat(collector.omissions()).singleElement().asString().contains("a.jar is not in the backup");
+    }
+}
