@@ -36,13 +36,27 @@ public final class Access {
     private final List<Element> granted;
     private final Map<Place, Permission> permissions = new TreeMap<>();
 
-    private Access(Element cib, String user, List<Element> granted) {
+    /** Why everything is denied to the user: what should have been denied is unknown. */
+    private final Optional<String> lockout;
+
+    private Access(Element cib, String user, List<Element> granted, Optional<String> inherited) {
         this.cib = cib;
         this.user = user;
         this.granted = granted;
         Function<String, Selection> select = Selector.over(cib);
-        granted.forEach(permission -> places(permission, select)
-                .forEach(place -> permissions.merge(place, Permission.of(permission), Permission::strongest)));
+        Optional<String> unknown = inherited;
+        for (Element permission : granted) {
+            Permission kind = Permission.of(permission);
+            if (selection(permission, select) instanceof Selection.Found found) {
+                found.places().forEach(place -> permissions.merge(place, kind, Permission::strongest));
+            } else if (kind == Permission.DENY) {
+                unknown = Optional.of("ACL permission " + permission.id() + " cannot be evaluated");
+            }
+        }
+        this.lockout = unknown;
+        if (lockout.isPresent()) {
+            permissions.clear();
+        }
     }
 
     /** Whether the configuration wants its ACLs to be in force. */
@@ -73,12 +87,14 @@ public final class Access {
                 .filter(role -> roles.contains(role.id()))
                 .flatMap(role -> role.children("acl_permission"))
                 .toList();
-        return Optional.of(new Access(cib, user, granted));
+        acls.children("acl_role").forEach(role -> roles.remove(role.id()));
+        Optional<String> missing = roles.stream().findFirst().map(role -> "ACL role " + role + " does not exist");
+        return Optional.of(new Access(cib, user, granted, missing));
     }
 
     /** What these permissions let a user do, whatever the configuration says. */
     public static Access granting(Element cib, String user, List<Element> permissions) {
-        return new Access(cib, user, permissions);
+        return new Access(cib, user, permissions, Optional.empty());
     }
 
     /** A name of its own tells whom it means where the id cannot, as ids are unique. */
@@ -88,17 +104,28 @@ public final class Access {
 
     /** What the same permissions let the user do with another document. */
     Access over(Element other) {
-        return new Access(other, user, granted);
+        return new Access(other, user, granted, lockout);
     }
 
-    private List<Place> places(Element permission, Function<String, Selection> select) {
+    /** The defect in the ACLs for which everything is denied to the user, if there is one. */
+    public Optional<String> lockout() {
+        return lockout;
+    }
+
+    private Selection selection(Element permission, Function<String, Selection> select) {
         Optional<String> xpath = permission.attribute("xpath");
         if (xpath.isPresent()) {
-            return select.apply(xpath.get()) instanceof Selection.Found found ? found.places() : List.of();
+            return Selector.defect(xpath.get())
+                    .<Selection>map(Selection.Unusable::new)
+                    .orElseGet(() -> select.apply(xpath.get()));
         }
-        return Place.all(cib).stream()
+        if (permission.attribute("reference").isEmpty()
+                && permission.attribute("object-type").isEmpty()) {
+            return new Selection.Unusable("the permission names no elements");
+        }
+        return new Selection.Found(Place.all(cib).stream()
                 .filter(p -> matches(p.in(cib), permission))
-                .toList();
+                .toList());
     }
 
     private static boolean matches(Element element, Element permission) {

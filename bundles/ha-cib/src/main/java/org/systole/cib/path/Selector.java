@@ -1,12 +1,15 @@
 package org.systole.cib.path;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.xpath.XPath;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
@@ -23,6 +26,12 @@ import org.w3c.dom.NodeList;
  */
 public final class Selector {
     private static final String PLACE = "place";
+
+    static {
+        // The defaults of 100 and 10 refuse ordinary ACLs. Java 17 can change them only for the whole process.
+        System.setProperty("jdk.xml.xpathExprOpLimit", "2000");
+        System.setProperty("jdk.xml.xpathExprGrpLimit", "200");
+    }
 
     private Selector() {}
 
@@ -57,20 +66,57 @@ public final class Selector {
         };
     }
 
+    /**
+     * Why the expression cannot be used, as far as that does not depend on a document. An evaluation skips the
+     * predicates that no element reaches, so each is also evaluated on its own.
+     */
+    public static Optional<String> defect(String expression) {
+        Document empty = document(Element.of("cib"));
+        if (select(empty, expression) instanceof Selection.Unusable unusable) {
+            return Optional.of(unusable.sentence());
+        }
+        if (XPathText.hasVariable(expression)) {
+            return Optional.of(invalid(expression, "it refers to a variable").sentence());
+        }
+        return XPathText.predicates(expression).stream()
+                .distinct()
+                .flatMap(predicate -> failure(empty, "/*[" + predicate + "]", new ArrayList<>()).stream())
+                .findFirst()
+                .map(reason -> invalid(expression, reason).sentence());
+    }
+
     private static Selection select(Document document, String expression) {
+        List<Node> nodes = new ArrayList<>();
+        Optional<String> failure = failure(document, expression, nodes);
+        return failure.isPresent() ? invalid(expression, failure.get()) : found(nodes, expression);
+    }
+
+    /** Adds what the expression selects to the list, or returns why it cannot be evaluated. */
+    private static Optional<String> failure(Document document, String expression, List<Node> selected) {
         try {
-            Object answer = factory().newXPath().evaluate(expression, document, XPathConstants.NODESET);
-            return found((NodeList) answer, expression);
-        } catch (XPathExpressionException e) {
-            return new Selection.Unusable("'" + expression + "' is not a valid XPath that selects elements: "
-                    + reason(e) + ". Example: //primitive[@id='web']");
+            XPath xpath = factory().newXPath();
+            for (String batch : XPathText.batches(expression)) {
+                NodeList nodes = (NodeList) xpath.evaluate(batch, document, XPathConstants.NODESET);
+                for (int i = 0; i < nodes.getLength(); i++) {
+                    selected.add(nodes.item(i));
+                }
+            }
+            return Optional.empty();
+        } catch (XPathExpressionException | RuntimeException e) { // the JDK reports errors in predicates unchecked
+            return Optional.of(reason(e));
+        } catch (StackOverflowError e) {
+            return Optional.of("it is nested too deeply");
         }
     }
 
-    private static Selection found(NodeList nodes, String expression) {
+    private static Selection.Unusable invalid(String expression, String reason) {
+        return new Selection.Unusable("'" + expression + "' is not a valid XPath that selects elements: " + reason
+                + ". Example: //primitive[@id='web']");
+    }
+
+    private static Selection found(List<Node> nodes, String expression) {
         TreeSet<Place> places = new TreeSet<>();
-        for (int i = 0; i < nodes.getLength(); i++) {
-            Node node = nodes.item(i);
+        for (Node node : nodes) {
             Node owner = node instanceof Attr attribute ? attribute.getOwnerElement() : node;
             if (!(owner.getUserData(PLACE) instanceof Place place)) {
                 return new Selection.Unusable("'" + expression + "' selects the document itself; select elements,"
@@ -113,7 +159,7 @@ public final class Selector {
         return node;
     }
 
-    private static String reason(XPathExpressionException e) {
+    private static String reason(Exception e) {
         String message = String.valueOf(e.getMessage());
         int start = message.lastIndexOf("Exception: ");
         return start < 0 ? message : message.substring(start + "Exception: ".length());

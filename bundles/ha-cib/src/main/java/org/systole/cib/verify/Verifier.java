@@ -25,6 +25,8 @@ public final class Verifier {
             new BuiltInAgentRule(),
             new NodeRule(),
             new MembersRule(),
+            new AclRule(false),
+            new ExpressionRule(),
             new ProbeCountRule(),
             new LoopRule(),
             new FencingRule(),
@@ -76,6 +78,14 @@ public final class Verifier {
                 .toList();
     }
 
+    /** The ACL permissions, dates and patterns of a {@code <configuration>} that cannot be evaluated. */
+    public static List<Finding> expressionErrors(Element configuration) {
+        List<Rule> rules = List.of(new AclRule(true), new ExpressionRule());
+        return run(Element.of("cib").and(configuration), Known.NOTHING, rules).stream()
+                .filter(Finding::isError)
+                .toList();
+    }
+
     /**
      * Whether released versions accepted what this error is about. A file that they wrote or started with must still
      * start a cluster, which then uses a safe value, or whose agent refuses to start the resource.
@@ -84,6 +94,8 @@ public final class Verifier {
         return List.of(
                         SettingRule.FORMERLY_ACCEPTED,
                         AliasRule.CODE,
+                        AclRule.CODE,
+                        ExpressionRule.CODE,
                         "cloned-mount",
                         "cloned-address",
                         Pvfs2Rule.REFUSED_PATH)

@@ -17,7 +17,7 @@ final class AttributeSets {
     private static final String BOOTSTRAP = "cib-bootstrap-options";
 
     /** The value that stands for no value. */
-    private static final String UNSET = "#default";
+    static final String UNSET = "#default";
 
     private final Map<String, Element> byId;
 

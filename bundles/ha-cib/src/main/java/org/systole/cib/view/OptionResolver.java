@@ -41,10 +41,10 @@ final class OptionResolver {
         return resolved;
     }
 
-    /** Rules and scores are not asked, so that no user gains rights by the passing of time. */
+    /** No user gains rights by the passing of time or by a typing error: rules and scores are ignored. */
     static boolean aclEnabled(Element configuration, AttributeSets sets) {
         return sets.candidates(configuration.childOrEmpty("crm_config"), ENABLE_ACL).stream()
-                .anyMatch(value -> Text.truth(value, false));
+                .anyMatch(value -> !value.equals(AttributeSets.UNSET) && Text.truth(value, true));
     }
 
     private static Optional<String> value(Setting setting, Map<String, String> written) {

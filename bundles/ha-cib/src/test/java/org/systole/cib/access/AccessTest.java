@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 
@@ -87,5 +89,53 @@ class AccessTest {
     @Test
     void withoutAclsNothingIsToBeSaid() throws Xml.Malformed {
         assertThat(Access.of(Xml.parse("test", "<cib/>"), "ana")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"xpath='//q['", "xpath='/'", "xpath='//q[count(1)]'", ""})
+    void aPermissionThatCannotBeEvaluatedNeverWidensAccess(String selection) throws Xml.Malformed {
+        Access denied = Access.of(
+                        cib("<acl_permission kind='write' xpath='/cib'/><acl_permission kind='write' reference='web'/>"
+                                + "<acl_permission kind='deny' " + selection + "/>"),
+                        "ana")
+                .orElseThrow();
+
+        assertThat(denied.readable()).isEmpty();
+        assertThat(denied.writesAnything()).isFalse();
+        assertThat(readable("<acl_permission kind='read' reference='secret'/><acl_permission kind='write' " + selection
+                        + "/>"))
+                .isEqualTo("<resources><p id=\"web\"><q id=\"secret\"/></p></resources>");
+    }
+
+    @Test
+    void aMissingRoleMayHaveDeniedAnything() throws Xml.Malformed {
+        Element cib = Xml.parse(
+                "test",
+                Xml.compact(cib("<acl_permission kind='read' xpath='/cib'/>"))
+                        .replace("</acl_target>", "<role id='gone'/></acl_target>"));
+
+        assertThat(Access.of(cib, "ana").orElseThrow().readable()).isEmpty();
+    }
+
+    @Test
+    void anInvalidValueOfEnableAclEnforcesThem() throws Xml.Malformed {
+        String text = Xml.compact(cib(""));
+
+        assertThat(Access.inForce(Xml.parse("test", text.replace("true", "ture"))))
+                .isTrue();
+        for (String off : List.of("no", "#default")) {
+            assertThat(Access.inForce(Xml.parse("test", text.replace("true", off))))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void aLongDenialHidesExactlyWhatItSelects() throws Xml.Malformed {
+        for (String xpath : List.of(
+                "//x[@id=\"a|b\"] | ".repeat(3000) + "//q", "//q[" + "(@id=\"x\") or ".repeat(150) + "@id=\"secret\"]")) {
+            assertThat(readable("<acl_permission kind='read' xpath='/cib'/><acl_permission kind='deny' xpath='" + xpath
+                            + "'/>"))
+                    .isEqualTo("<resources><p id=\"web\" a=\"1\"/></resources>");
+        }
     }
 }

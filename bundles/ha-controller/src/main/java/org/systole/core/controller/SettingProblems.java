@@ -17,8 +17,11 @@ final class SettingProblems {
     List<String> of(ClusterState state) {
         if (checked != state.configuration()) {
             checked = state.configuration();
-            invalid = Verifier.settingErrors(checked).stream()
-                    .map(finding -> finding.sentence() + ", so a safe value is used instead; " + finding.fix())
+            invalid = Stream.concat(
+                            Verifier.settingErrors(checked).stream()
+                                    .map(error -> error.sentence() + ", so a safe value is used instead; " + error.fix()),
+                            Verifier.expressionErrors(checked).stream()
+                                    .map(error -> error.sentence() + "; " + error.fix()))
                     .toList();
         }
         return OptionCompatibility.problem(state)

@@ -67,9 +67,15 @@ public final class Rights {
                 .orElseThrow(() ->
                         new NotAllowed("permission denied: " + caller.name() + " has no read access to this cluster: "
                                 + (access.isPresent()
-                                        ? "no ACL role grants it; ask an administrator to assign one"
+                                        ? withoutRead(access.get())
                                         : "this requires root, hacluster or membership in " + Caller.MEMBERS)
                                 + "."));
+    }
+
+    private static String withoutRead(Access access) {
+        return access.lockout()
+                .map(defect -> defect + "; ask an administrator to correct it (see crm_verify --live-check)")
+                .orElse("no ACL role grants it; ask an administrator to assign one");
     }
 
     /** Why the cluster must not do this for the caller; empty if it may. */

@@ -23,6 +23,7 @@ import org.systole.cib.verify.Secrets;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ConfigurationVersions;
+import org.systole.core.command.ExitCode;
 import org.systole.core.command.FencingTools;
 import org.systole.core.command.Invitations;
 import org.systole.core.command.LocalAgents;
@@ -97,7 +98,19 @@ public final class GuardedCluster implements ClusterAccess {
 
     /** Why the cluster would not do this for the caller. */
     public Optional<Answer.Refused> refusal(Verb verb) {
+        // An XPath that fails on what the caller sees may succeed on the rest, and so reveal it.
+        if (selection(verb).orElse(null) instanceof Selection.Unusable unusable) {
+            return Optional.of(new Answer.Refused(ExitCode.DATA.number(), unusable.sentence()));
+        }
         return seen().rights().refusal(verb);
+    }
+
+    /** What the XPath of a change selects in the part that the caller sees; empty if it has none or only a scope. */
+    private Optional<Selection> selection(Verb verb) {
+        return verb instanceof Verb.ChangeConfiguration change
+                        && !change.request().target().matches("(/[a-z_-]+)*")
+                ? Optional.of(Selector.select(seen().shown().cib(), change.request().target()))
+                : Optional.empty();
     }
 
     @Override
@@ -126,14 +139,11 @@ public final class GuardedCluster implements ClusterAccess {
      */
     public Verb meant(Verb verb) {
         if (!(verb instanceof Verb.ChangeConfiguration change)
-                || change.request().target().matches("(/[a-z_-]+)*")) {
+                || !(selection(verb).orElse(null) instanceof Selection.Found found)) {
             return verb;
         }
         CibRequest request = change.request();
         Element readable = seen().shown().cib();
-        if (!(Selector.select(readable, request.target()) instanceof Selection.Found found)) {
-            return verb;
-        }
         String places = found.places().isEmpty()
                 ? "/cib/configuration/nothing-that-" + caller.name().replaceAll("[^A-Za-z0-9]", "") + "-may-read"
                 : found.places().stream().map(p -> p.path(readable)).collect(Collectors.joining(" | "));

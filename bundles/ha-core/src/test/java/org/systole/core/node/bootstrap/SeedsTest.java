@@ -41,4 +41,16 @@ class SeedsTest {
                 .asString()
                 .startsWith("cib.xml: line 5 is not UTF-8 text");
     }
+
+    @Test
+    void anAclThatCannotBeEvaluatedIsReportedAndStillStartsTheCluster() {
+        String acls = "<acls><acl_role id='r'><acl_permission id='p' kind='deny' xpath='//a['/></acl_role></acls>";
+
+        Seeds.Seed seed = Seeds.read(
+                "cib.xml",
+                CIB.replace("<constraints/>", "<constraints/>" + acls).getBytes(StandardCharsets.UTF_8));
+
+        assertThat(seed.cib()).isPresent();
+        assertThat(seed.notes()).anyMatch(note -> note.contains("[bad-xpath]") && note.contains("denies everything"));
+    }
 }
