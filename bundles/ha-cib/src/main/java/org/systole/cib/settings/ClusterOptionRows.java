@@ -40,7 +40,7 @@ final class ClusterOptionRows {
             node-action-limit | count | 0 | NodeOptionEffectsTest#nodeActionLimitBoundsTheOperationsThatRunAtOnce | How many operations run at once on a node; 0 derives it from the number of processors.
             batch-limit | integer | 0 | ActionLimitsInPlansTest#batchLimitCapsTheActionsInFlightAndEverythingStarts | How many operations run at once in the whole cluster; 0 for no limit.
             migration-limit | integer | -1 | ActionLimitsInPlansTest#migrationLimitCapsTheMigrationsOfANodeAndOrderedGuestsStillMove | How many live migrations a node takes part in at once; -1 for no limit.
-            enable-acl | boolean | false | RightsTest#everyVerbIsJudged | Whether access control lists are enforced. They are enforced if any set specifies `true`, regardless of its rule and score.
+            enable-acl | boolean | false | RightsTest#everyVerbIsJudged | Whether access control lists are enforced. They are enforced if any set specifies `true` or an invalid value, regardless of its rule and score.
             acknowledged-problems | text |  | AcknowledgeCommandTest#anAcknowledgedProblemIsShownButNotCounted | The problems that do not count against the status. `systole acknowledge` writes it.
             cluster-name | text |  | ClusterOptionEffectsTest#rulesSeeTheClusterName | The name of the cluster. It appears in the status and the metrics, and as the node attribute `#cluster-name` in rules.
             pe-input-series-max | integer | 4000 | PlanKeeperTest#onlyTheNewestPlansAreKept | How many scheduler inputs are kept; -1 for all.
