@@ -52,8 +52,8 @@ public record TrustedWriters(Set<String> users, boolean ownGroups) {
     private Optional<String> check(Path path, String subject) throws IOException {
         String self = System.getProperty("user.name");
         return otherWriter(path, self)
-                .map(who -> who + " can modify " + subject + "; if you trust the content, run as root: chown " + self + " "
-                        + path + " && chmod go-w " + path);
+                .map(who -> who + " can modify " + subject + "; if you trust the content, run as root: chown " + self
+                        + " " + path + " && chmod go-w " + path);
     }
 
     /** Looks names up only if the numbers do not decide, because that can involve a directory server. */

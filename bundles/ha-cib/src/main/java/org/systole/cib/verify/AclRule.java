@@ -52,7 +52,8 @@ record AclRule(boolean evaluate) implements Rule {
         report.error(
                 CODE,
                 at,
-                at.text() + " has xpath=\"" + at.element().attribute("xpath", "") + "\", which cannot be evaluated, so it "
+                at.text() + " has xpath=\"" + at.element().attribute("xpath", "")
+                        + "\", which cannot be evaluated, so it "
                         + (grants ? "grants nothing" : "denies everything to the users of its role"),
                 defect);
     }

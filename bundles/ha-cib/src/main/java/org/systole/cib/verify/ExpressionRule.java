@@ -13,8 +13,18 @@ final class ExpressionRule implements Rule {
 
     private static final Pattern RANGE = Pattern.compile("(?=.*\\d)\\s*+\\d*+\\s*+(-\\s*+\\d*+\\s*+)?");
     private static final List<String> RANGES = List.of(
-            "seconds", "minutes", "hours", "monthdays", "weekdays", "yeardays", "weeks", "months", "years", "weekyears");
-    private static final List<String> UNITS = List.of("seconds", "minutes", "hours", "days", "weeks", "months", "years");
+            "seconds",
+            "minutes",
+            "hours",
+            "monthdays",
+            "weekdays",
+            "yeardays",
+            "weeks",
+            "months",
+            "years",
+            "weekyears");
+    private static final List<String> UNITS =
+            List.of("seconds", "minutes", "hours", "days", "weeks", "months", "years");
 
     @Override
     public void check(Document document, Report report) {
@@ -55,7 +65,10 @@ final class ExpressionRule implements Rule {
                     .attribute(name)
                     .filter(valid.negate())
                     .ifPresent(value -> report.error(
-                            CODE, at, at.text() + " has " + name + "=\"" + value + "\", which cannot be evaluated", remedy));
+                            CODE,
+                            at,
+                            at.text() + " has " + name + "=\"" + value + "\", which cannot be evaluated",
+                            remedy));
         }
     }
 

@@ -132,7 +132,8 @@ class AccessTest {
     @Test
     void aLongDenialHidesExactlyWhatItSelects() throws Xml.Malformed {
         for (String xpath : List.of(
-                "//x[@id=\"a|b\"] | ".repeat(3000) + "//q", "//q[" + "(@id=\"x\") or ".repeat(150) + "@id=\"secret\"]")) {
+                "//x[@id=\"a|b\"] | ".repeat(3000) + "//q",
+                "//q[" + "(@id=\"x\") or ".repeat(150) + "@id=\"secret\"]")) {
             assertThat(readable("<acl_permission kind='read' xpath='/cib'/><acl_permission kind='deny' xpath='" + xpath
                             + "'/>"))
                     .isEqualTo("<resources><p id=\"web\" a=\"1\"/></resources>");

@@ -89,7 +89,7 @@ class VerifyExpressionsTest {
             strings = {
                 "<date_expression id='d' operation='gt' start='01.02.2026'/>",
                 "<date_expression id='d' operation='in_range' start='2026-01-01' end='2026-13-01'/>",
-                "<date_expression id='d' operation='date_spec'><date_spec id='s' weekdays='mon-fri'/></date_expression>",
+                "<date_expression id='d' operation='date_spec'><date_spec id='s' weekdays='mon'/></date_expression>",
                 "<date_expression id='d' operation='date_spec'><date_spec id='s' hours='1,2'/></date_expression>",
                 "<date_expression id='d' operation='in_range' start='2026-01-01'><duration id='s' days='x'/>"
                         + "</date_expression>",

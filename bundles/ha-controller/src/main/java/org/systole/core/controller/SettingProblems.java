@@ -19,7 +19,8 @@ final class SettingProblems {
             checked = state.configuration();
             invalid = Stream.concat(
                             Verifier.settingErrors(checked).stream()
-                                    .map(error -> error.sentence() + ", so a safe value is used instead; " + error.fix()),
+                                    .map(error ->
+                                            error.sentence() + ", so a safe value is used instead; " + error.fix()),
                             Verifier.expressionErrors(checked).stream()
                                     .map(error -> error.sentence() + "; " + error.fix()))
                     .toList();

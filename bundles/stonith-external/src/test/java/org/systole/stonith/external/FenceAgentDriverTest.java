@@ -94,9 +94,9 @@ class FenceAgentDriverTest {
     void aProgramThatOthersCanChangeIsNotRun() throws Exception {
         for (String mode : new String[] {"rwxrwxr-x", "rwxr-xrwx"}) {
             Files.setPosixFilePermissions(bench.script(), PosixFilePermissions.fromString(mode));
-            assertThat(bench.calls().off("2")).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(
-                            failed.reason())
-                    .contains(bench.script().toString(), "can modify it", "chmod go-w"));
+            assertThat(bench.calls().off("2"))
+                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
+                            .contains(bench.script().toString(), "can modify it", "chmod go-w"));
         }
         Files.setPosixFilePermissions(bench.script(), PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(bench.calls().off("2")).isInstanceOf(Outcome.Failed.class);

@@ -109,7 +109,8 @@ public final class GuardedCluster implements ClusterAccess {
     private Optional<Selection> selection(Verb verb) {
         return verb instanceof Verb.ChangeConfiguration change
                         && !change.request().target().matches("(/[a-z_-]+)*")
-                ? Optional.of(Selector.select(seen().shown().cib(), change.request().target()))
+                ? Optional.of(
+                        Selector.select(seen().shown().cib(), change.request().target()))
                 : Optional.empty();
     }
 

@@ -74,6 +74,7 @@ class RestrictedXPathTest {
         assertThat(root.err()).contains("bad-xpath");
         Typed.on(cluster, root, "cibadmin", "--modify", "--xml-text", "<acl_permission id='p' xpath='//op'/>");
 
-        assertThat(asAna(cluster, "cibadmin", "--query", "--scope", "resources")).contains("web");
+        assertThat(asAna(cluster, "cibadmin", "--query", "--scope", "resources"))
+                .contains("web");
     }
 }
