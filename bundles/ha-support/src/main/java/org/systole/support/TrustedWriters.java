@@ -73,6 +73,7 @@ public record TrustedWriters(Set<String> users, boolean ownGroups) {
         return uid.equals(0) || uid.equals(Files.getAttribute(SELF, "unix:uid"))
                 ? Optional.empty()
                 : Optional.of(Files.getOwner(path).getName())
-                        .filter(owner -> !owner.equals(self) && !users.contains(owner));
+                        .filter(owner -> !owner.equals(self) && !users.contains(owner))
+                        .map(owner -> "the user " + owner);
     }
 }

@@ -160,7 +160,7 @@ public final class Selector {
     }
 
     private static String reason(Exception e) {
-        String message = String.valueOf(e.getMessage());
+        String message = String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
         int start = message.lastIndexOf("Exception: ");
         return start < 0 ? message : message.substring(start + "Exception: ".length());
     }

@@ -13,8 +13,8 @@ import org.systole.core.request.Caller;
 
 /** XPath expressions of a user whom ACLs restrict. */
 class RestrictedXPathTest {
-    private static FakeCluster cluster(String permission) throws Xml.Malformed {
-        String constraints = IntStream.range(0, 700)
+    private static FakeCluster cluster(int locations, String permission) throws Xml.Malformed {
+        String constraints = IntStream.range(0, locations)
                 .mapToObj(i -> "<rsc_location id='l" + i + "' rsc='web' node='n" + i + "' score='1'/>")
                 .collect(Collectors.joining());
         return FakeCluster.of(Xml.parse(
@@ -42,7 +42,7 @@ class RestrictedXPathTest {
 
     @Test
     void deletesAnyNumberOfMatches() throws Xml.Malformed {
-        FakeCluster cluster = cluster("kind='write' xpath='//constraints'");
+        FakeCluster cluster = cluster(700, "kind='write' xpath='//constraints'");
 
         String output = deleteAll(cluster, "//rsc_location[@id!='l5']");
 
@@ -58,7 +58,7 @@ class RestrictedXPathTest {
 
     @Test
     void anExpressionThatFailsOnTheVisiblePartIsNotEvaluatedOnTheRest() throws Xml.Malformed {
-        FakeCluster cluster = cluster("kind='write' xpath='//constraints'");
+        FakeCluster cluster = cluster(1, "kind='write' xpath='//constraints'");
 
         assertThat(deleteAll(cluster, "//nvpair[@value='***' and count(1)] | //rsc_location[//@value='apple']"))
                 .contains("is not a valid XPath");
@@ -66,7 +66,7 @@ class RestrictedXPathTest {
 
     @Test
     void aStoredDenialThatCannotBeEvaluatedLocksTheUserOutUntilItIsRepaired() throws Xml.Malformed {
-        FakeCluster cluster = cluster("kind='deny' xpath='//primitive['");
+        FakeCluster cluster = cluster(1, "kind='deny' xpath='//primitive['");
         assertThat(asAna(cluster, "cibadmin", "--query")).contains("ACL permission p cannot be evaluated");
 
         FakeTerminal root = new FakeTerminal();
