@@ -1,6 +1,5 @@
 package org.systole.cib;
 
-import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -8,10 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.systole.support.XmlParsers;
 
 /** Text to {@link Element} and back. Document type declarations and external entities are never followed. */
 public final class Xml {
@@ -66,25 +65,21 @@ public final class Xml {
      *     {@link #MAX_DEPTH} levels
      */
     public static Element parse(String source, String text) throws Malformed {
-        return parse(source, text, MAX_DEPTH);
+        return parse(source, text, false);
     }
 
     /**
-     * Reads a document that a node wrote, at any depth. Earlier versions accepted deeper configurations, and log
+     * Reads a document that a node wrote, without limits. Earlier versions accepted deeper configurations, and log
      * entries and messages add levels of their own. Not for input from users.
      */
     public static Element parseStored(String source, String text) throws Malformed {
-        return parse(source, text, Integer.MAX_VALUE);
+        return parse(source, text, true);
     }
 
-    private static Element parse(String source, String text, int maxDepth) throws Malformed {
-        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-        factory.setProperty("jdk.xml.maxElementDepth", 0); // the platform's own limit differs between versions
-        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-        factory.setProperty(XMLInputFactory.IS_COALESCING, true);
+    private static Element parse(String source, String text, boolean stored) throws Malformed {
         try {
-            return read(new Places(source, text), factory.createXMLStreamReader(new StringReader(text)), maxDepth);
+            XMLStreamReader reader = stored ? XmlParsers.forStored(text) : XmlParsers.forInput(text);
+            return read(new Places(source, text), reader, stored ? Integer.MAX_VALUE : MAX_DEPTH);
         } catch (XMLStreamException e) {
             var at = e.getLocation();
             throw new Malformed(

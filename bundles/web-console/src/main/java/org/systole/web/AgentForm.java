@@ -1,21 +1,20 @@
 package org.systole.web;
 
-import java.io.IOException;
-import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
 import org.systole.support.Json;
 import org.systole.support.SecretNames;
+import org.systole.support.XmlParsers;
+import org.w3c.dom.Document;
 import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
-import org.xml.sax.InputSource;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
 
 /** Turns an agent's OCF metadata into the fields of a form. */
 final class AgentForm {
@@ -77,13 +76,27 @@ final class AgentForm {
 
     private static Element parse(String xml) {
         try {
-            DocumentBuilder builder =
-                    DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
-            // Metadata names a DTD. Neither that nor any other external entity is read.
-            builder.setEntityResolver((publicId, systemId) -> new InputSource(new StringReader("")));
-            builder.setErrorHandler(new DefaultHandler());
-            return builder.parse(new InputSource(new StringReader(xml.strip()))).getDocumentElement();
-        } catch (ParserConfigurationException | SAXException | IOException e) {
+            Document document = DocumentBuilderFactory.newDefaultInstance()
+                    .newDocumentBuilder()
+                    .newDocument();
+            XMLStreamReader reader = XmlParsers.forMetadata(xml.strip());
+            Node current = document;
+            while (reader.hasNext()) {
+                reader.next();
+                if (reader.isStartElement()) {
+                    Element element = document.createElement(reader.getLocalName());
+                    for (int i = 0; i < reader.getAttributeCount(); i++) {
+                        element.setAttribute(reader.getAttributeLocalName(i), reader.getAttributeValue(i));
+                    }
+                    current = current.appendChild(element);
+                } else if (reader.isEndElement()) {
+                    current = current.getParentNode();
+                } else if (reader.isCharacters() && current instanceof Element) {
+                    current.appendChild(document.createTextNode(reader.getText()));
+                }
+            }
+            return document.getDocumentElement();
+        } catch (ParserConfigurationException | XMLStreamException e) {
             throw new IllegalArgumentException("The agent's metadata is not valid XML: " + e.getMessage(), e);
         }
     }

@@ -43,6 +43,15 @@ class SupportLibraryTest {
     }
 
     @Test
+    void xmlParsersComeFromOneFactory() throws IOException {
+        Pattern parser = Pattern.compile("\\b(XMLInput|SAXParser|Transformer|Schema)Factory\\s*\\.new"
+                + "|newDocumentBuilder\\(\\)(?!\\s*\\.newDocument\\(\\))");
+        assertThat(uses(parser))
+                .as("use XmlParsers; the default limits of a parser differ between versions of Java")
+                .containsExactly("XmlParsers.java");
+    }
+
+    @Test
     void periodicTasksSurviveAFailure() throws IOException {
         List<String> unguarded = uses(PERIODIC);
         unguarded.removeAll(uses(Pattern.compile("(new|class) PeriodicExecutor\\b")));

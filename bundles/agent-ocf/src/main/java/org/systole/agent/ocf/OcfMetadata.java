@@ -1,6 +1,5 @@
 package org.systole.agent.ocf;
 
-import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -9,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.systole.api.agent.ResourceAgent.Metadata;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Parameter;
+import org.systole.support.XmlParsers;
 
 /**
  * The description a script prints, see the Open Cluster Framework's resource agent API 1.1.
@@ -84,11 +83,7 @@ record OcfMetadata(String xml, Metadata metadata, boolean oldReload) {
         private String defaultValue = "";
 
         void read(String xml) throws XMLStreamException {
-            XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-            factory.setProperty("jdk.xml.maxElementDepth", 256);
-            factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-            factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-            XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(xml));
+            XMLStreamReader reader = XmlParsers.forMetadata(xml);
             boolean ended = false;
             while (!ended) {
                 int event = reader.next();

@@ -1,17 +1,16 @@
 package org.systole.stonith.external;
 
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.fencing.FencingDriver.Trait;
+import org.systole.support.XmlParsers;
 
 /**
  * What a program says of itself in XML, as fence agents and external plug-ins print it.
@@ -47,10 +46,7 @@ record AgentMetadata(
      * @throws XMLStreamException when it is no such XML
      */
     static AgentMetadata parse(String xml) throws XMLStreamException {
-        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-        factory.setProperty("jdk.xml.maxElementDepth", 256);
-        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-        XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(xml.strip()));
+        XMLStreamReader reader = XmlParsers.forMetadata(xml.strip());
         Reading reading = new Reading();
         while (reader.hasNext()) {
             int event = reader.next();

@@ -1,16 +1,15 @@
 package org.systole.core.command.edit;
 
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.systole.cib.Element;
 import org.systole.cib.settings.Literals;
+import org.systole.support.XmlParsers;
 
 /**
  * What an agent's OCF metadata says about parameters and operations.
@@ -24,10 +23,7 @@ record AgentDescription(SortedSet<String> parameters, SortedSet<String> required
     }
 
     static AgentDescription parse(String xml) throws XMLStreamException {
-        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-        XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(xml));
+        XMLStreamReader reader = XmlParsers.forMetadata(xml);
         AgentDescription description = empty();
         String parameter = "";
         // Some scripts print more text after the document.

@@ -130,7 +130,7 @@ public final class SeedSearch implements NodeServices.Service {
     /** An earlier version responds with its CIB. */
     private static Optional<Element> backupState(byte[] response) {
         try {
-            return Optional.of(Xml.parse(BackupState.FILE, new String(response, UTF_8)))
+            return Optional.of(Xml.parseStored(BackupState.FILE, new String(response, UTF_8)))
                     .filter(root -> root.name().equals(BackupState.ELEMENT));
         } catch (Xml.Malformed e) {
             return Optional.empty();
