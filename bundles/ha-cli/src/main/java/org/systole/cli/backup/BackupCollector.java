@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.api.process.SecretFile;
 import org.systole.cib.Element;
@@ -101,8 +102,14 @@ public final class BackupCollector {
     }
 
     private void addXml(String name, Element content) throws IOException {
-        byte[] xml = Xml.print(content).getBytes(UTF_8);
-        InputLimit.CONFIGURATION.check("the backup could not be restored, because its " + name, xml);
+        String text = Xml.print(content);
+        byte[] xml = text.getBytes(UTF_8);
+        String subject = "the backup could not be restored, because its " + name;
+        InputLimit.CONFIGURATION.check(subject, xml);
+        Optional<String> excess = name.equals("cib.xml") ? Xml.tooLargeForNode(subject, text) : Optional.empty();
+        if (excess.isPresent()) {
+            throw new IOException(excess.get());
+        }
         archive.add("base/" + name, OWNER_ONLY, new ByteArrayInputStream(xml));
     }
 
