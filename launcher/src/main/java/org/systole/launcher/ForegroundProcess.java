@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
 import org.systole.boot.Drainable;
 import org.systole.boot.NodePlugins;
 import org.systole.boot.NodeProcess;
+import org.systole.launcher.deploy.CoreComponents;
 import org.systole.launcher.deploy.Deployer;
 import org.systole.launcher.deploy.PlugInDirectories;
 
@@ -70,6 +71,11 @@ final class ForegroundProcess implements NodeProcess {
         deployer.start();
         platform.context().registerService(NodePlugins.class, deployer.service(), null);
         platform.context().registerService(NodeProcess.class, node, null);
+        if (node.ending.get() == null) {
+            CoreComponents.failure(platform.context())
+                    .ifPresent(cause ->
+                            node.exit(Refusal.SOFTWARE, "it cannot start: " + cause + "; reinstall the distribution"));
+        }
         log.info("The platform is up after {} ms.", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         return node;
     }

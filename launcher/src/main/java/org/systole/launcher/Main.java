@@ -41,6 +41,11 @@ public final class Main {
         } catch (Refusal e) {
             LineLogging.sink().write("systole node: " + e.getMessage());
             end(ExitCodes.of(e.code(), e.getMessage()));
+        } catch (RuntimeException | Error e) {
+            // The framework's threads would keep the process alive.
+            LoggerFactory.getLogger(Main.class).info("The start failed.", e);
+            LineLogging.sink().write("systole node: the node cannot start: " + e);
+            end(ExitCodes.of(Refusal.SOFTWARE, e.toString()));
         }
     }
 

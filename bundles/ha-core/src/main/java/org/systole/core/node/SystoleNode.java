@@ -60,6 +60,7 @@ import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.SettingsFiles;
 import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.DiagnosticText;
 import org.systole.support.InputLimit;
 
 /**
@@ -76,6 +77,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     private static final int UNUSABLE_CONFIGURATION = 78;
 
     private static final int UNAVAILABLE = 69;
+    private static final int SOFTWARE = 70;
     private static final int RETRY = 71;
 
     private static final Duration LEFTOVERS_LIMIT = Duration.ofSeconds(10);
@@ -132,6 +134,10 @@ public final class SystoleNode implements ClusterAccess, Drainable {
             process.exit(e.isTemporary() ? RETRY : UNUSABLE_CONFIGURATION, String.join("\n", e.problems()));
         } catch (IOException e) {
             process.exit(UNAVAILABLE, e.getMessage());
+        } catch (RuntimeException | Error e) {
+            // Declarative Services would only log it, and try again for each component that needs the node.
+            log.info("The start failed.", e);
+            process.exit(SOFTWARE, "it cannot start: " + DiagnosticText.sanitize(e.toString()));
         }
         return Optional.empty();
     }
