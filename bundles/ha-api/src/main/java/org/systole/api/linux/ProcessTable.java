@@ -51,8 +51,30 @@ public final class ProcessTable {
         return pids;
     }
 
-    /** Its name, state and start; never blocks, whatever the process waits for. */
+    /**
+     * Its name, state and start; never blocks, whatever the process waits for.
+     *
+     * @throws IllegalStateException if the process exists but cannot be read, as when no file descriptor is left
+     */
     public Optional<Stat> stat(long pid) {
+        Optional<Stat> stat = readStat(pid);
+        // The number may have been given to a new process in between.
+        return stat.isPresent() || !exists(pid)
+                ? stat
+                : readStat(pid).or(() -> {
+                    if (exists(pid)) {
+                        throw new IllegalStateException("cannot read the state of process " + pid + " in " + proc);
+                    }
+                    return Optional.empty();
+                });
+    }
+
+    /** Needs no file descriptor, so it also works when the node has none left. */
+    private boolean exists(long pid) {
+        return Files.isReadable(proc.resolve(pid + "/stat"));
+    }
+
+    private Optional<Stat> readStat(long pid) {
         return text(pid, "stat").map(text -> {
             int close = text.lastIndexOf(')');
             String[] fields = text.substring(close + 2).split(" ");
@@ -105,8 +127,11 @@ public final class ProcessTable {
 
     /** Whether this very process still executes, or holds files: a zombie does neither once its last thread is gone. */
     public boolean lives(ProcessId id) {
-        Stat stat = stat(id.pid()).filter(now -> now.id().equals(id)).orElse(null);
-        if (stat == null || stat.state() == 'X') {
+        Stat stat = readStat(id.pid()).orElse(null);
+        if (stat == null) {
+            return exists(id.pid());
+        }
+        if (!stat.id().equals(id) || stat.state() == 'X') {
             return false;
         }
         return stat.state() != 'Z' || names(id.pid(), "task").size() > 1;
@@ -130,6 +155,11 @@ public final class ProcessTable {
         if (id.pid() == ProcessHandle.current().pid()) {
             return Optional.empty();
         }
-        return ProcessHandle.of(id.pid()).filter(handle -> lives(id) && local().lives(id));
+        return ProcessHandle.of(id.pid()).filter(handle -> isCertainly(id) && local().isCertainly(id));
+    }
+
+    /** A process that cannot be identified gets no signal. */
+    private boolean isCertainly(ProcessId id) {
+        return readStat(id.pid()).filter(stat -> stat.id().equals(id)).isPresent() && lives(id);
     }
 }

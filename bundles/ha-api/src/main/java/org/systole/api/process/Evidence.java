@@ -27,7 +27,7 @@ final class Evidence {
         ProcessTable table = ProcessTable.local();
         List<ProcessTable.Stat> tree = Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .limit(PROCESSES)
-                .flatMap(handle -> table.stat(handle.pid()).stream())
+                .flatMap(handle -> readable(table, handle.pid()))
                 .toList();
         List<String> parts = new ArrayList<>();
         KernelFile.text(Path.of("/proc/loadavg"))
@@ -73,5 +73,14 @@ final class Evidence {
         }
         String end = line.length() <= SAID ? line : "..." + line.substring(line.length() - SAID);
         return Optional.of(stream + " so far: " + end);
+    }
+
+    /** The program must be killed even if nothing can be said about it. */
+    private static Stream<ProcessTable.Stat> readable(ProcessTable table, long pid) {
+        try {
+            return table.stat(pid).stream();
+        } catch (IllegalStateException e) {
+            return Stream.empty();
+        }
     }
 }

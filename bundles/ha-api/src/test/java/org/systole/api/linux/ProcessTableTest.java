@@ -1,6 +1,7 @@
 package org.systole.api.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
@@ -96,5 +97,16 @@ class ProcessTableTest {
         assertThat(other.terminate(id)).isFalse();
         assertThat(other.kill(id)).isFalse();
         assertThat(process.isAlive()).isTrue();
+    }
+
+    @Test
+    void aProcessWhoseStateCannotBeReadHasNotEnded(@TempDir Path proc) throws Exception {
+        Files.createDirectories(proc.resolve("7/stat")); // opening it fails, as when no descriptor is left
+        ProcessTable unreadable = new ProcessTable(proc);
+
+        assertThat(unreadable.lives(new ProcessId(7, 1))).isTrue();
+        assertThatThrownBy(() -> unreadable.stat(7)).hasMessageContaining("process 7");
+        assertThat(unreadable.lives(new ProcessId(8, 1))).isFalse();
+        assertThat(unreadable.stat(8)).isEmpty();
     }
 }
