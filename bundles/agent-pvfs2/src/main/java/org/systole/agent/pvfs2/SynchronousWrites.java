@@ -33,7 +33,7 @@ record SynchronousWrites(Machine machine, ServerConfig server, FsConfig file, Re
                         .toList())
                 .orElse(List.of());
         return !empty.isEmpty()
-                && !hasAttribute(empty, limit)
+                && !hasAttribute(list(empty, limit))
                 && machine.commands()
                         .run(Command.of("chattr", "-R", "+S").and(empty.toArray(String[]::new)), limit)
                         .ok()
@@ -42,7 +42,7 @@ record SynchronousWrites(Machine machine, ServerConfig server, FsConfig file, Re
                         .ok();
     }
 
-    /** Empty also if the disk does not respond, which the monitor of its file system reports. */
+    /** Also warns if the disk does not respond in time, because the writes are then not known to be safe. */
     Optional<String> warning(Duration limit) throws InterruptedException {
         if (isAccepted()) {
             return Optional.empty();
@@ -53,10 +53,22 @@ record SynchronousWrites(Machine machine, ServerConfig server, FsConfig file, Re
             return Optional.of("a power cut can lose acknowledged files; set TroveSyncMeta yes in "
                     + request.parameter("fsconfig") + ", and run systole pvfs2 apply on that file" + orAccept);
         }
-        List<String> cached = Bounded.run(
-                        limit, () -> directories().stream().map(Path::toString).toList())
-                .orElse(List.of());
-        if (cached.isEmpty() || hasAttribute(cached, limit)) {
+        Optional<String> unknown = Optional.of("cannot tell whether file data is written synchronously, because "
+                + server.data() + " did not respond within " + limit.toMillis() + " ms; check the disk" + orAccept);
+        Optional<List<String>> found = Bounded.run(
+                limit, () -> directories().stream().map(Path::toString).toList());
+        if (found.isEmpty()) {
+            return unknown;
+        }
+        List<String> cached = found.get();
+        if (cached.isEmpty()) {
+            return Optional.empty();
+        }
+        Command.Completed listed = list(cached, limit);
+        if (listed.timedOut()) {
+            return unknown;
+        }
+        if (hasAttribute(listed)) {
             return Optional.empty();
         }
         return Optional.of("a power cut can damage acknowledged files, because their data is not written"
@@ -93,10 +105,11 @@ record SynchronousWrites(Machine machine, ServerConfig server, FsConfig file, Re
     }
 
     /** Lists the subdirectories, so that an interrupted {@code chattr -R} does not count. */
-    private boolean hasAttribute(List<String> directories, Duration limit) throws InterruptedException {
-        Command.Completed listed =
-                machine.commands().run(Command.of("lsattr").and(directories.toArray(String[]::new)), limit);
-        return listed.timedOut()
-                || (listed.ok() && listed.out().lines().allMatch(line -> line.matches("\\S*S\\S* /.*")));
+    private Command.Completed list(List<String> directories, Duration limit) throws InterruptedException {
+        return machine.commands().run(Command.of("lsattr").and(directories.toArray(String[]::new)), limit);
+    }
+
+    private static boolean hasAttribute(Command.Completed listed) {
+        return listed.ok() && listed.out().lines().allMatch(line -> line.matches("\\S*S\\S* /.*"));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.process.Command;
+import org.systole.api.process.CommandRunner;
 import org.systole.testkit.AgentCalls;
 import org.systole.testkit.NeedsRoot;
 
@@ -118,5 +120,23 @@ class Pvfs2AgentDurabilityTest {
 
         assertThat(calls().start().reason()).contains("file data of the storage space is lost", fileData.toString());
         assertThat(server.pids()).isEmpty();
+    }
+
+    @Test
+    void anAttributeThatCannotBeListedInTimeIsSetAndReported() throws Exception {
+        Machine local = Machine.local();
+        CommandRunner slow = (command, limit) -> command.toString().startsWith("lsattr")
+                ? new Command.Completed(List.of("lsattr"), Command.Completed.KILLED, "", "", true, limit)
+                : local.commands().run(command, limit);
+        AgentCalls calls = new AgentCalls(
+                        new Pvfs2Agent(
+                                new Machine(local.processes(), local.mounts(), slow, local.programs(), local.ticker())),
+                        calls().parameters())
+                .withMeta("pvfs2_accept_cached_writes", "false");
+
+        assertThat(calls.start().reason()).isEmpty();
+
+        assertThat(calls.monitor().reason()).contains("cannot tell whether file data is written synchronously");
+        assertThat(shell("lsattr -d " + fileData)).matches("\\S*S\\S* .*\n");
     }
 }
