@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.cib.view.Configuration;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.model.SharedFileReport;
 import org.systole.core.node.file.SharedFileDeclarations.Use;
 import org.systole.core.node.operation.AgentAttributes;
@@ -32,6 +33,7 @@ import org.systole.support.DaemonThreads;
  */
 public final class LocalSharedFiles implements NodeServices.Service {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration RETRY = Duration.ofMinutes(1);
     private static final Duration SUBMIT_LIMIT = Duration.ofSeconds(10);
 
     private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.factory("systole-file"));
@@ -42,6 +44,7 @@ public final class LocalSharedFiles implements NodeServices.Service {
     private final AgentAttributes.Cluster cluster;
     private CompletableFuture<?> publishing = CompletableFuture.completedFuture(null);
     private List<Use> uses = List.of();
+    private volatile List<String> problems = List.of();
     private Configuration configuration;
     private SortedMap<String, String> attributes;
 
@@ -56,6 +59,9 @@ public final class LocalSharedFiles implements NodeServices.Service {
         Runnable listener = () -> agentsChanged.set(true);
         services.onStart(() -> agents.listen(listener));
         services.repeat("systole-shared-files", INTERVAL, this::publish);
+        services.repeat(
+                "systole-shared-files-retry", RETRY, () -> agentsChanged.compareAndSet(false, !problems.isEmpty()));
+        services.reportProblems(ProblemCode.PLUGIN, () -> problems);
         services.onClose(() -> {
             agents.forget(listener);
             threads.shutdownNow();
@@ -132,9 +138,11 @@ public final class LocalSharedFiles implements NodeServices.Service {
         ownAttributes.keySet().removeIf(name -> name.startsWith(NodeRecord.PRIVATE));
         if (agentsChanged.getAndSet(false) || current != configuration || !ownAttributes.equals(attributes)) {
             try {
-                uses = new SharedFileDeclarations(
+                SharedFileDeclarations.Found found = new SharedFileDeclarations(
                                 current, self(snapshot), snapshot.state().evaluationTime(snapshot.time()))
                         .ask(agents);
+                uses = found.uses();
+                problems = found.problems();
                 configuration = current;
                 attributes = ownAttributes;
             } catch (InterruptedException e) {

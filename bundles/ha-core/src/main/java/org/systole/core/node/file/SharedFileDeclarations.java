@@ -42,40 +42,48 @@ final class SharedFileDeclarations {
      */
     record Use(ResourceId resource, Declaration declaration, boolean needed) {}
 
+    /** @param problems one for each agent that could not be asked */
+    record Found(List<Use> uses, List<String> problems) {}
+
     SharedFileDeclarations(Configuration configuration, NodeRecord self, EvaluationTime time) {
         this.configuration = configuration;
         this.self = self;
         this.rules = RuleContext.at(time.instant(), time.zone());
     }
 
-    List<Use> ask(Offers<ResourceAgent> agents) throws InterruptedException {
+    Found ask(Offers<ResourceAgent> agents) throws InterruptedException {
         Map<String, List<Primitive>> byAgent = configuration.resources().stream()
                 .flatMap(Resource::primitives)
                 .filter(primitive -> configuration.scopes().includes(primitive.id(), self.node()))
                 .collect(Collectors.groupingBy(Primitive::agent, TreeMap::new, Collectors.toList()));
         List<Use> uses = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         for (Map.Entry<String, List<Primitive>> type : byAgent.entrySet()) {
             Optional<Offers.Lease<ResourceAgent>> found = agents.lease(type.getKey(), LIMIT);
             if (found.isPresent()) {
                 try (Offers.Lease<ResourceAgent> lease = found.get()) {
                     if (lease.service() instanceof SharedConfiguration agent) {
-                        uses.addAll(askGuarded(type.getKey(), agent, type.getValue()));
+                        askGuarded(type.getKey(), agent, type.getValue())
+                                .ifPresentOrElse(
+                                        uses::addAll,
+                                        () -> problems.add("agent " + type.getKey() + " on " + self.node()
+                                                + " cannot name its shared files, so they are not compared"));
                     }
                 }
             }
         }
-        return uses;
+        return new Found(uses, problems);
     }
 
-    private List<Use> askGuarded(String type, SharedConfiguration agent, List<Primitive> resources)
+    private Optional<List<Use>> askGuarded(String type, SharedConfiguration agent, List<Primitive> resources)
             throws InterruptedException {
         try {
-            return Bounded.run(LIMIT, () -> ask(agent, resources))
-                    .orElseThrow(() -> new IllegalStateException("no response within " + LIMIT.toSeconds() + " s"));
+            return Optional.of(Bounded.run(LIMIT, () -> ask(agent, resources))
+                    .orElseThrow(() -> new IllegalStateException("no response within " + LIMIT.toSeconds() + " s")));
         } catch (IllegalStateException e) {
             LOG.error(
                     "SY-1418 Agent {} cannot name the shared files of its resources; they are not compared.", type, e);
-            return List.of();
+            return Optional.empty();
         }
     }
 
