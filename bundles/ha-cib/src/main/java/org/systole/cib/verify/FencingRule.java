@@ -16,6 +16,13 @@ final class FencingRule implements Rule {
         boolean enabled = document.options().fencingEnabled();
         List<FenceDevice> devices = devices(document);
         FenceDeviceChecks.check(document, devices, report);
+        document.all("fencing-level")
+                .filter(level -> FenceDevices.hasInvalidPattern(level.element()))
+                .forEach(level -> report.warning(
+                        "fencing-level-pattern",
+                        level,
+                        level.text() + " has a target-pattern that is not a regular expression, so it is not used",
+                        "correct the pattern"));
         if (document.resources().isEmpty()) {
             return;
         }

@@ -12,6 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -192,5 +194,15 @@ public final class FenceDevices {
         }
         attributes.put("#site-name", attributes.getOrDefault("site-name", cluster));
         return device.surroundings().context().onNode(attributes).withValues(device.parameters(), device.meta());
+    }
+
+    /** Whether the {@code target-pattern} of a fencing level is not a regular expression. */
+    public static boolean hasInvalidPattern(Element level) {
+        try {
+            level.attribute("target-pattern").ifPresent(Pattern::compile);
+            return false;
+        } catch (PatternSyntaxException e) {
+            return true;
+        }
     }
 }

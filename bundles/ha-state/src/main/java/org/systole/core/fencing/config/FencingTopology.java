@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.cib.view.FenceDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.DeviceReports;
 
@@ -59,14 +60,28 @@ public final class FencingTopology {
 
     public Levels of(NodeId node) {
         List<Element> mine = levels(node);
-        return mine.isEmpty()
-                ? new Levels(
-                        devices.covering(node, reports).stream()
-                                .filter(d -> !d.isHeuristic())
-                                .map(d -> new Level(List.of(d)))
-                                .toList(),
-                        List.of())
-                : configured(node, mine);
+        return mine.isEmpty() ? withoutLevels(node) : configured(node, mine);
+    }
+
+    /** A level with an invalid pattern may be meant for this node, so none of its several devices suffices alone. */
+    private Levels withoutLevels(NodeId node) {
+        List<String> doubtful = devices.view().levels().stream()
+                .filter(FenceDevices::hasInvalidPattern)
+                .map(level -> List.of(level.attribute("devices", "").strip().split("[ ,]+")))
+                .filter(names -> names.size() > 1)
+                .flatMap(List::stream)
+                .toList();
+        List<Level> levels = new ArrayList<>();
+        List<String> unusable = new ArrayList<>();
+        for (Device device : devices.covering(node, reports)) {
+            if (doubtful.contains(device.id())) {
+                unusable.add(device.id() + " is not used for " + node
+                        + ": its fencing level has an invalid target-pattern. Correct the pattern");
+            } else if (!device.isHeuristic()) {
+                levels.add(new Level(List.of(device)));
+            }
+        }
+        return new Levels(levels, unusable);
     }
 
     private List<Element> levels(NodeId node) {

@@ -125,4 +125,12 @@ class FencingTopologyTest {
         assertThat(configured.unusable()).singleElement().asString().contains("ping", "only tests a condition");
         assertThat(ids(levels("node9", "", devices, Map.of()))).containsExactly("any");
     }
+
+    @Test
+    void oneOfTwoSuppliesDoesNotSufficeBecauseOfABadPattern() throws Xml.Malformed {
+        Levels levels = levels("node2", level("target-pattern='node[12'", 1, "pdu-a,pdu-b"), DEVICES, Map.of());
+
+        assertThat(ids(levels)).containsExactly("ipmi2", "any");
+        assertThat(levels.unusable()).hasSize(2).allMatch(reason -> reason.contains("target-pattern"));
+    }
 }
