@@ -35,6 +35,7 @@ final class ForegroundProcess implements NodeProcess {
     private final AtomicReference<Ending> ending = new AtomicReference<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Optional<Deployer> deployer = Optional.empty();
+    private volatile boolean stopping;
 
     /** How the node itself wants the process to end. */
     private record Ending(int code, String why) {}
@@ -61,23 +62,34 @@ final class ForegroundProcess implements NodeProcess {
                 ClassPathBundles.ofThisProcess());
         ForegroundProcess node = new ForegroundProcess(options, base, platform);
         Runtime.getRuntime().addShutdownHook(new Thread(node::end, "systole-end"));
-        platform.startBundles(Levels.of(options.home().resolve("bundle")));
-        platform.onBundleStopped(node::exitBecauseOfPlugIn);
-        Deployer deployer = new Deployer(
-                platform.context(),
-                PlugInDirectories.ofNode(options.base(), ShippedPlugIns.copy(options.home(), base)),
-                options.plugInLimit());
-        node.deployer = Optional.of(deployer);
-        deployer.start();
-        platform.context().registerService(NodePlugins.class, deployer.service(), null);
-        platform.context().registerService(NodeProcess.class, node, null);
-        if (node.ending.get() == null) {
-            CoreComponents.failure(platform.context())
-                    .ifPresent(cause ->
-                            node.exit(Refusal.SOFTWARE, "it cannot start: " + cause + "; reinstall the distribution"));
+        try {
+            node.startNode();
+        } catch (RuntimeException e) {
+            // A shutdown that was requested meanwhile stops the framework, and decides the exit code.
+            if (!node.stopping) {
+                throw e;
+            }
+            log.debug("The start was interrupted by the shutdown.", e);
         }
         log.info("The platform is up after {} ms.", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         return node;
+    }
+
+    private void startNode() throws Refusal {
+        platform.startBundles(Levels.of(options.home().resolve("bundle")));
+        platform.onBundleStopped(this::exitBecauseOfPlugIn);
+        Deployer started = new Deployer(
+                platform.context(),
+                PlugInDirectories.ofNode(options.base(), ShippedPlugIns.copy(options.home(), base)),
+                options.plugInLimit());
+        deployer = Optional.of(started);
+        started.start();
+        platform.context().registerService(NodePlugins.class, started.service(), null);
+        platform.context().registerService(NodeProcess.class, this, null);
+        CoreComponents.failure(platform.context())
+                .filter(cause -> !stopping)
+                .ifPresent(
+                        cause -> exit(Refusal.SOFTWARE, "it cannot start: " + cause + "; reinstall the distribution"));
     }
 
     /** Waits for the end of the process, which comes while this waits. */
@@ -87,6 +99,7 @@ final class ForegroundProcess implements NodeProcess {
 
     /** The shutdown hook: drains unless the node ended by itself, stops the bundles, ends with the right code. */
     private void end() {
+        stopping = true;
         int code = 0;
         try {
             Ending own = ending.get();
