@@ -13,7 +13,7 @@ class AgentFormTest {
     @Test
     void describesTheCurrentParametersAndReadsNoExternalEntity(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "private");
-        String json = AgentForm.json(
+        String metadata =
                 """
                 <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd" [<!ENTITY file SYSTEM "%s">]>
                 <resource-agent><shortdesc>A server&file;</shortdesc><parameters>
@@ -21,7 +21,11 @@ class AgentFormTest {
                 <parameter name="tls" required="1"><content type="boolean" default="true"/></parameter>
                 <parameter name="obsolete"><deprecated/></parameter>
                 </parameters></resource-agent> trailing text"""
-                        .formatted(file.toUri()));
+                        .formatted(file.toUri());
+        assertThatThrownBy(() -> AgentForm.json(metadata))
+                .hasMessageContaining("not valid XML")
+                .hasMessageNotContaining("private");
+        String json = AgentForm.json(metadata.replace("&file;", ""));
 
         assertThat(json.replace("\"", ""))
                 .contains(
