@@ -165,10 +165,12 @@ final class CibBuilder {
 
     private String sets(Statement statement, Scope metaScope) {
         Map<String, String> parameters = statement.pairs("params");
+        Map<String, String> meta = noted(metaScope, statement.pairs("meta"));
         if (statement.kind().equals("device")) {
+            meta.put("fencing-kind", "power");
             noted(Scope.DEVICE, parameters).put("label", statement.id());
         }
-        return set("meta_attributes", statement.id() + "-meta", noted(metaScope, statement.pairs("meta")))
+        return set("meta_attributes", statement.id() + "-meta", meta)
                 + set("instance_attributes", statement.id() + "-params", parameters)
                 + set("utilization", statement.id() + "-utilization", statement.pairs("utilization"));
     }

@@ -4,7 +4,7 @@
  * nothing else of Systole. Start reading there.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 package org.systole.api.fencing;
 
 import org.osgi.annotation.bundle.Export;

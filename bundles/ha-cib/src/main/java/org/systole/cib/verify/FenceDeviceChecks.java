@@ -38,6 +38,7 @@ final class FenceDeviceChecks {
                 ignoredActions(device, at, report);
             }
             differences(device, at, report);
+            checkKind(device, document.options().twoNode(), at, report);
             if (derivesKeysFromCorosync(device)) {
                 report.info(
                         "needs-corosync",
@@ -71,7 +72,7 @@ final class FenceDeviceChecks {
                         .equalsIgnoreCase("cycle")
                 && !SBD.contains(device.type())
                 && !FenceAgentClass.lacksStatus(device.type())
-                && FenceAgentClass.of(device.type(), parameters) == FenceAgentClass.POWER) {
+                && device.agentClass() == FenceAgentClass.POWER) {
             report.warning(
                     "no-effect",
                     at,
@@ -85,6 +86,39 @@ final class FenceDeviceChecks {
                     name
                             + " uses the action diag, but the node is switched off right after it, which ends the crash dump",
                     "remove the action, and use fence_kdump as the first fencing level");
+        }
+    }
+
+    /** Each of two nodes may fence the other without quorum, which is safe only if that stops the other's machine. */
+    private static void checkKind(FenceDevice device, boolean twoNodes, Occurrence at, Report report) {
+        if (device.declaredKind().strip().equalsIgnoreCase("power") && device.agentClass() != FenceAgentClass.POWER) {
+            report.warning(
+                    "no-effect",
+                    at,
+                    "fence device " + device.id() + " sets fencing-kind=power, which is ignored, because "
+                            + device.type() + " is known to leave the machine running",
+                    "remove it");
+        }
+        if (device.agentClass() != FenceAgentClass.UNKNOWN
+                || device.providesUnfencing()
+                || device.type().equals("fence_watchdog")) {
+            return;
+        }
+        String unknown = "fence device " + device.id() + " uses " + device.type() + ", which is not known to cut power";
+        String remedy = "if it stops the machine, run: crm_resource -r " + device.id()
+                + " --meta -p fencing-kind -v power; if it only blocks storage or a network, set the value fabric";
+        if (twoNodes) {
+            report.warning(
+                    "fence-device-kind",
+                    at,
+                    unknown + ": if it leaves the machine running, both nodes can fence each other and continue",
+                    remedy + ", and add a power device, SBD or a witness");
+        } else {
+            report.info(
+                    "fence-device-kind",
+                    at,
+                    unknown + ", so a reboot is its own action and is confirmed only by its exit code",
+                    remedy);
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the success of a fence agent means, as far as its name and parameters show. Its metadata can only weaken that.
+ * What the success of a fence agent means, as far as the configuration shows. Its metadata can only weaken that.
  */
 public enum FenceAgentClass {
     /** The machine has stopped. */
@@ -14,22 +14,38 @@ public enum FenceAgentClass {
     /** The machine has lost access to storage or a network. It may still run, so {@code on} undoes the fencing. */
     FABRIC,
     /** The agent observes or records something, and cannot stop a node. */
-    EVIDENCE;
+    EVIDENCE,
+    /** A program that is neither listed nor declared. It may cut power, or only access. */
+    UNKNOWN;
+
+    /** The meta attribute with which a device declares its class: {@code power} or {@code fabric}. */
+    public static final String KIND = "fencing-kind";
 
     public static final String ACCEPT_EXIT_CODE = "accept-exit-code";
 
-    private static final List<String> FABRIC_AGENTS =
-            List.of("fence_brocade", "fence_cisco_mds", "fence_ifmib", "fence_mpath", "fence_sanbox2", "fence_scsi");
-    private static final List<String> EVIDENCE_AGENTS =
-            List.of("fence_kdump", "external/kdumpcheck", "fence_compute", "fence_evacuate");
     private static final List<String> WITHOUT_STATUS = List.of("fence_ovh", "fence_rcd_serial", "fence_watchdog");
 
-    public static FenceAgentClass of(String type, Map<String, String> parameters) {
-        if (EVIDENCE_AGENTS.contains(type) || type.startsWith("fence_heuristics_")) {
+    /** A declaration cannot turn an agent that is known to leave the machine running into a power device. */
+    public static FenceAgentClass of(String type, Map<String, String> parameters, String declaredKind) {
+        FenceAgentClass listed = of(type, parameters);
+        String kind = declaredKind.strip();
+        if (kind.equalsIgnoreCase("fabric") && listed != EVIDENCE) {
+            return FABRIC;
+        }
+        return kind.equalsIgnoreCase("power") && listed == UNKNOWN ? POWER : listed;
+    }
+
+    /** A type that is not a program belongs to a plug-in, which is a power switch unless its traits say otherwise. */
+    static FenceAgentClass of(String type, Map<String, String> parameters) {
+        if (KnownFenceAgents.EVIDENCE.contains(type) || type.startsWith("fence_heuristics_")) {
             return EVIDENCE;
         }
         boolean blocksNetwork = type.equals("fence_azure_arm") && isEnabled(parameters, "network_fencing");
-        return blocksNetwork || FABRIC_AGENTS.contains(type) ? FABRIC : POWER;
+        if (blocksNetwork || KnownFenceAgents.FABRIC.contains(type)) {
+            return FABRIC;
+        }
+        boolean isProgram = type.startsWith("fence_") || type.startsWith("external/");
+        return !isProgram || KnownFenceAgents.POWER.contains(type) ? POWER : UNKNOWN;
     }
 
     /** Agents also take a name with dashes. A doubtful value counts, because overlooking it would be unsafe. */

@@ -42,6 +42,15 @@ public record FenceDevice(
                 || !parameters.getOrDefault("provides", "").isBlank();
     }
 
+    /** The value of {@code fencing-kind}; empty if it is not set. */
+    public String declaredKind() {
+        return primitive.meta(FenceAgentClass.KIND, "");
+    }
+
+    public FenceAgentClass agentClass() {
+        return FenceAgentClass.of(type(), parameters, declaredKind());
+    }
+
     /** Where the parameter is written, in the device or its template; otherwise where the device is. */
     public Element.Location location(String parameter) {
         return primitive

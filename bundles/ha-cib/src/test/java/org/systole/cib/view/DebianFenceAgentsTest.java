@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,15 +27,22 @@ class DebianFenceAgentsTest {
         try (DirectoryStream<Path> found = Files.newDirectoryStream(Path.of("/usr/sbin"), "fence_*")) {
             List<String> agents = new ArrayList<>();
             found.forEach(agent -> agents.add(agent.getFileName().toString()));
-            agents.removeIf(type -> type.matches("fence_(ack_manual|legacy)")
+            assertThat(Stream.of(KnownFenceAgents.POWER, KnownFenceAgents.FABRIC, KnownFenceAgents.EVIDENCE)
+                            .flatMap(List::stream)
+                            .filter(type -> type.startsWith("fence_") && !agents.contains(type)))
+                    .as("listed agents that Debian's package lacks")
+                    .isSubsetOf("fence_aws_vpc_net", "fence_virt", "fence_xvm");
+            agents.removeIf(type -> type.matches("fence_(ack_manual|legacy|watchdog)")
                     || FenceAgentClass.of(type, Map.of()) == FenceAgentClass.EVIDENCE);
             assertThat(agents).hasSizeGreaterThan(70).allSatisfy(type -> {
                 String metadata = PacemakerTools.run(directory, "/usr/sbin/" + type, "-o", "metadata")
                         .output();
-                assertThat(FenceAgentClass.of(type, Map.of()) == FenceAgentClass.POWER)
+                boolean reboots = metadata.contains("<action name=\"reboot\"")
+                        && !metadata.contains("automatic=\"1\"")
+                        && !metadata.contains("on_target=\"1\"");
+                assertThat(FenceAgentClass.of(type, Map.of()))
                         .as(type)
-                        .isEqualTo(
-                                metadata.contains("<action name=\"reboot\"") && !metadata.contains("automatic=\"1\""));
+                        .isEqualTo(reboots ? FenceAgentClass.POWER : FenceAgentClass.FABRIC);
                 assertThat(FenceAgentClass.lacksStatus(type))
                         .as(type)
                         .isNotEqualTo(metadata.contains("<action name=\"status\""));

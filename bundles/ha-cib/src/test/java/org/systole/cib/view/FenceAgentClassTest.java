@@ -3,6 +3,8 @@ package org.systole.cib.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.cib.Element;
@@ -19,6 +21,12 @@ class FenceAgentClassTest {
         "fence_azure_arm, network_fencing, false, POWER",
         "fence_azure_arm, msi, true, POWER",
         "fence_scsi, key, 1, FABRIC",
+        "fence_aws_vpc_net, secg, a, FABRIC",
+        "fence_crosslink, crosscableip, a, EVIDENCE",
+        "fence_site, ip, a, UNKNOWN",
+        "external/site, ip, a, UNKNOWN",
+        "external/libvirt, hostlist, a, POWER",
+        "tasmota, ip, a, POWER",
         "fence_evacuate, domain, a, EVIDENCE",
         "fence_heuristics_ping, ping_targets, a, EVIDENCE"
     })
@@ -40,6 +48,43 @@ class FenceAgentClassTest {
     void verificationReportsWhatDiffersFromPacemaker(String type, String name, String value, String warning)
             throws Xml.Malformed {
         assertThat(findings(type, name, value)).contains(warning);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fence_site, '', true, warning.*-r d --meta -p fencing-kind -v power.*",
+        "fence_site, '', false, info.*confirmed only by its exit code.*",
+        "fence_site, power, true, ''",
+        "fence_site, fabric, true, ''",
+        "fence_ipmilan, '', true, ''",
+        "fence_scsi, power, false, warning.*is ignored.*"
+    })
+    void verificationReportsAnUndeclaredKind(String type, String kind, boolean twoNodes, String expected)
+            throws Xml.Malformed {
+        String meta =
+                "<meta_attributes id='m'><nvpair id='k' name='fencing-kind' value='" + kind + "'/></meta_attributes>";
+        Element cib = Xml.parse(
+                "test",
+                "<cib><configuration><crm_config><cluster_property_set id='o'><nvpair id='t' name='two-node' value='"
+                        + twoNodes + "'/></cluster_property_set></crm_config><resources><primitive id='d'"
+                        + " class='stonith' type='" + type + "'>" + (kind.isEmpty() ? "" : meta)
+                        + "</primitive></resources></configuration></cib>");
+
+        assertThat(Verifier.verify(cib, Known.NOTHING).stream()
+                        .filter(finding -> finding.toString().contains("fencing-kind"))
+                        .map(finding -> finding.severity() + " " + finding)
+                        .collect(Collectors.joining()))
+                .matches("(?is)" + expected);
+    }
+
+    @Test
+    void verificationReportsAnInvalidPatternOfALevel() throws Xml.Malformed {
+        Element cib = Xml.parse(
+                "test",
+                "<cib><configuration><fencing-topology><fencing-level id='l' index='1' devices='d'"
+                        + " target-pattern='node['/></fencing-topology></configuration></cib>");
+
+        assertThat(Verifier.verify(cib, Known.NOTHING).toString()).contains("not a regular expression");
     }
 
     @ParameterizedTest

@@ -12,14 +12,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.systole.api.fencing.FencingDriver;
+import org.systole.api.fencing.RebootingDriver;
 import org.systole.api.process.Ticker;
-import org.systole.cib.view.FenceAgentClass;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.fencing.config.RebootMethod;
 import org.systole.core.registry.AgentDocument;
 import org.systole.support.DaemonThreads;
 
@@ -124,9 +128,23 @@ public final class FenceDevice {
         }
         refuseReboot(order, FencingDevices.isFabricDriver(metadata.traits()));
         Parameters parameters = Parameters.of(order, in).checked(metadata, order.type());
-        refuseReboot(order, FenceAgentClass.of(order.type(), parameters.values()) == FenceAgentClass.FABRIC);
+        FencingDevices.Device device = new FencingDevices.Device(
+                order.type(),
+                order.type(),
+                parameters.values(),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                false,
+                false,
+                order.kind());
+        refuseReboot(order, device.leavesPowerOn(metadata.traits()));
+        boolean onlyPlug = order.plugs().size() <= 1
+                && Stream.of("plug", "port")
+                        .noneMatch(name ->
+                                parameters.values().getOrDefault(name, "").contains(","));
+        RebootMethod method = RebootMethod.of(device, metadata.traits(), driver instanceof RebootingDriver, onlyPlug);
         parameters.warnings().forEach(warning -> complain("warning: " + warning));
-        Report report = new Handling(driver, order, parameters.values(), Ticker.system()).run();
+        Report report = new Handling(driver, order, parameters.values(), method, Ticker.system()).run();
         out.print(order.json() ? report.json() : report.text());
         if (!order.json() && !report.reason().isEmpty()) {
             complain(order.action().word() + " " + report.result().word() + ": " + report.reason());

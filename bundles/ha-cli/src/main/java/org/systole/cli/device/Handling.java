@@ -3,6 +3,7 @@ package org.systole.cli.device;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.agent.ResourceAgent.Step;
@@ -10,10 +11,12 @@ import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
+import org.systole.api.fencing.RebootingDriver;
 import org.systole.api.process.Ticker;
 import org.systole.cli.device.Report.Result;
+import org.systole.core.fencing.config.RebootMethod;
 
-/** Carries the order out as a node would: a reboot is off, read back as off, a while without power, and on. */
+/** Carries the order out as a node would: a reboot follows the {@link RebootMethod}. */
 final class Handling {
     /** How long a rebooted node stays without power where parameter {@code dwell} is silent: what supplies buffer. */
     private static final double DWELL_SECONDS = 5;
@@ -27,12 +30,19 @@ final class Handling {
     private final FencingDriver driver;
     private final Order order;
     private final SortedMap<String, String> parameters;
+    private final RebootMethod method;
     private final Ticker ticker;
 
-    Handling(FencingDriver driver, Order order, SortedMap<String, String> parameters, Ticker ticker) {
+    Handling(
+            FencingDriver driver,
+            Order order,
+            SortedMap<String, String> parameters,
+            RebootMethod method,
+            Ticker ticker) {
         this.driver = driver;
         this.order = order;
         this.parameters = parameters;
+        this.method = method;
         this.ticker = ticker;
     }
 
@@ -49,8 +59,13 @@ final class Handling {
     }
 
     private Outcome call(Kind kind) throws InterruptedException {
-        return driver.fence(new FencingDriver.Request(
-                kind, order.action().takesPlugs() ? order.plugs() : List.of(), parameters, limit()));
+        return call(kind, false);
+    }
+
+    private Outcome call(Kind kind, boolean ownReboot) throws InterruptedException {
+        FencingDriver.Request request = new FencingDriver.Request(
+                kind, order.action().takesPlugs() ? order.plugs() : List.of(), parameters, limit());
+        return ownReboot ? ((RebootingDriver) driver).reboot(request) : driver.fence(request);
     }
 
     private Duration limit() {
@@ -68,15 +83,15 @@ final class Handling {
     }
 
     private Report reboot() throws InterruptedException {
-        Report off = report(call(Kind.OFF), PowerState.OFF);
-        if (off.result() != Result.CONFIRMED) {
+        Report off = report(call(Kind.OFF, method == RebootMethod.OWN_REBOOT), PowerState.OFF);
+        if (off.result() != Result.CONFIRMED || !method.hasSecondCommand()) {
             return off;
         }
         List<Step> steps = new ArrayList<>(off.steps());
         Duration dwell = Duration.ofMillis(Math.round(seconds("dwell", DWELL_SECONDS) * 1000));
         ticker.pause(dwell);
         steps.add(new Step("waited with the power off", dwell));
-        Report on = report(call(Kind.ON), PowerState.ON);
+        Report on = report(call(Kind.ON, method == RebootMethod.OFF_THEN_OWN_REBOOT), PowerState.ON);
         steps.addAll(on.steps());
         boolean done = on.result() == Result.CONFIRMED;
         return new Report(
@@ -113,7 +128,8 @@ final class Handling {
         SortedMap<String, String> none = new TreeMap<>();
         if (outcome instanceof Outcome.Confirmed done) {
             boolean all = wanted == null
-                    || !done.observed().isEmpty()
+                    || done.observed().size()
+                                    >= Math.max(1, Set.copyOf(order.plugs()).size())
                             && done.observed().values().stream().allMatch(state -> state == wanted);
             return new Report(
                     order,

@@ -21,6 +21,7 @@ import org.systole.core.command.words.UsageError;
  * @param files the files of {@code --param-file}, in their order
  * @param json whether the answer is JSON
  * @param timeout the limit of one call of the driver; empty to let the parameters decide
+ * @param kind the value of {@code fencing-kind}; empty if it is not declared
  */
 record Order(
         String type,
@@ -29,7 +30,8 @@ record Order(
         List<String> given,
         List<String> files,
         boolean json,
-        Optional<Duration> timeout) {
+        Optional<Duration> timeout,
+        String kind) {
     Order {
         plugs = List.copyOf(plugs);
         given = List.copyOf(given);
@@ -84,11 +86,26 @@ record Order(
         List<String> plugs =
                 rest.isEmpty() ? List.of() : List.of(rest.get(0).strip().split("\\s*,\\s*"));
         return Optional.of(new Order(
-                type, action, plugs, parsed.values("param"), parsed.values("param-file"), json(parsed), limit(parsed)));
+                type,
+                action,
+                plugs,
+                parsed.values("param"),
+                parsed.values("param-file"),
+                json(parsed),
+                limit(parsed),
+                kind(parsed)));
     }
 
     private static String actions() {
         return Arrays.stream(Action.values()).map(Action::word).collect(Collectors.joining(", "));
+    }
+
+    private static String kind(Parsed parsed) throws UsageError {
+        String kind = parsed.value("kind").orElse("");
+        if (!kind.matches("|power|fabric")) {
+            throw new UsageError("unknown kind '" + kind + "'; use power or fabric");
+        }
+        return kind;
     }
 
     private static boolean json(Parsed parsed) throws UsageError {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.fencing.FencingDriver;
+import org.systole.api.fencing.RebootingDriver;
 import org.systole.core.command.ExitCode;
 
 class FenceDeviceTest {
@@ -31,6 +32,24 @@ class FenceDeviceTest {
     private static FencingDriver driver(String type) throws Wrong {
         if (type.equals("demo") || type.equals("other-demo")) {
             return new DemoDriver();
+        }
+        if (type.startsWith("fence_")) {
+            return new RebootingDriver() {
+                @Override
+                public Metadata metadata() {
+                    return new Metadata("program", List.of());
+                }
+
+                @Override
+                public Outcome fence(Request request) {
+                    return new Outcome.Failed("it got " + request.kind(), List.of());
+                }
+
+                @Override
+                public Outcome reboot(Request request) {
+                    return new Outcome.Failed("it got its own reboot", List.of());
+                }
+            };
         }
         if (type.equals("fabric")) {
             return new FencingDriver() {
@@ -192,5 +211,21 @@ class FenceDeviceTest {
     void aFabricDeviceDoesNotReboot() {
         assertThat(run("fabric", "reboot", "2")).isEqualTo(ExitCode.USAGE.number());
         assertThat(err()).contains("cannot reboot a node", "use 'off'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fence_site reboot 2, it got its own reboot",
+        "'fence_site reboot 2,3', it got OFF",
+        "fence_site --kind power reboot 2, it got OFF",
+        "fence_site --kind fabric reboot 2, cannot reboot a node",
+        "fence_site --kind powr reboot 2, use power or fabric",
+        "fence_aws_vpc_net reboot 2, cannot reboot a node",
+        "fence_crosslink reboot 2, cannot reboot a node"
+    })
+    void aRebootDependsOnTheKindOfTheAgent(String arguments, String message) {
+        run(arguments.split(" ", -1));
+
+        assertThat(err()).contains(message);
     }
 }

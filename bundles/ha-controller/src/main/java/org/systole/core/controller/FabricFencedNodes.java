@@ -35,25 +35,32 @@ final class FabricFencedNodes {
     /** Whether nothing shows that the fenced boot has ended. */
     boolean mayStillRun(NodeRecord node) {
         if (node.life() == Life.UNSEEN) { // in two-node mode, a fenced node can be awaited again
-            return node.fencingEffect() == FencingEffect.ACCESS_CUT;
+            return node.fencingEffect() == FencingEffect.ACCESS_CUT || node.fencingEffect() == FencingEffect.UNDECLARED;
         }
         return node.fenced()
                 && switch (node.fencingEffect()) {
                     case POWER_CUT -> false;
-                    case ACCESS_CUT -> true;
+                    case ACCESS_CUT, UNDECLARED -> true;
                     case UNKNOWN -> !lostPower(node.node());
                 };
     }
 
     /** Whether the fenced machine may still be running, and nothing proves that the candidate is that machine. */
     boolean blocks(NodeRecord node, Incarnation candidate) {
-        return !RebootEvidence.isSameMachine(node, candidate) && mayStillRun(node);
+        return !RebootEvidence.isSameMachine(node, candidate) && holdsName(node);
+    }
+
+    /** After a device of unknown kind, another machine endangers nothing unless the cluster would unfence it. */
+    private boolean holdsName(NodeRecord node) {
+        return mayStillRun(node)
+                && (node.fencingEffect() != FencingEffect.UNDECLARED
+                        || !unfencing.of(node).isEmpty());
     }
 
     /** Why the node's name cannot be released for another machine, or empty if it can. */
     Optional<String> nameInUse(NodeId node) {
         return Optional.ofNullable(known.state.nodes().get(node))
-                .filter(this::mayStillRun)
+                .filter(this::holdsName)
                 .map(record -> "the machine that was fenced as " + node + " may still be running, because a fabric"
                         + " device does not cut its power. Power it off, then run: stonith_admin --confirm " + node);
     }

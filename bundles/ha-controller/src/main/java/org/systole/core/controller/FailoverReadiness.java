@@ -208,8 +208,9 @@ public final class FailoverReadiness {
                 .map(worker -> ProblemCode.SETTINGS
                         .of(
                                 "no-quorum-policy",
-                                "with tickets or fabric fencing, workers such as " + worker
+                                "with tickets or without power fencing, workers such as " + worker
                                         + " apply no-quorum-policy when they lose the voters")
-                        .withRemedy("Add a power device to each fencing level, or set no-quorum-policy=freeze."));
+                        .withRemedy("Add a power device to each fencing level, declare one with fencing-kind=power,"
+                                + " or set no-quorum-policy=freeze."));
     }
 }

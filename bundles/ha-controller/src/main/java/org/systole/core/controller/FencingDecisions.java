@@ -266,6 +266,9 @@ final class FencingDecisions {
         if (devices.stream().allMatch(d -> d.leavesPowerOn(unfencing.traits(d)))) {
             return FencingEffect.ACCESS_CUT;
         }
-        return devices.stream().anyMatch(unfencing::cutsPower) ? FencingEffect.POWER_CUT : FencingEffect.UNKNOWN;
+        if (devices.stream().anyMatch(unfencing::cutsPower)) {
+            return FencingEffect.POWER_CUT;
+        }
+        return devices.stream().anyMatch(unfencing::mayCutPower) ? FencingEffect.UNDECLARED : FencingEffect.UNKNOWN;
     }
 }

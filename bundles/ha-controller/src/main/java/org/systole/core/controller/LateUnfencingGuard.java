@@ -38,8 +38,8 @@ final class LateUnfencingGuard {
                 .toList();
         List<String> reasons = new ArrayList<>(levels.unusable());
         if (usable.size() < levels.levels().size()) {
-            reasons.add("fabric devices are not used, because " + open.get().executor()
-                    + " may still send an earlier command to unfence " + target);
+            reasons.add("fabric devices and those of unknown kind are not used, because "
+                    + open.get().executor() + " may still send an earlier command to unfence " + target);
         }
         return new Levels(usable, reasons);
     }
@@ -64,7 +64,6 @@ final class LateUnfencingGuard {
     }
 
     private boolean cutsPower(Device device, Fencing attempt) {
-        return !device.leavesPowerOn(unfencing.traits(device))
-                && !attempt.devices().contains(device.id());
+        return device.cutsPower(unfencing.traits(device)) && !attempt.devices().contains(device.id());
     }
 }

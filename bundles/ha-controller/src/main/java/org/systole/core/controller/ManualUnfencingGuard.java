@@ -30,7 +30,9 @@ final class ManualUnfencingGuard {
             return Optional.of(name + " was fenced and has not rebooted since, so it may still use what other nodes"
                     + " have taken over; reboot it before it is unfenced");
         }
-        boolean fabric = node.fencingEffect() == FencingEffect.ACCESS_CUT || fenced.hasFabricDevice(name);
+        boolean fabric = node.fencingEffect() == FencingEffect.ACCESS_CUT
+                || node.fencingEffect() == FencingEffect.UNDECLARED
+                || fenced.hasFabricDevice(name);
         if (request.rebooted() || !fabric) {
             return Optional.empty();
         }
@@ -46,8 +48,8 @@ final class ManualUnfencingGuard {
                 present.filter(now -> RebootEvidence.isSameMachine(node, now)).isPresent();
         return seenInNewBoot || !fenced.mayStillRun(node)
                 ? Optional.empty()
-                : Optional.of(name + " may still use what other nodes have taken over: a fabric device leaves it"
-                        + " running, and the cluster has not seen it reboot. Reboot it or power it off, then run:"
+                : Optional.of(name + " may still use what other nodes have taken over: its fencing may have left"
+                        + " it running, and the cluster has not seen it reboot. Reboot it or power it off, then run:"
                         + " stonith_admin --unfence " + name + " --rebooted");
     }
 }

@@ -73,7 +73,7 @@ final class QuorumGrace {
     boolean canBeReplacedWhileRunning(FencingTopology.Levels levels) {
         return !known.state.tickets().children().isEmpty()
                 || levels.levels().stream().anyMatch(level -> level.devices().stream()
-                        .allMatch(device -> device.leavesPowerOn(traits.traits(device))));
+                        .noneMatch(device -> device.cutsPower(traits.traits(device))));
     }
 
     private boolean startsWithoutFencing(ResourceId instance, ResourceRecord record) {

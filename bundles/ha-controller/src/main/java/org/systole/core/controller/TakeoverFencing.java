@@ -75,8 +75,9 @@ final class TakeoverFencing {
                 .toList();
     }
 
+    /** A device of unknown kind counts, or a pair with a site's power agent could not fail over. Verification warns. */
     boolean cutsPower(Device device) {
-        return traits.cutsPower(device)
+        return traits.mayCutPower(device)
                 && !isKdump(device)
                 && !device.id().equals(NodeRecord.WATCHDOG_DEVICE)
                 && !device.type().equals("fence_watchdog");

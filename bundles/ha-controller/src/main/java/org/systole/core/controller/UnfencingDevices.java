@@ -111,8 +111,13 @@ final class UnfencingDevices {
         return traits;
     }
 
-    /** Whether the device certainly ends a boot. That needs a node that has its driver and reports all traits. */
+    /** Whether the device certainly ends a boot. */
     boolean cutsPower(Device device) {
+        return mayCutPower(device) && device.cutsPower(traits(device));
+    }
+
+    /** Also true of a device of unknown kind. It needs a node that has the driver and reports all traits. */
+    boolean mayCutPower(Device device) {
         return device.id().equals(NodeRecord.WATCHDOG_DEVICE)
                 || !device.leavesPowerOn(traits(device))
                         && known.state.nodes().values().stream()

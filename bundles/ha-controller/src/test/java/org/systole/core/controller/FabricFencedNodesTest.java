@@ -5,14 +5,17 @@ import static org.systole.core.controller.CoordinatedCluster.options;
 import static org.systole.core.controller.Members.NODE1;
 import static org.systole.core.controller.Members.NODES;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.change.NodesChange;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
+import org.systole.core.state.FencingEffect;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.StateCodec;
 
 class FabricFencedNodesTest {
     private static final String CONFIGURATION =
@@ -137,5 +140,38 @@ class FabricFencedNodesTest {
 
             assertThat(members.effects()).singleElement().asString().contains("stonith_admin --confirm node1");
         }
+    }
+
+    private static CoordinatedCluster fencedByUnknownAgent() {
+        CoordinatedCluster cluster = new CoordinatedCluster(CONFIGURATION.replace("type='z'", "type='fence_site'"));
+        NODES.forEach(node -> cluster.offers(node, LogLevel.NEWEST, "stonith:fence_site"));
+        return cluster.confirmFencings().cutOff(NODE1).confirmFencings();
+    }
+
+    @Test
+    void anAgentOfUnknownKindDoesNotHoldTheNameButGuardsTheUnfencing() {
+        CoordinatedCluster cluster = fencedByUnknownAgent();
+        byte[] snapshot = StateCodec.encode(cluster.state());
+
+        assertThat(StateCodec.decode(snapshot).node(NODE1).fencingEffect()).isEqualTo(FencingEffect.UNDECLARED);
+        assertThat(new String(snapshot, StandardCharsets.UTF_8))
+                .as("version 0.2.0 refuses an unknown effect")
+                .doesNotContain("UNDECLARED");
+        assertThat(new ManualUnfencingGuard(cluster.members.known).refusal(new Verb.Fence(NODE1, "on", "", "")))
+                .get()
+                .asString()
+                .contains("--rebooted");
+        cluster.members.see(NODE1, CLONE);
+        assertThat(cluster.settle().state().node(NODE1).isLiving(CLONE)).isTrue();
+    }
+
+    @Test
+    void anAgentOfUnknownKindHoldsTheNameIfAnotherMachineWouldBeUnfenced() {
+        CoordinatedCluster cluster = fencedByUnknownAgent();
+        cluster.offers(Members.SELF, LogLevel.NEWEST, "stonith:fence_site", NodeRecord.UNFENCES + "fence_site");
+
+        cluster.members.see(NODE1, CLONE);
+
+        assertThat(cluster.settle().state().node(NODE1).online()).isFalse();
     }
 }

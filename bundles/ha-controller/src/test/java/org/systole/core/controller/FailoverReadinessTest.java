@@ -164,6 +164,8 @@ class FailoverReadinessTest {
         "fence_apc, '', true, ''",
         "fence_apc, '', false, fencing is disabled",
         "fence_scsi, '', true, no device that cuts",
+        "fence_crosslink, '', true, no device that cuts",
+        "fence_site, '', true, ''",
         "fence_azure_arm, network_fencing=1, true, no device that cuts",
         "fence_apc, delay=10, true, head start",
         "external/libvirt, '', true, can never confirm"

@@ -61,6 +61,14 @@ class InterruptedUnfencingTest {
     }
 
     @Test
+    void anAgentOfUnknownKindDoesNotFenceIt() {
+        CoordinatedCluster cluster = whileNode1UnfencesItselfAgain(POWER.replace("type='p'", "type='fence_site'"));
+
+        assertThat(cluster.cutOff(NODE1).fencings()).noneMatch(Fencing::cuts);
+        assertThat(cluster.problems()).anyMatch(problem -> problem.contains("node1 may still send"));
+    }
+
+    @Test
     void aNodeThatIsLostDuringItsFirstUnfencingRunsNothingAndIsFenced() {
         CoordinatedCluster cluster = cluster("").settle();
         assertThat(cluster.operations).contains("on node1");
@@ -113,7 +121,8 @@ class InterruptedUnfencingTest {
     private static CoordinatedCluster cluster(String devices) {
         CoordinatedCluster cluster = new CoordinatedCluster(options() + resources("a", devices)
                 + "<constraints><rsc_location id='l' rsc='web' node='node1' score='10'/></constraints>");
-        NODES.forEach(node -> cluster.offers(node, LogLevel.NEWEST, NodeRecord.ON_TARGET + "z", "stonith:p"));
+        NODES.forEach(node ->
+                cluster.offers(node, LogLevel.NEWEST, NodeRecord.ON_TARGET + "z", "stonith:p", "stonith:fence_site"));
         return cluster;
     }
 

@@ -53,6 +53,21 @@ class QuorumGraceTest {
         assertThat(node.losePeer().operations).contains("stop web");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "power"})
+    void anAgentOfUnknownKindMustBeDeclaredAsAPowerDevice(String kind) {
+        String meta = "<meta_attributes id='k'><nvpair id='v' name='fencing-kind' value='power'/></meta_attributes>";
+        Element device =
+                Members.xml("<primitive id='power' type='fence_site'>" + (kind.isEmpty() ? "" : meta) + "</primitive>");
+        CibRequest request = new CibRequest(CibRequest.Operation.MODIFY, "", Optional.of(device), "root", "test", "");
+        OneOfTwo node = new OneOfTwo(NODE2, GRACE)
+                .tell(new Event.AgentsChanged(OneOfTwo.agents("stonith:fence_site")))
+                .tell(new Event.Asked(1, new Verb.ChangeConfiguration(request, "root")))
+                .after(1);
+
+        assertThat(node.losePeer().operations.contains("stop web")).isEqualTo(kind.isEmpty());
+    }
+
     @Test
     void thereIsNoneIfAResourceRequiresOnlyQuorum() {
         Element meta = Members.xml(

@@ -3,6 +3,7 @@ package org.systole.core.fencing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -23,11 +24,13 @@ import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.Request;
 import org.systole.api.fencing.MailboxDriver;
+import org.systole.api.fencing.RebootingDriver;
 import org.systole.api.process.Deadline;
 import org.systole.api.process.Ticker;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingParameters;
 import org.systole.core.fencing.config.FencingParameters.Problem;
+import org.systole.core.fencing.config.RebootMethod;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.Offers.Lease;
 import org.systole.core.thread.EssentialThread;
@@ -57,17 +60,28 @@ final class DeviceCalls implements AutoCloseable {
         return new EssentialThread(task, name);
     }
 
+    private interface Action {
+        Outcome run(Request request) throws InterruptedException;
+    }
+
     private record Turns(int limit, Semaphore free) {}
 
     /**
      * One call.
      *
      * @param about what the cluster knows of the node concerned, told to the driver beside the device's parameters
+     * @param ownReboot whether the request goes to {@link RebootingDriver#reboot}
      */
-    record Call(Device device, Kind kind, List<String> plugs, Duration timeout, Map<String, String> about) {
+    record Call(
+            Device device,
+            Kind kind,
+            List<String> plugs,
+            Duration timeout,
+            Map<String, String> about,
+            boolean ownReboot) {
         /** One that concerns no node. */
         Call(Device device, Kind kind, List<String> plugs, Duration timeout) {
-            this(device, kind, plugs, timeout, Map.of());
+            this(device, kind, plugs, timeout, Map.of(), false);
         }
     }
 
@@ -137,6 +151,21 @@ final class DeviceCalls implements AutoCloseable {
         return MailboxPoller.driver(drivers, type).isPresent();
     }
 
+    /** Without a driver to ask, nothing shows that the device cuts power. */
+    RebootMethod rebootMethod(Device device, boolean onlyPlug) {
+        Optional<Lease<FencingDriver>> lease = drivers.lease(device.type(), METADATA);
+        if (lease.isEmpty()) {
+            return RebootMethod.OFF_ONLY;
+        }
+        try (Lease<FencingDriver> held = lease.get()) {
+            FencingDriver driver = held.service();
+            return RebootMethod.of(device, driver.metadata().traits(), driver instanceof RebootingDriver, onlyPlug);
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+            reportBug(e);
+            return RebootMethod.OFF_ONLY;
+        }
+    }
+
     /** Empty if the driver is missing or fails. Each call to its devices then fails, and says why. */
     Optional<FencingDriver.Metadata> metadata(String type) {
         Optional<Lease<FencingDriver>> lease = drivers.lease(type, METADATA);
@@ -190,18 +219,23 @@ final class DeviceCalls implements AutoCloseable {
         } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
             return new Outcome.Failed("not started: " + reportBug(e), List.of());
         }
-        return drive(device, request, limit, wanted);
+        return drive(call, request, limit, wanted);
     }
 
     /** Takes a lease of its own, because the time limit is known only after the driver was asked. */
-    private Outcome drive(Device device, Request request, Duration limit, BooleanSupplier wanted) {
+    private Outcome drive(Call call, Request request, Duration limit, BooleanSupplier wanted) {
+        Device device = call.device();
         Optional<Lease<FencingDriver>> lease = drivers.lease(device.type(), limit);
         if (lease.isEmpty()) {
             return noDriver(device);
         }
         try (Lease<FencingDriver> held = lease.get()) {
             int tries = device.options().tries(request.kind());
-            Future<Outcome> answer = threads.submit(() -> withRetries(held.service(), request, tries, wanted));
+            if (call.ownReboot() && !(held.service() instanceof RebootingDriver)) {
+                return new Outcome.Failed("not started: the driver for " + device + " was replaced", List.of());
+            }
+            Action action = call.ownReboot() ? ((RebootingDriver) held.service())::reboot : held.service()::fence;
+            Future<Outcome> answer = threads.submit(() -> withRetries(action, request, tries, wanted));
             if (request.kind() != Kind.OFF && request.kind() != Kind.ON) {
                 looks.put(device.id(), answer);
             }
@@ -217,7 +251,7 @@ final class DeviceCalls implements AutoCloseable {
      * All tries share the request's timeout, and none begins in its last third. A retry that fails does not replace an
      * earlier outcome, which may say that the command could have worked.
      */
-    private static Outcome withRetries(FencingDriver driver, Request request, int tries, BooleanSupplier wanted)
+    private static Outcome withRetries(Action action, Request request, int tries, BooleanSupplier wanted)
             throws InterruptedException {
         // The driver's metadata may have taken any time, and a late "on" could undo a later fencing.
         if (!wanted.getAsBoolean()) {
@@ -225,7 +259,7 @@ final class DeviceCalls implements AutoCloseable {
         }
         Deadline deadline = Deadline.in(request.timeout(), Ticker.system());
         Duration least = request.timeout().dividedBy(3).plus(RETRY_PAUSE);
-        Outcome outcome = driver.fence(request);
+        Outcome outcome = checked(action.run(request), request);
         for (int tried = 1; tried < tries; tried++) {
             if (outcome instanceof Outcome.Confirmed || deadline.left().compareTo(least) < 0) {
                 break;
@@ -235,10 +269,25 @@ final class DeviceCalls implements AutoCloseable {
             if (left.isZero() || !wanted.getAsBoolean()) {
                 break;
             }
-            Outcome next = driver.fence(new Request(request.kind(), request.plugs(), request.parameters(), left));
+            Outcome next = checked(
+                    action.run(new Request(request.kind(), request.plugs(), request.parameters(), left)), request);
             outcome = next instanceof Outcome.Failed ? outcome : next;
         }
         return outcome;
+    }
+
+    /** Counts the plugs, because a driver may spell their names differently. */
+    private static Outcome checked(Outcome outcome, Request request) {
+        Objects.requireNonNull(outcome, "the driver returned no outcome");
+        boolean incomplete = request.kind() == Kind.OFF
+                && outcome instanceof Outcome.Confirmed
+                && outcome.observed().size() < Set.copyOf(request.plugs()).size();
+        return incomplete
+                ? new Outcome.Unknown(
+                        "of the plugs " + request.plugs() + ", the driver reported only " + outcome.observed(),
+                        outcome.steps(),
+                        outcome.observed())
+                : outcome;
     }
 
     private static Outcome within(Future<Outcome> answer, Duration timeout, BooleanSupplier wanted) {

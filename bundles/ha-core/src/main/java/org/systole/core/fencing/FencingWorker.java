@@ -2,6 +2,7 @@ package org.systole.core.fencing;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,14 +27,14 @@ import org.systole.api.fencing.FencingDriver.PowerState;
 import org.systole.api.fencing.MailboxDriver;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.fencing.config.RebootMethod;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.FencingEffect;
 
 /**
  * Drives fencing devices from this node. A node counts as fenced only when every one of its plugs on every device of
  * the attempt was read as exactly off; only then is any switched on again, and a failure there undoes nothing. A reboot
- * never switches a fabric device on: the node may still be running.
+ * switches on only devices that are known to cut power; {@link RebootMethod} has the rule.
  */
 public final class FencingWorker implements AutoCloseable {
     /**
@@ -87,7 +88,7 @@ public final class FencingWorker implements AutoCloseable {
             return Duration.ofMillis(attempt.order().timeoutMillis());
         }
 
-        private DeviceCalls.Call call(Device configured, Kind kind) {
+        private DeviceCalls.Call call(Device configured, Kind kind, boolean ownReboot) {
             Device device = attempt.how().equals("reboot") ? configured.forReboot() : configured;
             Map<String, String> about = new TreeMap<>();
             if (device.plugs().size() != 1 || !device.parameters().containsKey("nodename")) {
@@ -98,7 +99,7 @@ public final class FencingWorker implements AutoCloseable {
                     attempt.how().equals("reboot") && !configured.options().staysOff();
             about.put(MailboxDriver.REBOOT, String.valueOf(reboot));
             Duration limit = device.options().timeout(kind).orElse(timeout());
-            return new DeviceCalls.Call(device, kind, device.plugsOf(attempt.target()), limit, about);
+            return new DeviceCalls.Call(device, kind, device.plugsOf(attempt.target()), limit, about, ownReboot);
         }
 
         private String unwanted() {
@@ -228,7 +229,7 @@ public final class FencingWorker implements AutoCloseable {
         } catch (DriverUnavailableException e) {
             return Optional.of(e.getMessage());
         }
-        if (attempt.order().effect() == FencingEffect.POWER_CUT && !cutsPower) {
+        if (attempt.order().effect().excludesFabricOnly() && !cutsPower) {
             return Optional.of("this attempt must cut the power, which " + job.devices() + " cannot do");
         }
         // fence_scsi would give this node the target's key, and fencing this node would then leave its access intact.
@@ -241,9 +242,12 @@ public final class FencingWorker implements AutoCloseable {
     /** This node may resolve the device differently than the coordinator did, or from a newer configuration. */
     private Outcome command(Job job, Device device, Kind kind) {
         NodeId target = job.attempt().target();
+        boolean ownReboot = job.attempt().how().equals("reboot") && method(job, device) == RebootMethod.OWN_REBOOT;
         return device.anyNode() || device.names(target)
                 ? calls.command(
-                        job.call(device, kind), () -> !disabled && job.orders().mayCut(), job.unwanted())
+                        job.call(device, kind, ownReboot),
+                        () -> !disabled && job.orders().mayCut(),
+                        job.unwanted())
                 : new Outcome.Failed("not started: " + device + " has no plug for " + target, List.of());
     }
 
@@ -308,35 +312,44 @@ public final class FencingWorker implements AutoCloseable {
         return calls.metadata(type);
     }
 
-    private void switchOn(Job job) {
-        List<Device> back = job.devices().stream().filter(d -> !staysOff(d)).toList();
-        if (back.size() < job.devices().size()) {
-            log.info(
-                    "{} stays switched off at {} until it is unfenced.",
-                    job.attempt().target(),
-                    job.devices().stream().filter(d -> !back.contains(d)).toList());
-        }
-        awaitOrElse(longest(back, FencingWorker::dwell), () -> false);
-        back.forEach(device -> switchOn(job, device));
+    private RebootMethod method(Job job, Device device) {
+        long plugs = job.devices().stream()
+                .filter(other -> !other.isHeuristic())
+                .mapToLong(other -> other.plugsOf(job.attempt().target()).size())
+                .sum();
+        return calls.rebootMethod(device, plugs == 1);
     }
 
-    /** Without a driver to ask, nothing shows that the device cuts power. */
-    private boolean staysOff(Device device) {
-        return metadata(device.type()).map(m -> device.staysOff(m.traits())).orElse(true);
+    /** The second half of a reboot. */
+    private void switchOn(Job job) {
+        Map<Device, RebootMethod> back = new LinkedHashMap<>();
+        for (Device device : job.devices()) {
+            RebootMethod method = method(job, device);
+            if (method.hasSecondCommand()) {
+                back.put(device, method);
+            } else if (method == RebootMethod.OFF_ONLY && !device.isHeuristic()) {
+                log.info(
+                        "{} stays switched off at {} until it is unfenced.",
+                        job.attempt().target(),
+                        List.of(device));
+            }
+        }
+        awaitOrElse(longest(List.copyOf(back.keySet()), FencingWorker::dwell), () -> false);
+        back.forEach((device, method) -> switchOn(job, device, method == RebootMethod.OFF_THEN_OWN_REBOOT));
     }
 
     /** Asked again at each device: waiting for it may have taken longer than others need to decide anew. */
-    private void switchOn(Job job, Device device) {
+    private void switchOn(Job job, Device device, boolean ownReboot) {
         Orders orders = job.orders();
         Outcome on = new Outcome.Failed("not started", List.of());
         boolean stands = false;
         while (!stands && !orders.overtaken() && !Thread.currentThread().isInterrupted()) {
             awaitOrElse(null, () -> orders.overtaken() || orders.maySwitchOn());
             on = calls.command(
-                    job.call(device, Kind.ON),
+                    job.call(device, Kind.ON, ownReboot),
                     () -> !orders.overtaken() && orders.maySwitchOn(),
                     "not started: this node has lost quorum");
-            stands = orders.maySwitchOn();
+            stands = orders.maySwitchOn() || on instanceof Outcome.Confirmed;
         }
         if (orders.overtaken()) {
             log.info(
@@ -344,10 +357,13 @@ public final class FencingWorker implements AutoCloseable {
                     job.attempt().target());
         } else if (judge(on, PowerState.ON) != Fencing.Outcome.CONFIRMED) {
             log.warn(
-                    "SY-1503 {} was fenced, but could not be switched on again with {}: {}. Switch it on manually.",
+                    "SY-1503 {} was fenced, but could not be switched on again with {}: {}. {}",
                     job.attempt().target(),
                     device,
-                    describe(on));
+                    describe(on),
+                    ownReboot
+                            ? "The device is not known to cut power, so switch it on only if the machine is off."
+                            : "Switch it on manually.");
         }
     }
 

@@ -37,6 +37,7 @@ import org.systole.core.registry.Offers;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.FencingEffect;
 import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
 import org.systole.core.transition.Walk;
@@ -420,5 +421,16 @@ class FenceDeviceSettingsTest {
         cluster.apply(new Entry.ProveDevices(7200));
 
         assertThat(cache.of(cluster.known.state).all()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"power, reboot, POWER_CUT", "fabric, off, ACCESS_CUT", "'', reboot, UNDECLARED"})
+    void aDeclaredKindDecidesAboutTheReboot(String kind, String action, FencingEffect effect) {
+        configure(device(parameters(MAP) + meta("fencing-kind=" + kind)), "");
+
+        Fencing attempt = decide(NODE2, "reboot");
+
+        assertThat(attempt.how()).isEqualTo(action);
+        assertThat(attempt.order().effect()).isEqualTo(effect);
     }
 }

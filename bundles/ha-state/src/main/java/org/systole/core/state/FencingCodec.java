@@ -37,10 +37,18 @@ final class FencingCodec {
     }
 
     static Element with(Element element, FencingEffect effect) {
-        return effect == FencingEffect.UNKNOWN ? element : element.with("effect", effect.name());
+        return switch (effect) {
+            case UNKNOWN -> element;
+            case POWER_CUT, ACCESS_CUT -> element.with("effect", effect.name());
+                // Version 0.2.0 cannot read another value of "effect", but ignores another attribute.
+            case UNDECLARED -> element.with("undeclared-effect", "true");
+        };
     }
 
     static FencingEffect effect(Element element) {
+        if (element.attribute("undeclared-effect").isPresent()) {
+            return FencingEffect.UNDECLARED;
+        }
         return element.attribute("effect").map(FencingEffect::valueOf).orElse(FencingEffect.UNKNOWN);
     }
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.systole.api.fencing.FencingDriver;
+import org.systole.api.fencing.RebootingDriver;
 import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
 import org.systole.api.process.Deadline;
@@ -22,7 +22,7 @@ import org.systole.stonith.external.Call.Answer;
  * is not believed: before an order the status must be readable, and after it the status must be what was ordered.
  * Protocol: FenceAgentAPI of the fence-agents project.
  */
-final class FenceAgentDriver implements FencingDriver {
+final class FenceAgentDriver implements RebootingDriver {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
@@ -83,12 +83,25 @@ final class FenceAgentDriver implements FencingDriver {
 
     @Override
     public Outcome fence(Request request) throws InterruptedException {
+        return execute(request, false);
+    }
+
+    @Override
+    public Outcome reboot(Request request) throws InterruptedException {
+        return execute(request, true);
+    }
+
+    private Outcome execute(Request request, boolean ownReboot) throws InterruptedException {
         String refusal = program.refusal();
         if (!refusal.isEmpty()) {
             return new Outcome.Failed(refusal, List.of());
         }
         try {
-            return new Work(request, new Call(request, runner, ticker)).carryOut();
+            Work work = new Work(request, new Call(request, runner, ticker));
+            if (!ownReboot) {
+                return work.carryOut();
+            }
+            return request.kind() == Kind.ON ? work.finishReboot() : work.reboot();
         } catch (IllegalArgumentException e) {
             return new Outcome.Failed(e.getMessage(), List.of());
         }
@@ -234,9 +247,7 @@ final class FenceAgentDriver implements FencingDriver {
                 for (String plug : plugs) {
                     Answer before = read(plug);
                     if (state(before) == PowerState.OTHER) {
-                        return new Outcome.Failed(
-                                "no command was sent, because the state cannot be read: " + before.summary(),
-                                call.steps().soFar());
+                        return unreadable(before);
                     }
                 }
             }
@@ -253,6 +264,58 @@ final class FenceAgentDriver implements FencingDriver {
                 refusals = order(action, plugs);
             }
             return readBack(plugs, goal, refusals);
+        }
+
+        private Outcome unreadable(Answer status) {
+            return new Outcome.Failed(
+                    "no command was sent, because the state cannot be read: " + status.summary(),
+                    call.steps().soFar());
+        }
+
+        /** A power switch reads as on again after its reboot, so only the exit code shows that it has worked. */
+        Outcome reboot() throws InterruptedException {
+            List<String> plugs = plugs();
+            if (!isReadable()) {
+                return trust(plugs, PowerState.OFF, order("reboot", plugs));
+            }
+            for (String plug : plugs) {
+                Answer before = read(plug);
+                if (state(before) == PowerState.OTHER) {
+                    return unreadable(before);
+                }
+            }
+            List<String> refusals = order("reboot", plugs);
+            if (!refusals.isEmpty()) {
+                // A broken machine cannot be switched on, and some devices refuse to reboot one that is off.
+                return readBack(plugs, PowerState.OFF, said.can("off") ? order("off", plugs) : refusals);
+            }
+            SortedMap<String, PowerState> observed = readAll(plugs);
+            if (all(observed, PowerState.OFF)) {
+                return new Outcome.Confirmed(observed, call.steps().soFar());
+            }
+            observed.replaceAll((plug, state) -> PowerState.OFF);
+            call.steps().note("unverified: " + type + " is not known to cut power, so it ran its own reboot");
+            return new Outcome.Confirmed(observed, call.steps().soFar()).unverified();
+        }
+
+        /** A plug that is on again is skipped: its machine may have rejoined. */
+        Outcome finishReboot() throws InterruptedException {
+            List<String> plugs = plugs();
+            if (!isReadable()) {
+                return trust(plugs, PowerState.ON, order("reboot", plugs));
+            }
+            List<String> off = new ArrayList<>();
+            for (String plug : plugs) {
+                if (state(read(plug)) == PowerState.OFF) {
+                    off.add(plug);
+                }
+            }
+            List<String> refusals = order("reboot", off);
+            SortedMap<String, PowerState> observed = readAll(plugs);
+            return refusals.isEmpty()
+                    ? new Outcome.Confirmed(observed, call.steps().soFar())
+                    : new Outcome.Unknown(
+                            String.join("; ", refusals), call.steps().soFar(), observed);
         }
 
         /** Gives the command for each plug, and returns what the agent said where it failed. */

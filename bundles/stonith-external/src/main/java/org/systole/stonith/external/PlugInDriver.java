@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.systole.api.fencing.FencingDriver;
+import org.systole.api.fencing.RebootingDriver;
 import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
 import org.systole.api.process.Ticker;
@@ -18,7 +18,7 @@ import org.systole.stonith.external.Call.Answer;
  * protocol has no way to read an outlet, and plug-ins may ignore which host is meant: so the host must be one of those
  * they serve, and what they did is unknown unless the device takes their exit code for it.
  */
-final class PlugInDriver implements FencingDriver {
+final class PlugInDriver implements RebootingDriver {
     private static final String HOST = "[A-Za-z0-9][A-Za-z0-9._:-]*";
 
     /** Names that would change how the program itself is run. */
@@ -60,6 +60,15 @@ final class PlugInDriver implements FencingDriver {
 
     @Override
     public Outcome fence(Request request) throws InterruptedException {
+        return execute(request, false);
+    }
+
+    @Override
+    public Outcome reboot(Request request) throws InterruptedException {
+        return execute(request, true);
+    }
+
+    private Outcome execute(Request request, boolean reset) throws InterruptedException {
         String refusal = program.refusal();
         if (!refusal.isEmpty()) {
             return new Outcome.Failed(refusal, List.of());
@@ -67,8 +76,8 @@ final class PlugInDriver implements FencingDriver {
         try {
             Call call = new Call(request, runner, ticker);
             return switch (request.kind()) {
-                case OFF -> turn(call, request, PowerState.OFF);
-                case ON -> turn(call, request, PowerState.ON);
+                case OFF -> turn(call, request, PowerState.OFF, reset || byReset(call));
+                case ON -> turn(call, request, PowerState.ON, reset);
                 case STATUS -> new Outcome.Unknown(
                         type + " cannot report the state of an outlet: its protocol does not support that",
                         call.steps().soFar());
@@ -120,7 +129,7 @@ final class PlugInDriver implements FencingDriver {
         return Arrays.stream(text.split("\\s+")).filter(word -> !word.isEmpty()).toList();
     }
 
-    private Outcome turn(Call call, Request request, PowerState goal) throws InterruptedException {
+    private Outcome turn(Call call, Request request, PowerState goal, boolean reset) throws InterruptedException {
         List<String> hosts = hosts(request, call);
         Answer served = run(call, request.timeout(), "gethosts");
         List<String> known = words(served.out());
@@ -132,8 +141,7 @@ final class PlugInDriver implements FencingDriver {
                         call.steps().soFar());
             }
         }
-        String operation =
-                goal == PowerState.ON ? operation(request, "on") : byReset(call) ? "reset" : operation(request, "off");
+        String operation = reset ? "reset" : operation(request, goal == PowerState.ON ? "on" : "off");
         SortedMap<String, PowerState> claimed = new TreeMap<>();
         for (String host : hosts) {
             Answer done = run(call, request.timeout(), operation, host);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriver.Outcome;
+import org.systole.api.fencing.RebootingDriver;
 import org.systole.api.process.CommandRunner;
 import org.systole.api.process.Ticker;
 import org.systole.testkit.FencingCalls;
@@ -135,5 +136,40 @@ class FenceAgentSettingsTest {
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
                         .contains("pcmk_off_action"));
         assertThat(place.resolve("is-off")).doesNotExist();
+    }
+
+    private Outcome reboot(FencingDriver.Kind kind, String script) throws Exception {
+        return ((RebootingDriver) install(script).driver())
+                .reboot(new FencingDriver.Request(kind, List.of("2"), Map.of(), Duration.ofSeconds(40)));
+    }
+
+    @Test
+    void itsOwnRebootIsVerifiedOnlyIfThePlugStaysOff() throws Exception {
+        assertThat(((Outcome.Confirmed) reboot(FencingDriver.Kind.OFF, AGENT)).verified())
+                .isFalse();
+        String blocker = AGENT.replace("off|halt)", "off|reboot)");
+        assertThat(((Outcome.Confirmed) reboot(FencingDriver.Kind.OFF, blocker)).verified())
+                .isTrue();
+        assertThat(actions()).containsExactly("status", "reboot", "status", "status", "reboot", "status");
+    }
+
+    @Test
+    void aFailedRebootIsFollowedByOffWhichMustBeReadBack() throws Exception {
+        assertThat(reboot(FencingDriver.Kind.OFF, AGENT.replace("off|halt) touch is-off", "off|reboot) exit 1")))
+                .isInstanceOf(Outcome.Failed.class);
+        assertThat(reboot(FencingDriver.Kind.OFF, AGENT.replace("on|wake) rm -f is-off", "reboot) exit 1")))
+                .isInstanceOf(Outcome.Confirmed.class);
+        assertThat(actions()).endsWith("status", "reboot", "off", "status");
+    }
+
+    @Test
+    void aRebootIsFinishedOnlyAtAPlugThatIsOff() throws Exception {
+        String power = AGENT.replace("on|wake)", "reboot)");
+        reboot(FencingDriver.Kind.ON, power);
+        assertThat(actions()).containsOnly("status");
+
+        calls.off("2");
+        assertThat(reboot(FencingDriver.Kind.ON, power).observed()).containsEntry("2", FencingDriver.PowerState.ON);
+        assertThat(actions()).contains("reboot").doesNotContain("on");
     }
 }

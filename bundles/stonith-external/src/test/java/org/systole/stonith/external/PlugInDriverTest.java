@@ -19,6 +19,7 @@ import org.systole.api.fencing.FencingDriver.Metadata;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
 import org.systole.api.fencing.FencingDriver.Trait;
+import org.systole.api.fencing.RebootingDriver;
 import org.systole.api.process.Ticker;
 import org.systole.testkit.FencingCalls;
 
@@ -169,5 +170,17 @@ class PlugInDriverTest {
         calls.with("pcmk_monitor_action", "list").monitor();
 
         assertThat(Files.readAllLines(site.resolve("calls"))).containsExactly("gethosts", "reset node2", "gethosts");
+    }
+
+    @Test
+    void itsOwnRebootIsAReset() throws Exception {
+        Map<String, String> parameters = Map.of("fs_name", "x", "fs_conf_dir", site.toString());
+
+        Outcome outcome = ((RebootingDriver) driver)
+                .reboot(new FencingDriver.Request(
+                        FencingDriver.Kind.OFF, List.of("node1"), parameters, Duration.ofSeconds(60)));
+
+        assertThat(lines("power")).containsExactly("node1 reset");
+        assertThat(outcome).as("without accept-exit-code").isInstanceOf(Outcome.Unknown.class);
     }
 }

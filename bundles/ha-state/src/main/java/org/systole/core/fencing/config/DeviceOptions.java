@@ -122,6 +122,12 @@ public final class DeviceOptions {
         return most.compareTo(least) > 0 ? most : least;
     }
 
+    /** Whether a cluster-glue plug-in gets {@code reset} in place of {@code off} in a reboot. */
+    boolean switchesOffByReset() {
+        return text("off-by-reset").matches("(?i)true|yes|on|1")
+                || text("pcmk_off_action").equals("reset");
+    }
+
     /** Whether a reboot is replaced by another action, which no {@code on} follows. */
     public boolean staysOff() {
         return !text("pcmk_reboot_action").matches("(?i)|reboot")

@@ -44,7 +44,8 @@ public final class FencingDevices {
                         d.targets().plugs(),
                         d.banned(),
                         d.targets().exclusive(),
-                        d.providesUnfencing()))
+                        d.providesUnfencing(),
+                        d.declaredKind()))
                 .toList();
     }
 
@@ -56,6 +57,7 @@ public final class FencingDevices {
      * @param banned nodes that must not drive it
      * @param exclusive whether it serves only the nodes in {@code plugs}, whatever {@code pcmk_host_check} says
      * @param providesUnfencing whether it is configured with {@code provides=unfencing}
+     * @param declaredKind the value of {@code fencing-kind}; empty if it is not set
      */
     public record Device(
             String id,
@@ -64,7 +66,8 @@ public final class FencingDevices {
             SortedMap<String, List<String>> plugs,
             SortedSet<NodeId> banned,
             boolean exclusive,
-            boolean providesUnfencing) {
+            boolean providesUnfencing,
+            String declaredKind) {
         public Device {
             parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
             plugs = Collections.unmodifiableSortedMap(plugs) == plugs
@@ -80,7 +83,7 @@ public final class FencingDevices {
                 SortedMap<String, String> parameters,
                 SortedMap<String, List<String>> plugs,
                 SortedSet<NodeId> banned) {
-            this(id, type, parameters, plugs, banned, false, false);
+            this(id, type, parameters, plugs, banned, false, false, "");
         }
 
         /** The device with the action, timeout and retries that switch a node off for a reboot. */
@@ -92,18 +95,23 @@ public final class FencingDevices {
                     plugs,
                     banned,
                     exclusive,
-                    providesUnfencing);
+                    providesUnfencing,
+                    declaredKind);
         }
 
-        /** Whether a node that it has fenced may still run, so that {@code on} would undo the fencing. */
+        /** Whether a node that it has fenced is known to keep running, so that {@code on} would undo the fencing. */
         public boolean isFabric(Set<Trait> traits) {
             return providesUnfencing
                     || isFabricDriver(traits)
-                    || (agentClass() != FenceAgentClass.POWER && !isHeuristic());
+                    || switch (agentClass()) {
+                        case FABRIC -> true;
+                        case EVIDENCE -> !isHeuristic();
+                        case POWER, UNKNOWN -> false;
+                    };
         }
 
         public FenceAgentClass agentClass() {
-            return FenceAgentClass.of(type, parameters);
+            return FenceAgentClass.of(type, parameters, declaredKind);
         }
 
         /** Whether it only tests a condition for the devices that follow it in a level. */
@@ -114,6 +122,11 @@ public final class FencingDevices {
         /** Whether its success says nothing about the node's power. */
         public boolean leavesPowerOn(Set<Trait> traits) {
             return isHeuristic() || isFabric(traits);
+        }
+
+        /** Whether its success ends the node's boot. A device of unknown kind neither does this nor leaves power on. */
+        public boolean cutsPower(Set<Trait> traits) {
+            return !leavesPowerOn(traits) && agentClass() == FenceAgentClass.POWER;
         }
 
         /** Whether a reboot only switches it off. */

@@ -164,6 +164,7 @@ public final class LocalSubcommands {
                     Option.value('f', "param-file", "FILE", "read NAME=VALUE lines; - is standard input"),
                     Option.value(
                             't', "timeout", "SECONDS", "timeout of each call (default: at least 60); reboot makes two"),
+                    Option.value(' ', "kind", "power|fabric", "reboot as a device with this fencing-kind"),
                     Option.value(' ', "output-as", "text|json", "json includes the state, each step and the reason"))
             .withDetails(
                     """
