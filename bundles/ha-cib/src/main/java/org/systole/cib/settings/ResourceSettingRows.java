@@ -12,6 +12,7 @@ final class ResourceSettingRows {
             resource-stickiness | score |  | scenarios/clone-copies-stay-up-to-their-share.txt | The score for staying on its node; by default 1 for clone instances and 0 otherwise.
             requires | {nothing quorum fencing unfencing} |  | scenarios/requires-quorum-not-awaiting-fencing.txt | The condition for starting the resource; by default `quorum` for fence devices and `fencing` otherwise.
             provides | {unfencing} |  | FencingHoldsIT#aFabricFencingLastsUntilTheNodeHasRebooted | On a fence device: nodes must be unfenced by it before they run resources.
+            fencing-kind | {power fabric} |  | FenceDeviceSettingsTest#aDeclaredKindDecidesAboutTheReboot | On a fence device: whether it stops the machine, or only cuts its access to storage or a network.
             migration-threshold | limit | INFINITY | scenarios/migration-threshold.txt | The number of failures on a node after which the resource moves away; 0 for never.
             failure-timeout | duration | 0 | scenarios/failures-forgotten.txt | The time after which failures expire; 0 for never.
             multiple-active | {stop_start stop_only stop_unexpected block} | stop_start | scenarios/multiple-active-stop-only.txt | What the cluster does when the resource is found active on several nodes.
