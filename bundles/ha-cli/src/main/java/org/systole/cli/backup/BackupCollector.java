@@ -124,8 +124,14 @@ public final class BackupCollector {
     }
 
     private void addXml(String name, Element content) throws IOException {
-        byte[] xml = Xml.print(content).getBytes(UTF_8);
-        InputLimit.CONFIGURATION.check("the backup could not be restored, because its " + name, xml);
+        String text = Xml.print(content);
+        byte[] xml = text.getBytes(UTF_8);
+        String subject = "the backup could not be restored, because its " + name;
+        InputLimit.CONFIGURATION.check(subject, xml);
+        Optional<String> excess = name.equals("cib.xml") ? Xml.tooLargeForNode(subject, text) : Optional.empty();
+        if (excess.isPresent()) {
+            throw new IOException(excess.get());
+        }
         archive.add("base/" + name, OWNER_ONLY, new ByteArrayInputStream(xml));
     }
 

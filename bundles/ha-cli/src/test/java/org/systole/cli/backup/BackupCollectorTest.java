@@ -6,6 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.cib.Element;
@@ -24,5 +29,15 @@ class BackupCollectorTest {
 
         assertThat(collector.collect(state).files()).doesNotContainKey("base/deploy/a.jar");
         assertThat(collector.omissions()).singleElement().asString().contains("a.jar is not in the backup");
+    }
+
+    @Test
+    void refusesAConfigurationWithMoreTagsThanARestoredNodeReads(@TempDir Path base) {
+        Element tags = Element.of("tags").withChildren(Collections.nCopies(400_001, Element.of("tag")));
+        Element cib = Element.of("cib").and(Element.of("configuration").and(tags));
+
+        assertThatThrownBy(() -> new BackupCollector(base, base).collect(cib))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("could not be restored");
     }
 }
