@@ -14,6 +14,7 @@ public enum ProblemCode {
     NODE_UNCLEAN(true, "It may still be running its resources. Start it, or repair the network to it."),
     FENCING_BLOCKED(true, "For the attempts so far, run: stonith_admin --history '*'"),
     NODE_STALLED(true, "Check the CPU load, disk, network and log file of the node."),
+    DIVERGED_LOGS(true, "To list the changes, run on NODE: systole set-aside show"),
     RESOURCE_MULTIPLE_ACTIVE(true, "The cluster stops it there, unless it is unmanaged or has multiple-active=block."),
     RESOURCE_FAILED(true, "Fix the cause, and run: crm_resource --cleanup --resource RESOURCE"),
     RESOURCE_STOPPED(true, "To see the cause: systole why RESOURCE"),

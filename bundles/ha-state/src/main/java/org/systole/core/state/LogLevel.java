@@ -157,6 +157,9 @@ public final class LogLevel {
     /** A monitor that stays degraded is recorded again when its reason changes. */
     public static final int CHANGED_WARNINGS = 6;
 
+    /** A node reports the changes in a log that it has set aside, and can restore them. */
+    public static final int SET_ASIDE_LOGS = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 
