@@ -33,7 +33,7 @@ public final class Newcomer {
     }
 
     boolean isMarked() {
-        return Files.exists(mark);
+        return !Files.notExists(mark); // a mark that cannot be checked may be there
     }
 
     void hasLog() throws IOException {

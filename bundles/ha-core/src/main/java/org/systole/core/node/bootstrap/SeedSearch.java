@@ -14,11 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.load.InitialOptions;
@@ -39,6 +42,8 @@ public final class SeedSearch implements NodeServices.Service {
     private final Supplier<NodeSnapshot> now;
     private final Dispatch dispatch;
     private final Consumer<Event> tell;
+    private final Set<NodeId> silent = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
 
     public SeedSearch(NodeSettings settings, Supplier<NodeSnapshot> now, Dispatch dispatch, Consumer<Event> tell) {
         this.settings = settings;
@@ -93,20 +98,26 @@ public final class SeedSearch implements NodeServices.Service {
 
     /** Asks every present node for its hand-placed CIB; the highest version wins, of equals the first by name. */
     public void begin() {
-        List<CompletableFuture<byte[]>> asked = askAll(new byte[0]);
-        List<CompletableFuture<byte[]>> backups = askAll(new byte[] {1});
+        List<CompletableFuture<Optional<byte[]>>> asked = askAll(new byte[0]);
+        List<CompletableFuture<Optional<byte[]>>> backups = askAll(new byte[] {1});
         CompletableFuture.allOf(Stream.concat(asked.stream(), backups.stream()).toArray(CompletableFuture[]::new))
                 .thenRunAsync(() -> {
+                    if (Stream.concat(asked.stream(), backups.stream())
+                            .anyMatch(one -> one.join().isEmpty())) {
+                        CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(this::retry);
+                        return;
+                    }
                     // Most often every node has the same file, and looking one through is not cheap.
                     Set<ByteBuffer> different = new LinkedHashSet<>();
-                    asked.forEach(one -> different.add(ByteBuffer.wrap(one.join())));
+                    asked.forEach(
+                            one -> different.add(ByteBuffer.wrap(one.join().orElseThrow())));
                     Element best = Element.of("cib");
                     for (ByteBuffer one : different) {
                         best = Seeds.better(best, one.array());
                     }
                     // A restored cluster keeps its options, and does not get the defaults of a new one.
                     Element cib = backups.stream()
-                            .flatMap(one -> backupState(one.join()).stream())
+                            .flatMap(one -> backupState(one.join().orElseThrow()).stream())
                             .findFirst()
                             .map(best::and)
                             .orElse(InitialOptions.apply(best, settings.nodes().size()));
@@ -114,13 +125,34 @@ public final class SeedSearch implements NodeServices.Service {
                 });
     }
 
-    private List<CompletableFuture<byte[]>> askAll(byte[] request) {
+    private void retry() {
+        if (!closed && now.get().leadership().self() && !now.get().state().seeded()) {
+            begin();
+        }
+    }
+
+    private List<CompletableFuture<Optional<byte[]>>> askAll(byte[] request) {
         return now.get().view().members().keySet().stream()
-                .map(node -> node.equals(settings.self())
-                        ? CompletableFuture.completedFuture(answer(request))
-                        : dispatch.ask(node, Dispatch.SEED, request, ASK_TIMEOUT)
-                                .exceptionally(e -> new byte[0]))
+                .map(node -> ask(node, request))
                 .toList();
+    }
+
+    /** Empty if the node has not responded. It may have the only configuration, or the only backup. */
+    private CompletableFuture<Optional<byte[]>> ask(NodeId node, byte[] request) {
+        if (node.equals(settings.self())) {
+            return CompletableFuture.completedFuture(Optional.of(answer(request)));
+        }
+        return dispatch.ask(node, Dispatch.SEED, request, ASK_TIMEOUT)
+                .thenApply(Optional::of)
+                .exceptionally(e -> {
+                    if (silent.add(node)) {
+                        log.warn(
+                                "SY-1225 {} did not respond to the request for its initial configuration ({}); retrying",
+                                node,
+                                Dispatch.messageOf(e));
+                    }
+                    return Optional.empty();
+                });
     }
 
     private byte[] answer(byte[] request) {
@@ -140,6 +172,7 @@ public final class SeedSearch implements NodeServices.Service {
     @Override
     public void register(NodeServices services) {
         services.onQuery(Dispatch.SEED, this::answer);
+        services.onClose(() -> closed = true);
         if (Files.exists(restored())) {
             services.repeat("systole-restore", Duration.ofSeconds(10), () -> {
                 if (now.get().state().seeded() && restored().toFile().delete()) {
