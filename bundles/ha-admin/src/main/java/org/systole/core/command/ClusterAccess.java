@@ -123,6 +123,11 @@ public interface ClusterAccess {
         return LostMajority.NONE;
     }
 
+    /** The Raft logs that the node that answers has set aside. */
+    default SetAsideLogs setAsideLogs() {
+        return SetAsideLogs.NONE;
+    }
+
     /** The plans that were carried out, as the nodes that are here remember them. */
     default PlanRecords plans() {
         return PlanRecords.NONE;

@@ -1,12 +1,10 @@
 package org.systole.core.membership;
 
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jgroups.Message;
@@ -29,11 +27,12 @@ final class Border extends Protocol {
     private static final Logger LOG = LoggerFactory.getLogger(Border.class);
     private static final short ID = 2406;
     private static final int MOST_STRANGERS = 4096;
+    private static final short VIEWS = ClassConfigurator.getProtocolId(GMS.class);
     private static final short[] SEEKING = {
         ClassConfigurator.getProtocolId(PING.class),
         ClassConfigurator.getProtocolId(TCPPING.class),
         ClassConfigurator.getProtocolId(MERGE3.class),
-        ClassConfigurator.getProtocolId(GMS.class)
+        VIEWS
     };
 
     static {
@@ -41,7 +40,7 @@ final class Border extends Protocol {
     }
 
     private final Supplier<Passport> own;
-    private volatile BiConsumer<String, List<String>> givenUp = (sender, logs) -> {};
+    private volatile LogComparison logs = (sender, shown) -> LogComparison.Result.COMPATIBLE;
     private final Set<Address> strangers = ConcurrentHashMap.newKeySet();
 
     private final Map<Address, Passport> lastShown = new ConcurrentHashMap<>();
@@ -51,8 +50,8 @@ final class Border extends Protocol {
         setId(ID);
     }
 
-    void onGivenUp(BiConsumer<String, List<String>> listener) {
-        givenUp = listener;
+    void compareLogsWith(LogComparison comparison) {
+        logs = comparison;
     }
 
     static Passport shownIn(Message message) {
@@ -104,23 +103,25 @@ final class Border extends Protocol {
         }
     }
 
+    private boolean hasDiverged(Message message, Passport shown) {
+        Optional<MemberAddress> sender =
+                shown.equals(Passport.MISSING) ? Optional.empty() : MemberAddress.of(message.getSrc());
+        return sender.isPresent()
+                && switch (logs.compare(sender.get(), shown)) {
+                    case COMPATIBLE -> false;
+                    case WON -> message.getHeader(VIEWS) != null;
+                    case LOST -> true;
+                };
+    }
+
     boolean isForeign(Message message) {
         if (strangers.contains(message.getSrc())) {
             return true;
         }
         Passport shown = shownIn(message);
         remember(message, shown);
-        if (!shown.givenUp().isEmpty()) {
-            givenUp.accept(MemberAddress.nameOf(message.getSrc()), shown.givenUp());
-            // This node is about to exit. If it joined the sender's view first, it would be fenced for leaving.
-            if (MemberAddress.of(local_addr)
-                    .filter(self -> shown.givenUp().contains(self.disk()))
-                    .isPresent()) {
-                return true;
-            }
-        }
         if (shown.cluster().isEmpty() || !shown.isForeignTo(own.get())) {
-            return false;
+            return hasDiverged(message, shown);
         }
         if (strangers.size() >= MOST_STRANGERS) {
             strangers.clear();

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -70,9 +69,9 @@ public final class JoinGuard extends Protocol {
         return border;
     }
 
-    /** Tells the name of a node and the IDs of the logs that it has given up, each time it shows them. */
-    public void onGivenUp(BiConsumer<String, List<String>> listener) {
-        border.onGivenUp(listener);
+    /** Keeps a node out whose Raft log has diverged from this node's. */
+    public void compareLogsWith(LogComparison comparison) {
+        border.compareLogsWith(comparison);
     }
 
     /** Whether the border keeps out the sender of this message. */

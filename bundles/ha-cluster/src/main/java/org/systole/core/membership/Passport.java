@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.PairLog;
 
 /**
  * What a node shows to others before they share a view.
@@ -13,9 +14,11 @@ import org.systole.core.state.LogLevel;
  * @param needs the level that a node must know to go on with that log
  * @param uses why that level is needed, for people
  * @param givenUp the IDs of the logs that this node went on without, after {@code systole give-up}
+ * @param log what decides between two diverged logs; versions before 0.3.0 do not show it
  */
-public record Passport(String cluster, int knows, int needs, String uses, List<String> givenUp) {
+public record Passport(String cluster, int knows, int needs, String uses, List<String> givenUp, Optional<PairLog> log) {
     private static final int GIVEN_UP_LINE = 4;
+    private static final int LOG_LINE = 5;
 
     /** Stands for nodes of the first release, which show none. */
     static final Passport MISSING = new Passport("", LogLevel.FIRST, LogLevel.FIRST, "");
@@ -28,11 +31,11 @@ public record Passport(String cluster, int knows, int needs, String uses, List<S
     }
 
     public Passport(String cluster, int knows, int needs, String uses) {
-        this(cluster, knows, needs, uses, List.of());
+        this(cluster, knows, needs, uses, List.of(), Optional.empty());
     }
 
-    public Passport withGivenUp(List<String> logs) {
-        return new Passport(cluster, knows, needs, uses, logs);
+    public Passport withLog(List<String> givenUpLogs, PairLog own) {
+        return new Passport(cluster, knows, needs, uses, givenUpLogs, Optional.of(own));
     }
 
     /** Of a node of this version whose log has come to this state. */
@@ -51,11 +54,15 @@ public record Passport(String cluster, int knows, int needs, String uses, List<S
         List<String> givenUp = lines.length > GIVEN_UP_LINE && !lines[GIVEN_UP_LINE].isEmpty()
                 ? List.of(lines[GIVEN_UP_LINE].split(","))
                 : List.of();
-        return new Passport(lines[0], Integer.parseInt(lines[1]), Integer.parseInt(lines[2]), lines[3], givenUp);
+        Optional<PairLog> log = lines.length > LOG_LINE && !lines[LOG_LINE].isEmpty()
+                ? Optional.of(PairLogCodec.parse(lines[LOG_LINE]))
+                : Optional.empty();
+        return new Passport(lines[0], Integer.parseInt(lines[1]), Integer.parseInt(lines[2]), lines[3], givenUp, log);
     }
 
     String text() {
-        return cluster + "\n" + knows + "\n" + needs + "\n" + uses + "\n" + String.join(",", givenUp);
+        return cluster + "\n" + knows + "\n" + needs + "\n" + uses + "\n" + String.join(",", givenUp) + "\n"
+                + log.map(PairLogCodec::format).orElse("");
     }
 
     boolean isForeignTo(Passport other) {

@@ -3,6 +3,7 @@ package org.systole.core.replication;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -21,11 +21,16 @@ import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.JGroupsMembership;
 import org.systole.core.membership.JoinGuard;
+import org.systole.core.membership.LogComparison;
 import org.systole.core.membership.Membership;
 import org.systole.core.membership.Passport;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Position;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.PairLog;
+import org.systole.core.state.ServiceHistory;
 import org.systole.core.thread.EssentialThread;
 import org.systole.core.transport.BrokenLink;
 import org.systole.core.transport.ClusterChannel;
@@ -47,12 +52,14 @@ public final class ClusterNode implements AutoCloseable {
     private final NodeSettings settings;
     private final LogStore store;
     private final GivenUpLogs givenUp;
-    private final AtomicBoolean toldOfGivingUp = new AtomicBoolean();
+    private final LogConflicts conflicts;
+    private final long admittedAtStart;
     private final JGroupsMembership membership;
     private final JGroupsMessenger messenger = new JGroupsMessenger();
     private final RaftLog replicated;
     private final ExecutorService joiner = Executors.newSingleThreadExecutor(EssentialThread.factory("systole-join"));
     private volatile Incarnation incarnation;
+    private volatile ServiceHistory service = ServiceHistory.NONE;
     private volatile KeyRing keys;
     /** The settings with the times that are used now. */
     private volatile NodeSettings timed;
@@ -80,6 +87,8 @@ public final class ClusterNode implements AutoCloseable {
                 store,
                 patience.compareTo(SHORTEST_TIMEOUT) > 0 ? patience : SHORTEST_TIMEOUT,
                 new LogStay());
+        this.admittedAtStart = store.admittedAt();
+        this.conflicts = new LogConflicts(givenUp, this::pairLog, replicated::abandon, givenUpRemedy(settings));
     }
 
     /**
@@ -103,13 +112,18 @@ public final class ClusterNode implements AutoCloseable {
         GivenUpLogs givenUp = new GivenUpLogs(directory, files);
         LogStore store = store(settings, directory, files, limits);
         String logId = store.disk().toString();
-        if (givenUp.ids().contains(logId)) {
+        if (givenUp.list().removes(logId)) {
             store.close();
-            if (!givenUp.ids().contains(OutdatedLog.replaceable(logId))) {
-                throw new IOException(givenUpRemedy(settings));
-            }
-            OutdatedLog.setAside(directory, logId, files);
+            throw new IOException(givenUpRemedy(settings));
+        }
+        Position fork = givenUp.list().claims().get(logId);
+        if (fork != null) {
+            store.close();
+            SetAsideLog.create(directory, logId, fork, files);
             store = store(settings, directory, files, limits);
+        }
+        if (store.isEmpty()) {
+            givenUp.update(GivenUpList::withoutClaims); // they were made for the log that this one replaces
         }
         return new ClusterNode(settings, incarnation, store, givenUp);
     }
@@ -240,7 +254,8 @@ public final class ClusterNode implements AutoCloseable {
      */
     public void outlive(Collection<NodeId> left) throws IOException {
         List<String> names = left.stream().map(NodeId::value).toList();
-        givenUp.add(replicated.logsOfOthers(names));
+        List<String> lost = replicated.logsOfOthers(names);
+        givenUp.update(list -> list.withRemovals(lost, Instant.now().getEpochSecond()));
         replicated.outlive(names);
     }
 
@@ -249,33 +264,43 @@ public final class ClusterNode implements AutoCloseable {
      *
      * @param entry names this node as the only voter
      * @param view the number of the view in which the other node was found to be off
-     * @param giveUpPeerLog whether the other node's log may hold later changes, and must never be used again
+     * @param giveUpPeerLog whether the other node's log may hold later changes, so that Raft must not merge the two
      */
     public Optional<String> takeOver(byte[] entry, long view, boolean giveUpPeerLog) {
         return replicated.takeOver(entry, () -> membership.view().number() == view, () -> {
             if (giveUpPeerLog) {
+                Position fork = new Position(store.get(store.last()).term(), store.last());
                 for (String logId :
                         replicated.logsOfOthers(List.of(settings.self().value()))) {
-                    givenUp.add(List.of(logId, OutdatedLog.replaceable(logId)));
+                    givenUp.update(list -> list.withClaim(logId, fork));
                 }
             }
         });
     }
 
-    /** Another node shows which logs it has given up. */
-    private void heardOfGivenUp(String sender, List<String> logs) {
-        if (!logs.contains(store.disk().toString()) || !toldOfGivingUp.compareAndSet(false, true)) {
-            return;
-        }
-        String reason = logs.contains(OutdatedLog.replaceable(store.disk().toString()))
-                ? sender + " has continued without this node, which replaces its Raft log when it restarts"
-                : sender + " reports that " + givenUpRemedy(settings);
-        try {
-            givenUp.add(logs);
-        } catch (IOException e) {
-            reason += ". Do not start it before that, because this could not be recorded: " + e.getMessage();
-        }
-        replicated.abandon(reason);
+    /** Takes in each state as it is applied, also during the replay at a start; never waits. */
+    public void applied(ClusterState state) {
+        service = service.after(state, settings.self(), incarnation);
+    }
+
+    /** Never waits for the disk. */
+    private PairLog pairLog() {
+        ServiceHistory history = service;
+        return new PairLog(
+                store.disk().toString(),
+                givenUp.list().claims(),
+                history.serving(),
+                Math.max(admittedAtStart, replicated.newestAdmission()),
+                replicated.isSoleVoterOfTwo(),
+                history.aloneSince());
+    }
+
+    /** A member of the view has passed the comparison, and follows the same log since then. */
+    private LogComparison.Result compareLogs(MemberAddress sender, Passport shown) {
+        boolean member = sender.incarnation().equals(membership.view().members().get(sender.node()));
+        return member && !new GivenUpList(shown.givenUp()).removes(store.disk().toString())
+                ? LogComparison.Result.COMPATIBLE
+                : conflicts.compare(sender.node().value(), sender.disk(), shown);
     }
 
     /** Whether the node is in a view, if only its own. */
@@ -403,9 +428,8 @@ public final class ClusterNode implements AutoCloseable {
         MemberAddress self =
                 new MemberAddress(settings.self(), incarnation, store.disk().toString());
         NodeSettings begun = timed;
-        JoinGuard guard = new JoinGuard(
-                settings.self(), () -> belonging, () -> passport.get().withGivenUp(givenUp.ids()));
-        guard.onGivenUp(this::heardOfGivenUp);
+        JoinGuard guard = new JoinGuard(settings.self(), () -> belonging, () -> conflicts.complete(passport.get()));
+        guard.compareLogsWith(this::compareLogs);
         ClusterChannel next = new ClusterChannel(begun, self, guard, replicated.protocols());
         beforeConnecting.accept(next);
         next.screen(guard.border(), guard::isForeign);

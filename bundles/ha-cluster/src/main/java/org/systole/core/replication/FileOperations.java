@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -32,6 +33,18 @@ interface FileOperations {
 
     /** Bytes this process may still write in the directory's file system. */
     long usableSpace(Path directory) throws IOException;
+
+    /** Replaces a small file in one step; it is on disk when this returns. */
+    default void replace(Path file, String text) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        delete(temporary);
+        try (Output out = open(temporary, true)) {
+            out.write(StandardCharsets.UTF_8.encode(text), 0);
+            out.force();
+        }
+        rename(temporary, file);
+        forceDirectory(file.getParent());
+    }
 
     /** A file being written. */
     interface Output extends Closeable {

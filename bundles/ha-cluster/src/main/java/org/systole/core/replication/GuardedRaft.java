@@ -58,6 +58,7 @@ final class GuardedRaft extends OneAtATimeRaft {
 
     private Leadership announced = Leadership.NONE;
     private volatile boolean full;
+    private volatile boolean soleVoter;
     private volatile boolean leaderHasWork;
     private boolean snapshotMissing;
     private long snapshotRefused = System.nanoTime() - SNAPSHOT_AGAIN_NANOS;
@@ -85,6 +86,7 @@ final class GuardedRaft extends OneAtATimeRaft {
         setId(RAFT_ID);
         raftId(self.value());
         members(voters.heard().names());
+        soleVoter = voters.logged().names().equals(List.of(self.value()));
         maxLogCacheSize(0);
         resendInterval(IDLE_CHECK_MILLIS);
         log(new EngineLog(store));
@@ -415,7 +417,13 @@ final class GuardedRaft extends OneAtATimeRaft {
         goByVoters();
     }
 
+    /** By this node's own log. Never waits. */
+    boolean isSoleVoter() {
+        return soleVoter;
+    }
+
     private void goByVoters() {
+        soleVoter = voters.logged().names().equals(List.of(self.value()));
         List<String> names = (impl instanceof GuardedLeader ? voters.logged() : voters.heard()).names();
         if (names.size() != members().size() || !members().containsAll(names)) { // in whichever order
             LOG.info("{} now uses the voter set {}", self, names);

@@ -32,7 +32,7 @@ final class LogMachine {
 
     private final StateMachine user;
     private Position position = Position.NONE;
-    private SortedMap<String, Admitted> disks = Collections.emptySortedMap();
+    private volatile SortedMap<String, Admitted> disks = Collections.emptySortedMap();
     private Optional<Electorate> electorate = Optional.empty();
     /** The highest number applied of each origin, the one that was quiet for longest first. */
     private final Map<UUID, Long> applied = new LinkedHashMap<>();
@@ -56,6 +56,11 @@ final class LogMachine {
     /** The disk of this node that votes and counts, if it has one. */
     synchronized Optional<Admitted> admitted(String node) {
         return Optional.ofNullable(disks.get(node));
+    }
+
+    /** The index of the newest entry that admitted a disk; 0 if there is none. Never waits. */
+    long newestAdmission() {
+        return disks.values().stream().mapToLong(Admitted::index).max().orElse(0);
     }
 
     /** Whose votes count by the entries up to here; empty while none says so. */

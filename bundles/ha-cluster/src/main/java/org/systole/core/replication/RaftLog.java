@@ -247,6 +247,17 @@ final class RaftLog implements ReplicatedLog {
         failed(reason);
     }
 
+    /** Whether the newest list in this log, committed or not, has only this node. Never waits. */
+    boolean isSoleVoterOfTwo() {
+        GuardedRaft raft = engine;
+        return raft != null && raft.isSoleVoter() && started.machine().allowsTakeover();
+    }
+
+    /** Never waits. */
+    long newestAdmission() {
+        return started.machine().newestAdmission();
+    }
+
     /** The IDs of the logs of all voters but these, as far as this node knows them. */
     List<String> logsOfOthers(List<String> names) {
         GuardedRaft raft = engine;

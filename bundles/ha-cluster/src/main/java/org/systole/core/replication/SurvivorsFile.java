@@ -16,13 +16,11 @@ import org.systole.core.model.Position;
 final class SurvivorsFile {
     private static final int BEFORE_NAMES = 2;
 
-    private final Path directory;
     private final Path file;
     private final FileOperations files;
     private Optional<Electorate> list;
 
     private SurvivorsFile(Path directory, FileOperations files) throws IOException {
-        this.directory = directory;
         this.file = directory.resolve("survivors");
         this.files = files;
         this.list = Files.exists(file) ? Optional.of(read()) : Optional.empty();
@@ -61,14 +59,7 @@ final class SurvivorsFile {
 
     void save(Electorate left) throws IOException {
         String text = left.since().term() + "\n" + left.since().index() + "\n" + String.join("\n", left.names()) + "\n";
-        Path temporary = directory.resolve("survivors.tmp");
-        files.delete(temporary);
-        try (FileOperations.Output out = files.open(temporary, true)) {
-            out.write(StandardCharsets.UTF_8.encode(text), 0);
-            out.force();
-        }
-        files.rename(temporary, file);
-        files.forceDirectory(directory);
+        files.replace(file, text);
         list = Optional.of(left);
     }
 }

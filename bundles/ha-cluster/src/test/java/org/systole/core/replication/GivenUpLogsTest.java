@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
+import org.systole.core.model.Position;
 import org.systole.core.replication.TestCluster.Member;
 
 @Timeout(180)
@@ -25,10 +27,13 @@ class GivenUpLogsTest {
     @Test
     void theListGrowsAndSurvivesARestart() throws IOException {
         Path log = base.resolve("raft");
-        new GivenUpLogs(log, FileOperations.REAL).add(List.of("b"));
-        new GivenUpLogs(log, FileOperations.REAL).add(List.of("a", "b"));
+        new GivenUpLogs(log, FileOperations.REAL).update(list -> list.withRemovals(List.of("b"), 1));
+        new GivenUpLogs(log, FileOperations.REAL).update(list -> list.withClaim("a", new Position(2, 3)));
 
-        assertThat(new GivenUpLogs(log, FileOperations.REAL).ids()).containsExactly("a", "b");
+        GivenUpList read = new GivenUpLogs(log, FileOperations.REAL).list();
+        assertThat(read.removes("b")).isTrue();
+        assertThat(read.removes("a")).isFalse();
+        assertThat(read.claims()).isEqualTo(Map.of("a", new Position(2, 3)));
     }
 
     @Test

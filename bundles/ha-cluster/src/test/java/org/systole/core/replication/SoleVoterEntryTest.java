@@ -4,16 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Position;
 import org.systole.core.replication.TestCluster.Member;
+import org.systole.core.state.Applier;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
 
 @Timeout(180)
 class SoleVoterEntryTest {
@@ -49,6 +58,23 @@ class SoleVoterEntryTest {
                 .until(() ->
                         node.hasJoined() && node.membership().view().members().size() == 1);
         return node.membership().view().number();
+    }
+
+    /** A state in which this process is a member. */
+    private static ClusterState serving(Member member, String name) {
+        NodeId node = new NodeId(name);
+        Incarnation process = member.node.membership().view().members().get(node);
+        ClusterState state = ClusterState.empty();
+        Element cib = Element.of("cib").and(Element.of("configuration"));
+        List<Entry> entries = List.of(
+                new Entry.Barrier(1, node, 0),
+                new Entry.Seed("cluster", cib, List.of(node), 0),
+                new Entry.Joined(1, node, process, 0));
+        for (int i = 0; i < entries.size(); i++) {
+            state = Applier.apply(state, new Position(1, i + 1), entries.get(i)).state();
+        }
+        assertThat(state.node(node).isLiving(process)).isTrue();
+        return state;
     }
 
     private Optional<String> takeOver(int number, long view, boolean giveUpPeerLog) {
@@ -126,6 +152,7 @@ class SoleVoterEntryTest {
         Member survivor = cluster.start(2);
         assertThat(takeOver(2, awaitAlone(2), true)).isEmpty();
         cluster.write("only on n2");
+        survivor.node.applied(serving(survivor, "n2"));
 
         Member givenUp = cluster.start(1);
 
@@ -140,5 +167,35 @@ class SoleVoterEntryTest {
         await().atMost(LIMIT).untilAsserted(() -> assertThat(returned.machine.entries())
                 .contains("afterwards")
                 .doesNotContain("only on n1"));
+    }
+
+    /** These logs have no cluster state, so neither node serves, and their IDs decide. */
+    @Test
+    void afterTwoConfirmationsOnlyOneLogIsSetAside() throws IOException {
+        writeEverywhere("two-node");
+        writeEverywhere("together");
+        cluster.stop(2);
+        assertThat(takeOver(1, awaitAlone(1), true)).isEmpty();
+        cluster.write("only on n1");
+        cluster.stop(1);
+        cluster.start(2);
+        assertThat(takeOver(2, awaitAlone(2), true)).isEmpty();
+        cluster.write("only on n2");
+
+        cluster.start(1);
+
+        await().atMost(LIMIT).until(() -> cluster.members().stream().anyMatch(member -> !member.failures.isEmpty()));
+        int loser = cluster.member(1).failures.isEmpty() ? 2 : 1;
+        cluster.stop(loser);
+        Member returned = cluster.start(loser);
+        writeEverywhere("afterwards");
+        assertThat(cluster.members()).allMatch(member -> member.failures.isEmpty());
+        assertThat(returned.machine.entries()).contains("only on n" + (3 - loser));
+
+        ListMachine aside = new ListMachine();
+        SetAsideLog.unresolved(cluster.settings(new NodeId("n" + loser)).base())
+                .get(0)
+                .replay(aside, position -> {});
+        assertThat(aside.entries()).contains("only on n" + loser);
     }
 }

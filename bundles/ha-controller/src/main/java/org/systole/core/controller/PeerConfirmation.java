@@ -71,13 +71,19 @@ final class PeerConfirmation {
         }
     }
 
+    private static String remedy(NodeRecord peer) {
+        if (peer.level() < LogLevel.OUTDATED_LOGS) {
+            return ". Move var/raft away on " + peer.node() + " before you start Systole there";
+        }
+        return peer.level() < LogLevel.SET_ASIDE_LOGS
+                ? ""
+                : ", unless you run 'systole set-aside restore' there when it has returned";
+    }
+
     private void record(Pending request, NodeRecord peer) {
         String done = peer.node() + " is confirmed to be down, and " + known.self() + " continues alone"
                 + (request.gaveUpLog()
-                        ? ". Any change that " + peer.node() + " made alone is lost"
-                                + (peer.level() < LogLevel.OUTDATED_LOGS
-                                        ? ". Move var/raft away on " + peer.node() + " before you start Systole there"
-                                        : "")
+                        ? ". Any change that " + peer.node() + " made alone is lost" + remedy(peer)
                         : "");
         if (peer.life() == Life.DOWN) {
             known.effect(new Effect.Reply(request.ticket(), new Answer.Done(done)));

@@ -18,7 +18,7 @@ public sealed interface TakeoverStep {
      * Succeeds when the local Raft log durably names this node as the only voter.
      *
      * @param view the number of the view in which the peer was found to be off; in any other view the step fails
-     * @param giveUpPeerLog whether the peer's log may hold later changes, and must never be used again
+     * @param giveUpPeerLog whether the peer's log may hold later changes, so that Raft must not merge the two
      */
     record BecomeSoleVoter(Entry.Voters entry, long view, boolean giveUpPeerLog) implements TakeoverStep {}
 }

@@ -112,6 +112,7 @@ final class JGroupsLink implements ClusterLink {
     @Override
     public void applied(ClusterState state) {
         state.node(self).incarnation().ifPresent(recorded -> lives.recorded(recorded.counter()));
+        node.applied(state);
         node.useRecorded(member -> state.node(member).incarnation());
         AtomicReference<Passport> made = new AtomicReference<>(); // when it is first shown, as most never are
         node.show(() -> made.updateAndGet(before -> before == null ? Passport.of(state) : before));

@@ -22,6 +22,7 @@ import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
+import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
 import org.systole.core.controller.Event;
@@ -88,6 +89,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final AgentAttributes agentAttributes;
     private final Hosting hosting;
     private final Outliving outliving;
+    private final SetAsideReview setAside;
     private final ReportRounds reports;
     private final SharedFileTransfer sharedFiles;
     private final SnapshotCache snapshots;
@@ -124,6 +126,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.plugIns = services.add(plugIns);
         this.link = services.add(link);
         this.runtime = new ControllerRuntime(settings, link, plugIns, dispatch, services, witness, stepLimit);
+        this.setAside = services.add(new SetAsideReview(self, settings.base(), this::now));
         this.versions = services.add(new VersionFiles(settings.base()));
         this.audit = services.add(new AuditRounds(new AuditFiles(settings.base(), self), dispatch));
         this.changeCheck = changeCheck();
@@ -281,6 +284,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     @Override
     public LostMajority lostMajority() {
         return outliving;
+    }
+
+    @Override
+    public SetAsideLogs setAsideLogs() {
+        return setAside;
     }
 
     @Override

@@ -38,6 +38,7 @@ import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
+import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
 import org.systole.core.executor.LeftoverPrograms;
@@ -226,6 +227,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     @Override
     public LostMajority lostMajority() {
         return running().lostMajority();
+    }
+
+    @Override
+    public SetAsideLogs setAsideLogs() {
+        return running().setAsideLogs();
     }
 
     @Override

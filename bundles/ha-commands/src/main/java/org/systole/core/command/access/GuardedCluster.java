@@ -31,6 +31,7 @@ import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
+import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
 import org.systole.core.request.Answer;
@@ -296,6 +297,15 @@ public final class GuardedCluster implements ClusterAccess {
         return (lost, who) -> {
             throw new NotAllowed(
                     "permission denied: " + caller.name() + " may not give up nodes; this requires root or hacluster.");
+        };
+    }
+
+    /** Such a log contains secrets and password hashes. */
+    @Override
+    public SetAsideLogs setAsideLogs() {
+        return () -> {
+            throw new NotAllowed("permission denied: " + caller.name()
+                    + " may not use a set-aside Raft log; this requires root or hacluster.");
         };
     }
 

@@ -279,6 +279,13 @@ final class Subcommands {
                         ADMINISTRATOR,
                         Option.flag(' ', "confirm", "confirm that these nodes are off and will stay off")),
                 GivingUp::run);
+        add(
+                query("set-aside show", "list the changes in a Raft log that this node set aside", ADMINISTRATOR),
+                SetAsideCommand::show);
+        add(
+                change("set-aside restore", "use the configuration of that log", ADMINISTRATOR, YES),
+                SetAsideCommand::restore);
+        add(change("set-aside dismiss", "keep the current configuration", ADMINISTRATOR), SetAsideCommand::dismiss);
     }
 
     private void administration() {

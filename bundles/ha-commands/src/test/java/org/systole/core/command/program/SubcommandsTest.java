@@ -35,6 +35,7 @@ import org.systole.core.command.Invitations;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PlanRecords.Made;
+import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
 import org.systole.core.command.session.FakeCluster;
@@ -119,6 +120,8 @@ class SubcommandsTest {
     remove|replace|witness = node5
     worker add = io[1-4]
     give-up = node5 --confirm
+    set-aside restore = --yes
+    set-aside .* =
     timings = deadtime=9s
     plugin install = demo.jar
     plugin .* = demo
@@ -192,6 +195,11 @@ class SubcommandsTest {
         @Override
         public LostMajority lostMajority() {
             return (lost, origin) -> effects.add(lost);
+        }
+
+        @Override
+        public SetAsideLogs setAsideLogs() {
+            return () -> Optional.of(new FakeSetAsideLog(snapshot().cib(), effects::add));
         }
 
         @Override

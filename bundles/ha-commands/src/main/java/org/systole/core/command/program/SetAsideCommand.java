@@ -1,0 +1,127 @@
+package org.systole.core.command.program;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.SetAsideLogs.Log;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.request.Verb;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.ClusterUsers;
+
+/** {@code systole set-aside}: chooses between the cluster's state and that of a Raft log that this node set aside. */
+final class SetAsideCommand {
+    private static final String NONE = "This node has no set-aside Raft log with changes that the cluster lacks.";
+
+    private SetAsideCommand() {}
+
+    static ExitCode show(Session session) {
+        Optional<Log> log = session.cluster().setAsideLogs().next();
+        session.data("changes", log.map(Log::changes).orElse(List.of()));
+        session.println(log.map(found -> "Changes that only " + found.directory() + " has:")
+                .orElse(NONE));
+        log.ifPresent(found -> found.changes().forEach(change -> session.println("  " + change)));
+        return ExitCode.OK;
+    }
+
+    static ExitCode dismiss(Session session) throws Refusal {
+        Log log = next(session);
+        session.data("changes", log.changes());
+        session.println("Keeping the current state, without these changes:");
+        log.changes().forEach(change -> session.println("  " + change));
+        return resolve(session, log);
+    }
+
+    /** Can be repeated after a failure, because it submits only what still differs. */
+    static ExitCode restore(Session session) throws Refusal {
+        Log log = next(session);
+        ClusterState wanted = log.state()
+                .orElseThrow(() -> new Refusal(
+                        ExitCode.DATA,
+                        "The Raft log in " + log.directory() + " cannot be read. To keep the current state, run:"
+                                + " systole set-aside dismiss"));
+        List<String> overwritten = new ArrayList<>();
+        List<Verb> requests = new ArrayList<>(secrets(session, wanted, overwritten));
+        requests.addAll(users(session, wanted.users(), overwritten));
+        if (!overwritten.isEmpty()
+                && !session.words().has("yes")
+                && !session.words().has("dry-run")) {
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed, because these would be replaced or removed permanently: "
+                            + String.join(", ", overwritten) + ". To proceed anyway, add --yes.");
+        }
+        ConfigurationEdit.make(session, session.cib().childOrEmpty("configuration"), wanted.configuration());
+        for (Verb request : requests) {
+            session.submit(request);
+        }
+        session.println("Cluster-wide plug-ins and tickets stay as they are.");
+        return resolve(session, log);
+    }
+
+    private static List<Verb> secrets(Session session, ClusterState wanted, List<String> overwritten) {
+        List<Verb> requests = new ArrayList<>();
+        wanted.secrets()
+                .all()
+                .forEach((resource, values) -> values.forEach((name, value) -> {
+                    Optional<String> current = session.cluster().secret(resource, name);
+                    if (!current.equals(Optional.of(value))) {
+                        current.ifPresent(replaced -> overwritten.add("secret " + name + " of " + resource));
+                        requests.add(new Verb.KeepSecret(resource, name, Optional.of(value), session.origin()));
+                    }
+                }));
+        return requests;
+    }
+
+    /** A request that has both a role and a password creates a user, and one that has neither removes it. */
+    private static List<Verb> users(Session session, ClusterUsers wanted, List<String> overwritten) {
+        List<Verb> requests = new ArrayList<>();
+        ClusterUsers current = session.cluster().users();
+        String origin = session.origin();
+        wanted.all().forEach((name, user) -> {
+            Optional<ClusterUsers.User> now = current.user(name);
+            if (now.isEmpty()) {
+                requests.add(new Verb.KeepUser(name, Optional.of(user.role()), Optional.of(user.digest()), origin));
+            } else if (now.get().role() != user.role() || !now.get().digest().equals(user.digest())) {
+                overwritten.add("user " + name);
+                requests.add(new Verb.KeepUser(name, Optional.of(user.role()), Optional.empty(), origin));
+                requests.add(new Verb.KeepUser(name, Optional.empty(), Optional.of(user.digest()), origin));
+            }
+        });
+        for (String name : current.all().keySet()) {
+            if (wanted.user(name).isEmpty()) {
+                overwritten.add("user " + name);
+                requests.add(new Verb.KeepUser(name, Optional.empty(), Optional.empty(), origin));
+            }
+        }
+        return requests;
+    }
+
+    private static Log next(Session session) throws Refusal {
+        return session.cluster()
+                .setAsideLogs()
+                .next()
+                .orElseThrow(() -> new Refusal(
+                        ExitCode.NO_SUCH_OBJECT, NONE + " Run the command on the node that 'systole status' names."));
+    }
+
+    private static ExitCode resolve(Session session, Log log) throws Refusal {
+        session.data("changed", true);
+        if (!session.words().has("dry-run")) {
+            try {
+                log.resolve();
+            } catch (IOException e) {
+                throw new Refusal(
+                        ExitCode.ERROR,
+                        "Cannot record the decision in " + log.directory() + ": " + e + ". Fix that and run the"
+                                + " command again.");
+            }
+            session.record("done: resolved " + log.directory());
+        }
+        session.println("The files in " + log.directory() + " are kept.");
+        return ExitCode.OK;
+    }
+}
