@@ -7,12 +7,18 @@
  * The controllers are arbitrary: a leader may propose any voter change at any time, and a node that may take over may
  * do so although its peer is healthy. A delay also covers a paused node that keeps its right to take over.
  * An operator's confirmation on such a node is the takeover step if it is true, and the planted error FABRIC_FENCING if
- * it is false. A confirmation on a restarted node, and restored disks, are not modelled.
+ * it is false. Restored disks are not modelled.
+ *
+ * With CONFIRMATIONS, an operator also confirms truthfully on a restarted node, so that the logs diverge, and the nodes
+ * compare them as PairLog does. Passports arrive late, but not after a restart of either node, and the clocks are
+ * arbitrary. Nodes neither rejoin nor hand over, and a log that has lost is not replaced; the simulator covers that.
  *
  * With LIVENESS, one node of a working pair fails for good in any reachable state. After that nothing else fails and
  * nobody helps, and the survivor must commit its log as the only voter.
  */
+#ifndef ENTRIES
 #define ENTRIES 5
+#endif
 #ifdef LIVENESS
 #define LENGTH 8 /* the recovery needs up to three more entries */
 #else
@@ -49,6 +55,13 @@ typedef Node {
 #ifdef LIVENESS
     bool working = true; /* it has had its vote in this boot and is not shutting down; the protocol never reads this */
 #endif
+#ifdef CONFIRMATIONS
+    bool claims; /* it has continued without the peer's log */
+    byte forkIndex; /* its last entry at that time */
+    bool serving;
+    bool lost; /* it sets its log aside */
+    byte heard; /* the precedence in the peer's latest passport; 0 for none */
+#endif
     bool peerIsOff; /* confirmed by a device, and the peer has not been heard since */
 };
 
@@ -73,6 +86,17 @@ hidden byte k, found, voters;
 #define SET_WORKING(n, value) skip
 #endif
 
+#ifdef CONFIRMATIONS
+bit laterClock;
+#define SOLE(n) (VOTERS_OF(node[n]) == ONLY(n))
+#define FORKED (node[0].claims || node[1].claims)
+#define PRECEDENCE(n) (1 + 4 * node[n].serving + 2 * SOLE(n) + (laterClock == (n)))
+#define USABLE (!me.lost)
+#else
+#define FORKED false
+#define USABLE true
+#endif
+
 bool failed, recovered;
 
 inline append(value, inTerm) {
@@ -81,13 +105,13 @@ inline append(value, inTerm) {
     me.entryTerm[me.last] = inTerm;
     IF((value) / 16 == VOTERS, me.votersAt = me.last);
     /* Never two active sides. */
-    assert(!(VOTERS_OF(node[0]) == ONLY(0) && VOTERS_OF(node[1]) == ONLY(1)))
+    assert(FORKED || !(VOTERS_OF(node[0]) == ONLY(0) && VOTERS_OF(node[1]) == ONLY(1)))
 }
 
-/* No acknowledged change is lost. */
+/* No acknowledged change is lost. After a fork, setAside checks that. */
 inline checkComplete() {
     for (k : 1 .. LENGTH) {
-        assert(!acknowledged[k] || acknowledged[k] == me.entry[k] && acknowledgedTerm[k] == me.entryTerm[k])
+        assert(FORKED || !acknowledged[k] || acknowledged[k] == me.entry[k] && acknowledgedTerm[k] == me.entryTerm[k])
     }
     skip
 }
@@ -100,13 +124,15 @@ inline commitTo(index) {
     checkComplete();
     me.commit = index;
     for (k : 1 .. index) {
-        acknowledged[k] = me.entry[k];
-        acknowledgedTerm[k] = me.entryTerm[k]
+        IF(!FORKED, acknowledged[k] = me.entry[k]; acknowledgedTerm[k] = me.entryTerm[k])
     }
     skip
 }
 
 inline powerOff(n) {
+#ifdef CONFIRMATIONS
+    n.serving = false; node[0].heard = 0; node[1].heard = 0;
+#endif
     n.up = false; n.leads = false; n.mayTakeOver = false; n.peerIsOff = false; n.sent = 0; SET_WORKING(n, false)
 }
 
@@ -212,11 +238,40 @@ inline becomeSoleVoter() {
         me.term = me.term + 2; me.leads = false; me.peerIsOff = false; checkComplete() }
 }
 
+#ifdef CONFIRMATIONS
+inline confirm() {
+    IF(!me.mayTakeOver && !me.claims, me.claims = true; me.forkIndex = me.last);
+    append(ENTRY(VOTERS, ONLY(self)), me.term + 1);
+    me.term = me.term + 2; me.leads = false; me.peerIsOff = false
+}
+
+inline setAside() {
+    assert(!me.serving && !peer.lost);
+    /* The changes after the fork are reported. The peer must have every acknowledged one before it. */
+    found = (peer.claims -> peer.forkIndex : me.forkIndex);
+    voters = (peer.claims -> peer.entryTerm[found] : me.entryTerm[found]); /* the fork's term */
+#ifndef FORK_AFTER_OWN_CLAIM
+    IF(me.claims && me.forkIndex < found, found = me.forkIndex);
+#endif
+#ifndef FORK_WITHOUT_TERM
+    do
+    :: found > 0 && me.entryTerm[found] != voters -> found--
+    :: else -> break
+    od;
+#endif
+    for (k : 1 .. found) {
+        assert(!(peer.claims && k <= me.commit) && !(acknowledged[k] && acknowledgedTerm[k] == me.entryTerm[k]) ||
+            peer.entry[k] == me.entry[k] && peer.entryTerm[k] == me.entryTerm[k])
+    }
+    me.lost = true; me.up = false; me.leads = false; me.mayTakeOver = false; me.heard = 0
+}
+#endif
+
 proctype member(bit self) provided (!failed || me.up) {
 end:
     do
     :: d_step { me.up -> powerOff(me) }
-    :: d_step { !me.up && me.boot + peer.boot < BOOTS ->
+    :: d_step { !me.up && USABLE && me.boot + peer.boot < BOOTS ->
         me.up = true;
 #ifdef TAKEOVER_AFTER_BOOT
         me.mayTakeOver = true;
@@ -225,15 +280,27 @@ end:
 
     /* Raft: elections, and replication with and without its acknowledgement. */
     :: electAlone()
-    :: d_step { me.up && peer.up && !me.leads && elections < ELECTIONS &&
+    :: d_step { me.up && peer.up && !FORKED && !me.leads && elections < ELECTIONS &&
             (LAST_TERM(me) > LAST_TERM(peer) || LAST_TERM(me) == LAST_TERM(peer) && me.last >= peer.last) ->
         me.term = 1 + (me.term > peer.term -> me.term : peer.term); meet(); lead() }
-    :: d_step { me.leads && peer.up && peer.term <= me.term -> replicate() }
-    :: d_step { me.leads && peer.up && peer.term <= me.term ->
+    :: d_step { me.leads && peer.up && !FORKED && peer.term <= me.term -> replicate() }
+    :: d_step { me.leads && peer.up && !FORKED && peer.term <= me.term ->
         replicate(); IF(found > me.commit && me.entryTerm[found] == me.term, commitTo(found)) }
     :: commitAlone()
     :: openTerm()
 
+#ifdef CONFIRMATIONS
+    :: d_step { me.up && !peer.up && !SOLE(self) && HAS_ROOM -> confirm() }
+    /* The only voter starts resources when its peer is confirmed to be off, or has been fenced. */
+    :: d_step { me.leads && SOLE(self) && !me.serving -> powerOff(peer); me.serving = true }
+    :: d_step { me.up && peer.up && FORKED -> me.heard = PRECEDENCE(1 - self) }
+#ifdef EVERY_CLAIM_WINS
+    :: d_step { me.heard && peer.claims -> setAside() }
+#else
+    :: d_step { me.heard > PRECEDENCE(self) -> setAside() }
+#endif
+    :: d_step { CAN_CHANGE_VOTERS && !FORKED && VOTERS_OF(me) != BOTH -> append(ENTRY(VOTERS, BOTH), me.term) }
+#else
     /* Joining and leaving. */
     :: d_step { CAN_APPEND && me.sent < HELD -> admit(self) }
     :: d_step { CAN_APPEND && peer.up && peer.sent < HELD -> admit((1 - self)) }
@@ -249,6 +316,7 @@ end:
 #endif
         me.mayTakeOver = found == ENTRY(PROOF, INCARNATION(self)) && (voters & ONLY(self));
         SET_WORKING(me, me.mayTakeOver) }
+#endif
 
     /* The takeover. An order without a confirmation is the same as a power failure. */
     :: switchPeerOff()
@@ -273,6 +341,9 @@ end:
 }
 
 init {
+#ifdef CONFIRMATIONS
+    select (laterClock : 0 .. 1);
+#endif
     atomic { node[0].leads = true; run member(0); run member(1) }
 }
 

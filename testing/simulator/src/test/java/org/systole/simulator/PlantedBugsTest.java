@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.controller.PolicyBrain;
 import org.systole.simulator.Options.Bug;
 
@@ -30,6 +31,21 @@ class PlantedBugsTest {
 
         assertThat(found).as("first seed that finds %s", bug).isPositive();
         System.out.println(bug + " is found by seed " + found);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"although it has quorum and serves", "both nodes give up their logs"})
+    void findsThatAClaimMustNotDecideBetweenTwoLogs(String violation) {
+        long found = LongStream.rangeClosed(1, SEEDS)
+                .filter(seed -> new PairSimulation(seed, PairSimulation.EVERY_CLAIM_WINS)
+                        .run()
+                        .toString()
+                        .contains(violation))
+                .findFirst()
+                .orElse(-1);
+
+        assertThat(found).as("first seed that finds: %s", violation).isPositive();
+        System.out.println("'" + violation + "' is found by seed " + found);
     }
 
     /** Few migrations are hindered in a short run, and few of those in a way that matters. */

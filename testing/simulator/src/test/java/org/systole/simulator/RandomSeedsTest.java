@@ -32,6 +32,12 @@ class RandomSeedsTest {
                 .isEmpty();
     }
 
+    /** Replay with {@code ./test DivergedLogsTest -Dsimulation.confirmations=1 -Dsimulation.first=SEED}. */
+    @Test
+    void pairsWithConfirmationsKeepEveryInvariant() {
+        LongStream.range(FIRST, FIRST + 200).parallel().forEach(DivergedLogsTest::play);
+    }
+
     private static List<String> violations(int seeds, LongFunction<Options> options) {
         return LongStream.range(FIRST, FIRST + seeds)
                 .parallel()

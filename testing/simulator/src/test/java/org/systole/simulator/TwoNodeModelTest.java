@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the model of the two-node protocol with Spin. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class TwoNodeModelTest {
+    private static final String CONFIRMATIONS = "CONFIRMATIONS ENTRIES=4 BOOTS=4";
+
     @TempDir
     private Path directory;
 
@@ -56,7 +58,7 @@ class TwoNodeModelTest {
 
     private String verify(String definition, String optimization) throws IOException, InterruptedException {
         copyModel();
-        run("spin", "-D" + definition, "-a", "model.pml");
+        run(("spin -D" + definition.replace(" ", " -D") + " -a model.pml").split(" ", -1));
         run("gcc", optimization, "-DSAFETY", "-DNOREDUCE", "-DMEMLIM=4000", "-o", "pan", "pan.c");
         return run(directory.resolve("pan").toString(), "-n");
     }
@@ -89,6 +91,21 @@ class TwoNodeModelTest {
             })
     void aPlantedErrorHasACounterexample(String error) throws Exception {
         assertThat(verify(error, "-O0"))
+                .contains("assertion violated", "errors: 1")
+                .doesNotContain("array index");
+    }
+
+    @Test
+    @Tag("extended")
+    void afterConfirmationsOneLogRemainsAndAServingNodeKeepsItsLog() throws Exception {
+        assertThat(verify(CONFIRMATIONS, "-O1")).contains("errors: 0").doesNotContain("not completed", "too small");
+    }
+
+    @ParameterizedTest
+    @Tag("extended")
+    @ValueSource(strings = {"EVERY_CLAIM_WINS", "FORK_AFTER_OWN_CLAIM", "FORK_WITHOUT_TERM"})
+    void aPlantedErrorAfterConfirmationsHasACounterexample(String error) throws Exception {
+        assertThat(verify(CONFIRMATIONS + " " + error, "-O0"))
                 .contains("assertion violated", "errors: 1")
                 .doesNotContain("array index");
     }
