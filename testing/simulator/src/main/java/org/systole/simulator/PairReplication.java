@@ -160,7 +160,7 @@ final class PairReplication {
             }
         }
         Verdict verdict = disk.append(entry);
-        if (before.size() == 2 || disk.voters().size() == 2) {
+        if (!before.equals(List.of(leader.node)) || !disk.voters().equals(before)) {
             replicate(leader);
         } else {
             agenda.within(1, 8, leader::applyLog);

@@ -274,7 +274,7 @@ final class PairSimulation {
     }
 
     private static boolean runsGroup(World.Machine machine) {
-        return Site.GROUP.stream().map(Site::identity).allMatch(machine.running::containsKey);
+        return Site.GROUP.stream().map(Site::identity).allMatch(id -> machine.running.containsKey(id));
     }
 
     private void expect(String what, BooleanSupplier condition) {

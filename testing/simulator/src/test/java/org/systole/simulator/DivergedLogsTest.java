@@ -26,6 +26,14 @@ class DivergedLogsTest {
         return new Counts(pair.setAside.size(), pair.reported.isEmpty() ? 0 : 1);
     }
 
+    /** The last voter fails before it has recorded its peer's fencing, and returns while the peer serves. */
+    @Test
+    void anInterruptedTakeoverStartsNothingTwice() {
+        PairSimulation pair = new PairSimulation(800_687, PairLog::yieldsTo);
+
+        assertThat(pair.run()).isEmpty();
+    }
+
     @Test
     void oneLogContinuesAndLostChangesAreReported() {
         List<Counts> counts = LongStream.range(FIRST, FIRST + SEEDS)

@@ -56,6 +56,7 @@ final class Coordinator {
     private final WorkerRegistration workers;
     private final WorkerFencingGuard workerFencing;
     private final OutstandingGrace grace;
+    private final LastVoterStartGuard lastVoter;
     private final HeldFencings heldFencings;
     private final MemberDeadlines deadlines;
     private final Forgetting forgetting;
@@ -89,6 +90,7 @@ final class Coordinator {
         this.workers = new WorkerRegistration(known);
         this.workerFencing = new WorkerFencingGuard(known);
         this.grace = new OutstandingGrace(known);
+        this.lastVoter = new LastVoterStartGuard(known);
         this.heldFencings = new HeldFencings(known);
         this.deadlines = new MemberDeadlines(known);
         this.forgetting = new Forgetting(known);
@@ -204,6 +206,9 @@ final class Coordinator {
             }
         });
         reboots.observe();
+        if (lastVoter.update()) {
+            planning.askAgain();
+        }
         if (grace.update()) {
             planning.askAgain();
         }
@@ -415,6 +420,7 @@ final class Coordinator {
     private void begin(List<Intent> wanted) {
         List<Intent> due = planning.announced(wanted.stream()
                 .filter(i -> !unfencing.holds(i) && !(i.activates() && (grace.holdsStarts() || workers.holdsStarts())))
+                .filter(i -> !(i.activates() && lastVoter.holdsStarts()))
                 .toList());
         if (!due.isEmpty()) {
             propose(due);

@@ -32,6 +32,7 @@ import org.systole.core.command.LocalAgents;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.NodeReports;
 import org.systole.core.command.PlanRecords;
+import org.systole.core.command.SetAsideLogs;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.request.Answer;
@@ -59,6 +60,7 @@ public final class FakeCluster implements ClusterAccess {
     private volatile Snapshot snapshot;
     private Optional<Replace> invited = Optional.empty();
     private volatile ClusterUsers users = ClusterUsers.NONE;
+    private SetAsideLogs setAside = SetAsideLogs.NONE;
     private boolean planning;
     private LocalAgents agents = LocalAgents.NONE;
     private PlanRecords plans = PlanRecords.NONE;
@@ -105,6 +107,16 @@ public final class FakeCluster implements ClusterAccess {
     @Override
     public LostMajority lostMajority() {
         return (lost, who) -> givenUp.addAll(lost);
+    }
+
+    @Override
+    public SetAsideLogs setAsideLogs() {
+        return setAside;
+    }
+
+    public FakeCluster withSetAside(SetAsideLogs.Log log) {
+        setAside = () -> Optional.of(log);
+        return this;
     }
 
     /** The nodes without which the cluster was told to go on. */

@@ -147,7 +147,8 @@ public final class SeedSearch implements NodeServices.Service {
                 .exceptionally(e -> {
                     if (silent.add(node)) {
                         log.warn(
-                                "SY-1225 {} did not respond to the request for its initial configuration ({}); retrying",
+                                "SY-1225 {} did not respond to the request for its initial configuration ({});"
+                                        + " retrying",
                                 node,
                                 Dispatch.messageOf(e));
                     }
