@@ -59,6 +59,7 @@ final class Coordinator {
     private final WorkerRegistration workers;
     private final WorkerFencingGuard workerFencing;
     private final OutstandingGrace grace;
+    private final LastVoterStartGuard lastVoter;
     private final HeldFencings heldFencings;
     private final MemberDeadlines deadlines;
     private final Forgetting forgetting;
@@ -97,6 +98,7 @@ final class Coordinator {
         this.workers = new WorkerRegistration(known);
         this.workerFencing = new WorkerFencingGuard(known);
         this.grace = new OutstandingGrace(known);
+        this.lastVoter = new LastVoterStartGuard(known);
         this.heldFencings = new HeldFencings(known);
         this.deadlines = new MemberDeadlines(known);
         this.forgetting = new Forgetting(known);
@@ -214,6 +216,7 @@ final class Coordinator {
         });
         reboots.observe();
         boolean released = outsiders.decide();
+        released |= lastVoter.update();
         if (grace.update() || released) {
             planning.askAgain();
         }
@@ -428,6 +431,7 @@ final class Coordinator {
         List<Intent> due = planning.announced(wanted.stream()
                 .filter(i -> !outsiders.holds(i) && !UnrecordedActivity.isLeftToNode(known.state, i))
                 .filter(i -> !unfencing.holds(i) && !(i.activates() && (grace.holdsStarts() || workers.holdsStarts())))
+                .filter(i -> !(i.activates() && lastVoter.holdsStarts()))
                 .toList());
         if (!due.isEmpty()) {
             propose(due);

@@ -120,6 +120,7 @@ final class JGroupsLink implements ClusterLink {
     public void applied(ClusterState state) {
         state.node(self).incarnation().ifPresent(recorded -> lives.recorded(recorded.counter()));
         node.outsiders().applied(state);
+        node.applied(state);
         node.useRecorded(member -> state.node(member).incarnation());
         AtomicReference<Passport> made = new AtomicReference<>(); // when it is first shown, as most never are
         node.show(() -> made.updateAndGet(before -> before == null ? Passport.of(state) : before));

@@ -35,6 +35,7 @@ import org.systole.core.command.Invitations;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PlanRecords.Made;
+import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
 import org.systole.core.command.session.FakeCluster;
@@ -120,6 +121,8 @@ class SubcommandsTest {
     worker add = io[1-4]
     identify = node1 1a2b3c4d
     give-up = node5 --confirm
+    set-aside restore = --yes
+    set-aside .* =
     timings = deadtime=9s
     plugin install = demo.jar
     plugin .* = demo
@@ -193,6 +196,11 @@ class SubcommandsTest {
         @Override
         public LostMajority lostMajority() {
             return (lost, origin) -> effects.add(lost);
+        }
+
+        @Override
+        public SetAsideLogs setAsideLogs() {
+            return () -> Optional.of(new FakeSetAsideLog(snapshot().cib(), effects::add));
         }
 
         @Override
