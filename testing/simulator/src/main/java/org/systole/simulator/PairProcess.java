@@ -58,6 +58,7 @@ final class PairProcess implements Effect.Visitor<Void> {
     }
 
     void start() {
+        tell(new Event.ActivityRestored(List.copyOf(world.machine(node).records.values())));
         applyLog();
         TreeSet<String> agents = new TreeSet<>(Configurations.AGENTS);
         agents.add("stonith:simulated");
@@ -130,6 +131,12 @@ final class PairProcess implements Effect.Visitor<Void> {
                 tell(new Event.OperationEnded(effect.id(), done(execute(effect))));
             }
         });
+        return null;
+    }
+
+    @Override
+    public Void recordActivity(Effect.RecordActivity effect) {
+        world.machine(node).store(effect);
         return null;
     }
 

@@ -254,8 +254,7 @@ final class SimulatedNode implements Effect.Visitor<Void> {
 
     @Override
     public Void recordActivity(Effect.RecordActivity effect) {
-        world.machine(node).records.compute(effect.resource(), (resource, before) -> effect.record()
-                .orElse(null));
+        world.machine(node).store(effect);
         return null;
     }
 

@@ -1,5 +1,6 @@
 package org.systole.simulator;
 
+import org.systole.core.controller.Effect;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,6 +53,10 @@ final class World {
 
         Machine(NodeId node) {
             this.node = node;
+        }
+
+        void store(Effect.RecordActivity effect) {
+            records.compute(effect.resource(), (resource, before) -> effect.record().orElse(null));
         }
 
         String bootId() {
