@@ -1,6 +1,5 @@
 package org.systole.simulator;
 
-import org.systole.core.controller.Effect;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.controller.Effect;
 import org.systole.core.state.ActiveResource;
 import org.systole.core.state.Intent;
 import org.systole.core.state.IntentId;
@@ -56,7 +56,8 @@ final class World {
         }
 
         void store(Effect.RecordActivity effect) {
-            records.compute(effect.resource(), (resource, before) -> effect.record().orElse(null));
+            records.compute(
+                    effect.resource(), (resource, before) -> effect.record().orElse(null));
         }
 
         String bootId() {

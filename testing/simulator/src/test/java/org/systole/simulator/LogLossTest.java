@@ -35,8 +35,8 @@ class LogLossTest {
                 };
         // One of two nodes applies changed parameters without quorum, which rule S4 would take for a new service.
         Set<Habit> habits = layout.nodes() == 2 ? Set.of(Habit.STANDBY) : Set.of(Habit.PARAMETERS, Habit.STANDBY);
-        Options options = layout.lasting(layout.hasWorkers() ? 1800 : 1000)
-                .with(habits, Set.of(Check.EXACTLY, Check.CALM));
+        Options options =
+                layout.lasting(layout.hasWorkers() ? 1800 : 1000).with(habits, Set.of(Check.EXACTLY, Check.CALM));
         Simulation simulation = new Simulation(options, PolicyBrain::new);
         LogLosses losses = new LogLosses(simulation, asInVersion2);
         SecondMachine second = new SecondMachine(simulation, asInVersion2);

@@ -97,7 +97,8 @@ final class NodeChanges {
                         ? new FabricFencedNodes(known).nameInUse(replace.old())
                         : Optional.empty());
         if (refusal.isPresent()) {
-            boolean lasting = verb.change() instanceof NodesChange.AddWorkers || verb.change() instanceof NodesChange.Identify;
+            boolean lasting =
+                    verb.change() instanceof NodesChange.AddWorkers || verb.change() instanceof NodesChange.Identify;
             int code = lasting ? INVALID_CONFIGURATION : Requests.NOT_NOW;
             known.effect(NodeController.refuse(ticket, code, refusal.get()));
             return;

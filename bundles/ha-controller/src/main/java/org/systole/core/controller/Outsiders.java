@@ -81,7 +81,9 @@ final class Outsiders {
     boolean decide() {
         sightings
                 .values()
-                .removeIf(sighting -> known.nowMillis - sighting.last() > FORGET_MILLIS || isMember(sighting) || isMemberRejected(sighting));
+                .removeIf(sighting -> known.nowMillis - sighting.last() > FORGET_MILLIS
+                        || isMember(sighting)
+                        || isMemberRejected(sighting));
         sightings.replaceAll((key, sighting) -> record(sighting).drained(sighting.member())
                 ? new Sighting(sighting.outsider(), sighting.member(), sighting.first(), sighting.last(), true)
                 : sighting);
@@ -105,7 +107,8 @@ final class Outsiders {
     }
 
     private boolean isMemberRejected(Sighting sighting) {
-        return DuplicateMachines.isListed(known.state, sighting.outsider().node(), sighting.member().uuid());
+        return DuplicateMachines.isListed(
+                known.state, sighting.outsider().node(), sighting.member().uuid());
     }
 
     private boolean isAccountedFor(NodeId worker) {

@@ -1,6 +1,5 @@
 package org.systole.core.controller;
 
-import org.systole.core.model.Incarnation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.WorkerDeclarations;
+import org.systole.core.model.Incarnation;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
