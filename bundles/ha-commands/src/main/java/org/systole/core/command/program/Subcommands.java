@@ -65,6 +65,8 @@ final class Subcommands {
         maintenance();
         topic = "Nodes";
         nodes();
+        topic = "Recover";
+        recovery();
         topic = "Test";
         add(query("fencing check", "show which devices can fence each node", VIEWER), FencingCoverage::print);
         add(
@@ -260,9 +262,6 @@ final class Subcommands {
                         Option.flag(' ', "new", "they run no resources, so nothing waits for them to join")),
                 NodeRole::addWorkers);
         add(
-                change("identify NODE MACHINE", "say which of two machines with one name is the node", ADMINISTRATOR),
-                NodeRole::identify);
-        add(
                 change(
                         "remove NODE",
                         "remove a node that is down",
@@ -279,6 +278,12 @@ final class Subcommands {
         add(
                 change("timings [keepalive=TIME] [deadtime=TIME]", "show or set the heartbeat timings", ADMINISTRATOR),
                 NodeTimings::run);
+    }
+
+    private void recovery() {
+        add(
+                change("identify NODE MACHINE", "say which of two machines with one name is the node", ADMINISTRATOR),
+                NodeRole::identify);
         add(
                 change(
                         "give-up NODE...",
