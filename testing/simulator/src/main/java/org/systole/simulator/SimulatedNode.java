@@ -223,6 +223,17 @@ final class SimulatedNode implements Effect.Visitor<Void> {
     private void perform(Effect.Operate effect, Supplier<Execution> what) {
         Intent intent = effect.intent();
         String service = intent.resource().value();
+        if (intent.isProbe()
+                && simulation.logWasReplaced
+                && world.machine(node).operating.contains(service)) {
+            // The new log does not know the earlier operation. The executor queues the probe behind it.
+            agenda.after(20, () -> {
+                if (alive) {
+                    perform(effect, what);
+                }
+            });
+            return;
+        }
         world.beginOperation(node, service, intent.operation());
         int boot = world.machine(node).boot;
         agenda.within(1, duration(intent) + 2, () -> {

@@ -48,6 +48,7 @@ public final class Simulation {
     private final SortedSet<NodeId> leftCleanly = new TreeSet<>();
     private final SortedMap<NodeId, SortedSet<Identity>> ranWithQuorum = new TreeMap<>();
     private final List<String> story = new ArrayList<>();
+    boolean logWasReplaced;
     private final List<NodeId> machines;
     private final List<NodeId> founders;
     private final ControllerSettings template;
@@ -230,6 +231,7 @@ public final class Simulation {
 
     /** What was observed under the previous Raft log says nothing about the next. */
     void logReplaced() {
+        logWasReplaced = true;
         leftCleanly.clear();
         workersRegistered = false;
         invariants.logReplaced();

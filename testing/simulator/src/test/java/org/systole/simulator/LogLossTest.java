@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +51,10 @@ class LogLossTest {
         return new Run(simulation.run(), losses.losses, second.competed);
     }
 
+    static List<String> violations(long seed) {
+        return simulate(seed, false).outcome().violations();
+    }
+
     @Test
     void nothingRunsTwiceAndAllServicesReturn() {
         List<Run> runs = LongStream.range(FIRST, FIRST + SEEDS)
@@ -60,12 +66,19 @@ class LogLossTest {
                 .filter(outcome -> !outcome.violations().isEmpty())
                 .toList();
 
-        assertThat(failed.stream().map(outcome -> outcome.options().seed() + ": " + outcome.violations()))
-                .as(() -> String.join("\n", failed.get(0).story()))
-                .isEmpty();
+        assertThat(failed).withFailMessage(() -> describe(failed)).isEmpty();
         if (Seeds.areFixed("simulation.losses")) {
             assertThat(runs).anyMatch(run -> run.losses() > 0).anyMatch(Run::competed);
         }
+    }
+
+    /** Lists the violations of every seed, and then the last events of the first. */
+    private static String describe(List<Simulation.Outcome> failed) {
+        return Stream.concat(
+                        failed.stream()
+                                .map(outcome -> "seed " + outcome.options().seed() + ": " + outcome.violations()),
+                        failed.get(0).story().stream())
+                .collect(Collectors.joining("\n"));
     }
 
     @Test

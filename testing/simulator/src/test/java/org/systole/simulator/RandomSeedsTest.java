@@ -38,6 +38,13 @@ class RandomSeedsTest {
         LongStream.range(FIRST, FIRST + 200).parallel().forEach(DivergedLogsTest::play);
     }
 
+    @Test
+    void clustersThatLoseTheirLogKeepEveryInvariant() {
+        LongStream.range(FIRST, FIRST + 28).parallel().forEach(seed -> assertThat(LogLossTest.violations(seed))
+                .as("replay with ./test LogLossTest -Dsimulation.losses=1 -Dsimulation.first=%d", seed)
+                .isEmpty());
+    }
+
     private static List<String> violations(int seeds, LongFunction<Options> options) {
         return LongStream.range(FIRST, FIRST + seeds)
                 .parallel()
