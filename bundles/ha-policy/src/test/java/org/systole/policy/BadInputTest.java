@@ -195,6 +195,7 @@ class BadInputTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("extended")
     void aChainOfTenThousandIsNoStackOverflow(boolean backwards) {
         int count = 10_000;
         Plan plan = Assertions.assertTimeoutPreemptively(
@@ -217,6 +218,7 @@ class BadInputTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("extended")
     void aChainOfTenThousandClonesIsNoStackOverflow(boolean backwards) {
         int count = 10_000;
         Plan plan = Assertions.assertTimeoutPreemptively(
@@ -273,6 +275,7 @@ class BadInputTest {
     }
 
     @Test
+    @Tag("extended")
     void twiceAsMuchTakesAboutTwiceTheWork() {
         for (IntFunction<Cluster> shape : List.<IntFunction<Cluster>>of(
                 BadInputTest::crowd, n -> chain(n, false), n -> chain(n, true), n -> clones(n / 2, true))) {

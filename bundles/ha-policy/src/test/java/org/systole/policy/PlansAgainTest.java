@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -27,6 +28,7 @@ class PlansAgainTest {
     private final Scheduler scheduler = new Scheduler();
 
     @Test
+    @Tag("extended")
     void aPlanAfterAnotherIsThePlanFromNothing() {
         int kept = 0;
         for (int seed = 1; seed <= SEEDS; seed++) {

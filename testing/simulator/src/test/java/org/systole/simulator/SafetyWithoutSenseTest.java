@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
  * policy.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
+@Tag("extended")
 class SafetyWithoutSenseTest {
     private static final int SEEDS = 25;
 

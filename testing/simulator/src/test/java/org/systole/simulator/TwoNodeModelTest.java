@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the model of the two-node protocol with Spin. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class TwoNodeModelTest {
     private static final String CONFIRMATIONS = "CONFIRMATIONS ENTRIES=4 BOOTS=4";
 
@@ -96,13 +97,11 @@ class TwoNodeModelTest {
     }
 
     @Test
-    @Tag("extended")
     void afterConfirmationsOneLogRemainsAndAServingNodeKeepsItsLog() throws Exception {
         assertThat(verify(CONFIRMATIONS, "-O1")).contains("errors: 0").doesNotContain("not completed", "too small");
     }
 
     @ParameterizedTest
-    @Tag("extended")
     @ValueSource(strings = {"EVERY_CLAIM_WINS", "FORK_AFTER_OWN_CLAIM", "FORK_WITHOUT_TERM"})
     void aPlantedErrorAfterConfirmationsHasACounterexample(String error) throws Exception {
         assertThat(verify(CONFIRMATIONS + " " + error, "-O0"))
