@@ -123,6 +123,10 @@ class ReleasedDirectoryIT {
         await().atMost(TestCluster.LONG_LIMIT)
                 .untilAsserted(() -> assertThat(node.require("cibadmin", "-Q")).contains("maintenance-mode"));
         node.require("systole", "property", "set", "maintenance-mode=false");
+        // The worker may have outlived the backup, and does not connect.
+        await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(node.require("crm_mon", "-1"))
+                .containsPattern("until these workers have reported .*: " + StoredDirectories.WORKER));
+        node.require("stonith_admin", "--confirm", StoredDirectories.WORKER);
 
         node.awaitRunning("a", "b", "cp");
         await().atMost(TestCluster.LONG_LIMIT).until(() -> Files.exists(bed.inside(NODE, "/var/tmp/rollout-running")));

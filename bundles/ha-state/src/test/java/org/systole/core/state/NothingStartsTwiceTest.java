@@ -6,6 +6,7 @@ import static org.systole.core.state.StateBuilder.life;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
@@ -100,6 +101,23 @@ class NothingStartsTwiceTest {
 
         cluster.absent("power", "n1").started("power", "n1");
         assertThat(cluster.known("power", "n1")).isEqualTo(Known.STARTED);
+    }
+
+    @Test
+    void refusesWhileANodeReportsThatItMayRunTheResource() {
+        StateBuilder cluster = threeNodes().knowing(LogLevel.NEWEST).absent("web", "n1", "n2", "n3");
+        NodeRecord node = cluster.node("n3");
+        Incarnation incarnation = node.incarnation().orElseThrow();
+        TreeSet<String> report = new TreeSet<>(node.agents());
+        report.add(UnrecordedActivity.WORD + "web");
+
+        cluster.apply(new Entry.Agents(node.node(), incarnation, report, 100)).intent("start", "web", "n1");
+        assertThat(cluster.last().accepted()).isFalse();
+        assertThat(cluster.last().text()).contains("n3 reports that it may be running it");
+
+        cluster.apply(new Entry.Agents(node.node(), incarnation, node.agents(), 100))
+                .started("web", "n1");
+        assertThat(cluster.known("web", "n1")).isEqualTo(Known.STARTED);
     }
 
     @Test
