@@ -11,7 +11,7 @@ import javax.xml.stream.XMLStreamReader;
  * Nodes must all accept the same Raft log entries, and each must read the snapshots that it wrote.
  *
  * <p>Document types are not processed, so no entity can be defined and a document cannot grow while it is read. The
- * limits on entities would only count escaped characters such as {@code &quot;}. Callers limit the size of the input.
+ * limits on entities would only count escaped characters such as quotation marks. Callers limit the size of the input.
  */
 public final class XmlParsers {
     /** Not 0, for which Java 17 refuses every namespace. */

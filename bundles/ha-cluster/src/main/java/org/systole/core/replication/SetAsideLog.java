@@ -52,7 +52,7 @@ public final class SetAsideLog {
                 aside);
     }
 
-    /** @param base the node's directory */
+    /** The logs in this node directory about which the operator has not decided yet. */
     public static List<SetAsideLog> unresolved(Path base) throws IOException {
         Path var = base.resolve("var");
         return Files.notExists(var)

@@ -61,7 +61,7 @@ final class LocalActivity {
 
     /** The records for which the Raft log has no counterpart in this incarnation. */
     List<ActiveResource> unrecorded() {
-        return unrecorded.stream().map(active::get).toList();
+        return unrecorded.stream().map(resource -> active.get(resource)).toList();
     }
 
     boolean isOperating(ResourceId resource) {
@@ -133,16 +133,15 @@ final class LocalActivity {
         followed = me;
         boolean different = false;
         for (ResourceId resource : changed) {
-            different |=
-                    active.containsKey(resource) && !isRecorded(me.resources().get(resource), active.get(resource))
-                            ? unrecorded.add(resource)
-                            : unrecorded.remove(resource);
+            boolean missing =
+                    active.containsKey(resource) && !isRecorded(me.resources().get(resource), active.get(resource));
+            different |= missing ? unrecorded.add(resource) : unrecorded.remove(resource);
         }
         changed.clear();
         return different;
     }
 
-    /** Records what a probe has found running, what a migration may deliver, and the parameters that a reload has changed. */
+    /** Records what a probe has found running, what a migration may deliver, and parameters changed by a reload. */
     private void adopt(ResourceId resource, NodeRecord me) {
         ResourceRecord record = me.resources().get(resource);
         if (record != null

@@ -100,14 +100,7 @@ public final class NodeController {
             known.position = e.position();
             coordinator.advanced(before);
         } else if (event instanceof Event.ViewChanged e) {
-            known.view = e.view();
-            selfFencing.viewChanged();
-            known.effect(Effect.Say.debug("view " + e.view().number() + ": ["
-                    + NodeRanges.list(
-                            e.view().members().keySet().stream()
-                                    .map(NodeId::value)
-                                    .toList(),
-                            ", ") + "]"));
+            viewChanged(e);
         } else if (event instanceof Event.OutOfTouch e) {
             selfFencing.outOfTouch(e.members());
         } else if (event instanceof Event.LeadershipChanged e) {
@@ -167,6 +160,14 @@ public final class NodeController {
             participant.drainSelf();
             alone.drainSelf();
         }
+    }
+
+    private void viewChanged(Event.ViewChanged e) {
+        known.view = e.view();
+        selfFencing.viewChanged();
+        known.effect(Effect.Say.debug("view " + e.view().number() + ": ["
+                + NodeRanges.list(
+                        e.view().members().keySet().stream().map(NodeId::value).toList(), ", ") + "]"));
     }
 
     private void asked(Event.Asked request) {

@@ -20,7 +20,7 @@ public record ActiveResource(ResourceId id, Definition definition, long order, l
         return Xml.compact(EntryCodec.with(element, Optional.of(definition))).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** @throws IllegalArgumentException if {@link #encode} did not write the bytes */
+    /** Throws {@link IllegalArgumentException} if {@link #encode} did not write the bytes. */
     public static ActiveResource decode(byte[] bytes) {
         try {
             Element element = Xml.parseStored("record", new String(bytes, StandardCharsets.UTF_8));

@@ -18,6 +18,8 @@ public enum RebootMethod {
     OFF_THEN_OWN_REBOOT;
 
     /**
+     * Chooses the method for one plug of a device.
+     *
      * @param hasOwnReboot whether the driver is a {@code RebootingDriver}; any other is a power switch by the contract
      *     of the API, unless its traits say otherwise
      * @param onlyPlug whether this is the node's only plug in the fencing level; a machine with two power supplies
