@@ -27,6 +27,15 @@ final class ConfigurationEdit {
      * @return whether anything was different
      */
     static boolean make(Session session, Element base, Element wanted) throws Refusal {
+        Optional<Element> patch = prepare(session, base, wanted);
+        if (patch.isPresent()) {
+            session.change(Operation.PATCH, patch.get());
+        }
+        return patch.isPresent();
+    }
+
+    /** Shows and checks the difference like {@link #make}, but returns the patch; empty if nothing is different. */
+    static Optional<Element> prepare(Session session, Element base, Element wanted) throws Refusal {
         Element now = session.cib();
         Element before = now.replacing(base);
         Element changed = now.replacing(wanted);
@@ -34,7 +43,7 @@ final class ConfigurationEdit {
         session.data("difference", lines);
         if (lines.isEmpty() && base.equals(wanted)) {
             session.println("Nothing to do: the configuration is already up to date.");
-            return false;
+            return Optional.empty();
         }
         lines.forEach(session::println);
         Element patch = patch(before, changed);
@@ -56,8 +65,7 @@ final class ConfigurationEdit {
                         "Nothing was changed, because resources would stop. To proceed anyway, add --yes.");
             }
         }
-        session.change(Operation.PATCH, patch);
-        return true;
+        return Optional.of(patch);
     }
 
     static Element patch(Element before, Element after) throws Refusal {

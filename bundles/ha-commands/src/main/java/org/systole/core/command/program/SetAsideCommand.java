@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.systole.cib.CibRequest.Operation;
+import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.SetAsideLogs.Log;
 import org.systole.core.command.session.Refusal;
@@ -44,8 +46,8 @@ final class SetAsideCommand {
                         "The Raft log in " + log.directory() + " cannot be read. To keep the current state, run:"
                                 + " systole set-aside dismiss"));
         List<String> overwritten = new ArrayList<>();
-        List<Verb> requests = new ArrayList<>(secrets(session, wanted, overwritten));
-        requests.addAll(users(session, wanted.users(), overwritten));
+        List<Verb> secrets = secrets(session, wanted, overwritten);
+        List<Verb> users = users(session, wanted.users(), overwritten);
         if (!overwritten.isEmpty()
                 && !session.words().has("yes")
                 && !session.words().has("dry-run")) {
@@ -54,8 +56,16 @@ final class SetAsideCommand {
                     "Nothing was changed, because these would be replaced or removed permanently: "
                             + String.join(", ", overwritten) + ". To proceed anyway, add --yes.");
         }
-        ConfigurationEdit.make(session, session.cib().childOrEmpty("configuration"), wanted.configuration());
-        for (Verb request : requests) {
+        Optional<Element> patch =
+                ConfigurationEdit.prepare(session, session.cib().childOrEmpty("configuration"), wanted.configuration());
+        // The secrets come first, because agents are called as soon as the configuration changes.
+        for (Verb request : secrets) {
+            session.submit(request);
+        }
+        if (patch.isPresent()) {
+            session.change(Operation.PATCH, patch.get());
+        }
+        for (Verb request : users) {
             session.submit(request);
         }
         session.println("Cluster-wide plug-ins and tickets stay as they are.");

@@ -11,8 +11,12 @@ import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 
-/** A set-aside log with this CIB, which reports when it is resolved. */
-record FakeSetAsideLog(Element cib, Consumer<Object> effects) implements SetAsideLogs.Log {
+/** A set-aside log with this CIB and these later entries, which reports when it is resolved. */
+record FakeSetAsideLog(Element cib, List<Entry> later, Consumer<Object> effects) implements SetAsideLogs.Log {
+    FakeSetAsideLog(Element cib, Consumer<Object> effects) {
+        this(cib, List.of(), effects);
+    }
+
     @Override
     public String directory() {
         return "/var/lib/systole/var/raft.outdated-1";
@@ -26,8 +30,12 @@ record FakeSetAsideLog(Element cib, Consumer<Object> effects) implements SetAsid
     @Override
     public Optional<ClusterState> state() {
         Entry seed = new Entry.Seed("cluster", cib, List.of(new NodeId("node1")), 0);
-        return Optional.of(
-                Applier.apply(ClusterState.empty(), new Position(0, 1), seed).state());
+        ClusterState state =
+                Applier.apply(ClusterState.empty(), new Position(0, 1), seed).state();
+        for (int i = 0; i < later.size(); i++) {
+            state = Applier.apply(state, new Position(0, i + 2), later.get(i)).state();
+        }
+        return Optional.of(state);
     }
 
     @Override
