@@ -156,7 +156,7 @@ final class Subcommands {
                 s -> new ConfigurationHistory(s).difference());
         add(query("config blame ID", "show who changed an object", VIEWER), s -> new ConfigurationHistory(s).blame());
         add(
-                change("config rollback VERSION", "return to a version", ADMINISTRATOR, YES),
+                change("config rollback VERSION", "return to a version", ADMINISTRATOR, YES, ObjectCommand.FORCE),
                 s -> new ConfigurationHistory(s).rollback());
         add(
                 change(
@@ -295,7 +295,7 @@ final class Subcommands {
                 query("set-aside show", "list the changes in a Raft log that this node set aside", ADMINISTRATOR),
                 SetAsideCommand::show);
         add(
-                change("set-aside restore", "use the configuration of that log", ADMINISTRATOR, YES),
+                change("set-aside restore", "use the configuration of that log", ADMINISTRATOR, YES, ObjectCommand.FORCE),
                 SetAsideCommand::restore);
         add(change("set-aside dismiss", "keep the current configuration", ADMINISTRATOR), SetAsideCommand::dismiss);
     }

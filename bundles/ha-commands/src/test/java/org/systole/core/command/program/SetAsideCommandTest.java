@@ -66,6 +66,15 @@ class SetAsideCommandTest {
     }
 
     @Test
+    void forceRestoresAValueThatAnAgentRejects() {
+        setAsideWithSecret(configuration().replacing(Element.of("constraints")));
+
+        assertThat(systole("set-aside restore --yes --force")).as(terminal.err()).isEqualTo(ExitCode.OK);
+
+        assertThat(cluster.asked()).last().matches(verb -> verb instanceof Verb.ChangeConfiguration change && change.force());
+    }
+
+    @Test
     void aRefusedRestoreStoresNoSecret() {
         setAsideWithSecret(configuration().replacing(Element.of("constraints")).replacing(Element.of("resources")));
 
