@@ -72,6 +72,28 @@ class DivergedLogsIT {
         }
     }
 
+    @Test
+    void aNodeThatLosesItsPeerBeforeItHasRejoinedNamesItsLog() throws IOException {
+        try (TestCluster cluster = TestCluster.start("peer-fails-before-rejoin", ClusterSpec.ofNodes(2))) {
+            cluster.onEachNode(cluster::cutPower);
+            startAndConfirm(cluster, "node2", "node1");
+            start(cluster, "node1");
+            await().atMost(TestCluster.LIMIT).until(() -> cluster.console("node1").stream()
+                    .anyMatch(line -> line.contains("sets its Raft log aside")));
+            cluster.cutPower("node2");
+
+            assertThat(awaitStatus(cluster, "node1", "critical diverged-logs:node1"))
+                    .contains("replace var/raft with /var/lib/systole/var/raft.outdated-");
+            assertThat(cluster.run("node1", "systole set-aside show").text()).contains("has not rejoined");
+
+            cluster.stopSoftware("node1");
+            cluster.require("node1", "cd /var/lib/systole/var; rm -r raft; mv raft.outdated-* raft");
+            cluster.startSoftware("node1");
+            startAndConfirm(cluster, "node1", "node2");
+            assertThat(cluster.ranTwice()).isFalse();
+        }
+    }
+
     /** Also switches the outlet on, which stays off if its node's peer failed while fencing it. */
     private static void start(TestCluster cluster, String node) {
         cluster.restorePower(node);

@@ -12,6 +12,11 @@ public interface SetAsideLogs {
     /** The next log to decide about. */
     Optional<Log> next();
 
+    /** Why a log cannot be compared with the cluster's state yet, with the remedy. */
+    default Optional<String> obstacle() {
+        return Optional.empty();
+    }
+
     interface Log {
         String directory();
 

@@ -127,7 +127,25 @@ final class SetAsideReview implements NodeServices.Service, SetAsideLogs {
         return open.stream().map(Log.class::cast).findFirst();
     }
 
+    /** Until it has rejoined, this node has no configuration, so nothing else can explain its state. */
+    @Override
+    public Optional<String> obstacle() {
+        List<String> directories =
+                unread.stream().map(aside -> aside.directory().toString()).toList();
+        if (directories.isEmpty() || now.get().state().seeded()) {
+            return Optional.empty();
+        }
+        return Optional.of(self
+                + " has set its Raft log aside, and has not rejoined the other node, which has the cluster's configuration. Start that node, or repair the network. If it cannot be started, stop Systole on "
+                + self + ", replace var/raft with " + String.join(" or ", directories) + ", and start Systole again");
+    }
+
     private List<Problem> problems() {
+        Optional<String> obstacle = obstacle();
+        if (obstacle.isPresent()) {
+            return List.of(
+                    ProblemCode.DIVERGED_LOGS.of(self, obstacle.get()).withRemedy("See docs/how-to/two-nodes.md."));
+        }
         return open.stream()
                 .map(review -> ProblemCode.DIVERGED_LOGS.of(
                         self,

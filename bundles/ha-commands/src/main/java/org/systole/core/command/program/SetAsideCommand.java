@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SetAsideLogs.Log;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
@@ -20,8 +21,8 @@ final class SetAsideCommand {
 
     private SetAsideCommand() {}
 
-    static ExitCode show(Session session) {
-        Optional<Log> log = session.cluster().setAsideLogs().next();
+    static ExitCode show(Session session) throws Refusal {
+        Optional<Log> log = find(session);
         session.data("changes", log.map(Log::changes).orElse(List.of()));
         session.println(log.map(found -> "Changes that only " + found.directory() + " has:")
                 .orElse(NONE));
@@ -110,10 +111,17 @@ final class SetAsideCommand {
         return requests;
     }
 
+    private static Optional<Log> find(Session session) throws Refusal {
+        SetAsideLogs logs = session.cluster().setAsideLogs();
+        Optional<String> obstacle = logs.obstacle();
+        if (obstacle.isPresent()) {
+            throw new Refusal(ExitCode.NO_QUORUM, obstacle.get() + ".");
+        }
+        return logs.next();
+    }
+
     private static Log next(Session session) throws Refusal {
-        return session.cluster()
-                .setAsideLogs()
-                .next()
+        return find(session)
                 .orElseThrow(() -> new Refusal(
                         ExitCode.NO_SUCH_OBJECT, NONE + " Run the command on the node that 'systole status' names."));
     }
