@@ -136,7 +136,9 @@ final class SetAsideReview implements NodeServices.Service, SetAsideLogs {
             return Optional.empty();
         }
         return Optional.of(self
-                + " has set its Raft log aside, and has not rejoined the other node, which has the cluster's configuration. Start that node, or repair the network. If it cannot be started, stop Systole on "
+                + " has set its Raft log aside, and has not rejoined the other node, which has the"
+                + " cluster's configuration. Start that node, or repair the network. If it cannot be started, stop"
+                + " Systole on "
                 + self + ", replace var/raft with " + String.join(" or ", directories) + ", and start Systole again");
     }
 

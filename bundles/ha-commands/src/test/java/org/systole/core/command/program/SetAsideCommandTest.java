@@ -69,9 +69,13 @@ class SetAsideCommandTest {
     void forceRestoresAValueThatAnAgentRejects() {
         setAsideWithSecret(configuration().replacing(Element.of("constraints")));
 
-        assertThat(systole("set-aside restore --yes --force")).as(terminal.err()).isEqualTo(ExitCode.OK);
+        assertThat(systole("set-aside restore --yes --force"))
+                .as(terminal.err())
+                .isEqualTo(ExitCode.OK);
 
-        assertThat(cluster.asked()).last().matches(verb -> verb instanceof Verb.ChangeConfiguration change && change.force());
+        assertThat(cluster.asked())
+                .last()
+                .matches(verb -> verb instanceof Verb.ChangeConfiguration change && change.force());
     }
 
     @Test
