@@ -48,6 +48,9 @@ final class VoterConnection implements AutoCloseable {
 
         List<ResourceId> activeResources();
 
+        /** A lease does not show this: a second machine with the same name gets one too. */
+        boolean hasJoined();
+
         void leasesChanged();
     }
 
@@ -110,7 +113,9 @@ final class VoterConnection implements AutoCloseable {
             long requested = System.nanoTime();
             unanswered.incrementAndGet();
             Heartbeat heartbeat = new Heartbeat(
-                    incarnation.get(), LogLevel.NEWEST, grant().isPresent() ? List.of() : owner.activeResources());
+                    incarnation.get(),
+                    LogLevel.NEWEST,
+                    grant().isPresent() && owner.hasJoined() ? List.of() : owner.activeResources());
             var unused = current.ask(WorkerProtocol.HEARTBEAT, heartbeat.encode())
                     .thenAccept(response -> granted(current, response, requested))
                     .exceptionally(error -> {

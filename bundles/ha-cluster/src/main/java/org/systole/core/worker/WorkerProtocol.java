@@ -52,7 +52,7 @@ final class WorkerProtocol {
         void write(DataOutputStream out) throws IOException;
     }
 
-    /** @param resources what the worker may be running; sent only until it has a lease */
+    /** @param resources what the worker may be running; sent only until it has a lease and has joined */
     record Heartbeat(Incarnation incarnation, int level, List<ResourceId> resources) {
         byte[] encode() {
             return bytes(out -> {

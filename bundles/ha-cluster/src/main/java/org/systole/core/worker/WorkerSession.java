@@ -36,6 +36,7 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
+import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
 import org.systole.core.transport.Messenger;
 import org.systole.core.transport.Ports;
@@ -100,6 +101,12 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
         @Override
         public List<ResourceId> activeResources() {
             return activeResources.get();
+        }
+
+        @Override
+        public boolean hasJoined() {
+            NodeRecord self = state.nodes().get(settings.self());
+            return self != null && self.isLiving(incarnation);
         }
 
         @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.change.NodesChange;
@@ -32,6 +33,9 @@ final class Outsiders {
     /** By name and machine. */
     private final SortedMap<String, Sighting> sightings = new TreeMap<>();
 
+    /** The second machines that may be running resources, by name and machine. One of them may be the real node. */
+    private final SortedMap<String, Report> active = new TreeMap<>();
+
     private long nextSubmission = Long.MIN_VALUE;
 
     /**
@@ -40,6 +44,8 @@ final class Outsiders {
      * @param confirmed whether the member has shown a sign of life since, so that it was not merely replaced
      */
     private record Sighting(Outsider outsider, Incarnation member, long first, long last, boolean confirmed) {}
+
+    private record Report(Outsider outsider, long last) {}
 
     Outsiders(Knowledge known) {
         this.known = known;
@@ -59,6 +65,9 @@ final class Outsiders {
         Sighting before = sightings.get(key);
         Incarnation member = known.view.members().get(node);
         long now = known.nowMillis;
+        if (active.containsKey(key) || !outsider.resources().isEmpty()) {
+            active.put(key, new Report(outsider, now));
+        }
         if (before != null && (before.confirmed() || before.member().equals(member))) {
             // A member that has failed leaves the view within one and a half times deadtime.
             boolean outlasted =
@@ -82,7 +91,7 @@ final class Outsiders {
         sightings
                 .values()
                 .removeIf(sighting -> known.nowMillis - sighting.last() > FORGET_MILLIS
-                        || isMember(sighting)
+                        || isMember(sighting.outsider())
                         || isMemberRejected(sighting));
         sightings.replaceAll((key, sighting) -> record(sighting).drained(sighting.member())
                 ? new Sighting(sighting.outsider(), sighting.member(), sighting.first(), sighting.last(), true)
@@ -90,19 +99,29 @@ final class Outsiders {
         if (known.quorate() && known.nowMillis >= nextSubmission) {
             sightings.values().stream().filter(this::awaitsLog).findFirst().ifPresent(this::submit);
         }
-        return unregistered.keySet().removeIf(this::isAccountedFor);
+        boolean released = active.values().removeIf(this::isOver);
+        return unregistered.keySet().removeIf(this::isAccountedFor) || released;
+    }
+
+    private boolean isOver(Report report) {
+        NodeId node = report.outsider().node();
+        if (isMember(report.outsider())) {
+            return isAccountedFor(node);
+        }
+        boolean silent = known.nowMillis - report.last() > FORGET_MILLIS;
+        return report.outsider().resources().isEmpty()
+                || (silent && !DuplicateMachines.isUnresolved(known.state, node));
     }
 
     private NodeRecord record(Sighting sighting) {
         return known.state.node(sighting.outsider().node());
     }
 
-    private boolean isMember(Sighting sighting) {
-        return record(sighting).life() != Life.DOWN
-                && record(sighting)
-                        .incarnation()
-                        .filter(recorded ->
-                                recorded.uuid().equals(sighting.outsider().machine()))
+    private boolean isMember(Outsider outsider) {
+        NodeRecord record = known.state.node(outsider.node());
+        return record.life() != Life.DOWN
+                && record.incarnation()
+                        .filter(recorded -> recorded.uuid().equals(outsider.machine()))
                         .isPresent();
     }
 
@@ -145,7 +164,11 @@ final class Outsiders {
     boolean holds(Intent intent) {
         return intent.activates()
                 && (intent.operation().equals("promote") || known.state.facts().exclusive(intent.resource()))
-                && unregistered.values().stream().anyMatch(resources -> resources.contains(intent.resource()));
+                && Stream.concat(
+                                unregistered.values().stream(),
+                                active.values().stream()
+                                        .map(report -> report.outsider().resources()))
+                        .anyMatch(resources -> resources.contains(intent.resource()));
     }
 
     List<Problem> problems() {
@@ -157,6 +180,19 @@ final class Outsiders {
                                 + resources.stream().map(ResourceId::value).collect(Collectors.joining(", "))
                                 + ", which cannot start elsewhere")
                 .withRemedy("Register it: systole worker add " + worker)));
+        active.values().stream()
+                .map(Report::outsider)
+                .forEach(outsider -> problems.add(ProblemCode.UNRECORDED_RESOURCE
+                        .of(
+                                outsider.node(),
+                                "the machine " + DuplicateMachines.describe(outsider.machine(), outsider.address())
+                                        + " is not the member " + outsider.node() + ", but may be running "
+                                        + outsider.resources().stream()
+                                                .map(ResourceId::value)
+                                                .collect(Collectors.joining(", "))
+                                        + ", which cannot start elsewhere")
+                        .withRemedy("If it is the real " + outsider.node()
+                                + ", drain the member and run 'systole identify'. Otherwise stop Systole on it.")));
         sightings.values().stream()
                 .filter(Sighting::confirmed)
                 .map(Sighting::outsider)

@@ -113,6 +113,29 @@ class OutsidersTest {
     }
 
     @Test
+    void theResourcesOfASecondMachineWaitUntilItHasJoinedAndReported() {
+        ResourceId disk = new ResourceId("disk");
+        Intent start = new Intent("start", disk, Members.NODE2, Members.life(Members.NODE2), 1000, 0, "", 100);
+        Outsider real = new Outsider(NODE1, SECOND.uuid(), "", List.of(disk));
+        hearSecondMachine(8);
+        outsiders.heard(real);
+        members.known.nowMillis += 600_000;
+        outsiders.decide();
+        assertThat(outsiders.holds(start)).isTrue();
+
+        outsiders.heard(real);
+        confirmDown(NODE1);
+        change(new NodesChange.Identify(NODE1, "sec"));
+        assertThat(joins(SECOND)).isTrue();
+        outsiders.decide();
+        assertThat(outsiders.holds(start)).isTrue();
+
+        members.apply(new Entry.Agents(NODE1, SECOND, members.known.me().agents(), 100));
+        assertThat(outsiders.decide()).isTrue();
+        assertThat(outsiders.holds(start)).isFalse();
+    }
+
+    @Test
     void theResourcesOfAnUnregisteredWorkerWaitUntilItIsAccountedFor() {
         ResourceId disk = new ResourceId("disk");
         Intent start = new Intent("start", disk, NODE1, Members.life(NODE1), 1000, 0, "", 100);
