@@ -66,6 +66,36 @@ class SurvivingWorkersIT {
     }
 
     @Test
+    void aRestoredClusterWaitsForADiskThatAWorkerUsesUnderAnotherId() {
+        cluster.require(VOTER, "cibadmin -D -X '<rsc_location id=\"service-on-node2\"/>'");
+        cluster.awaitService("node1");
+        cluster.require(
+                VOTER,
+                """
+                systole backup /var/tmp/backup
+                device=$(crm_resource -r disk -g device)
+                systole resource disable service
+                crm_resource --wait
+                systole resource delete service
+                systole resource create data ocf:heartbeat:Filesystem device=$device directory=/san/0 fstype=ext4 --disabled
+                systole constraint location data prefers node2=100 resource-discovery=exclusive
+                systole resource enable data
+                crm_resource --wait""");
+
+        loseVoter();
+        cluster.require(VOTER, "systole restore /var/tmp/backup");
+        cluster.startSoftware(VOTER);
+        awaitOutput(VOTER, "systole status", "node2 may be running data");
+        cluster.require(VOTER, "systole property set maintenance-mode=false");
+        awaitOutput(VOTER, "crm_resource --locate -r address", "running on: node1");
+        assertStaysMountedOnlyOn("node2");
+
+        cluster.require("node2", "umount /san/0");
+        cluster.awaitService("node1");
+        assertThat(cluster.fencings()).isEmpty();
+    }
+
+    @Test
     void rebuiltVotersWaitForAnAddedWorkerAndAdoptItsService() {
         String daemon = cluster.require("node2", "cat /run/daemon.pid");
         cluster.require(

@@ -94,9 +94,7 @@ final class Participant {
 
     void reportUnrecorded(List<ActiveResource> records) {
         unrecorded.forEach(offered::remove);
-        unrecorded = records.stream()
-                .map(record -> UnrecordedActivity.WORD + record.id())
-                .toList();
+        unrecorded = records.stream().flatMap(UnrecordedActivity::words).toList();
         if (!offered.isEmpty()) {
             offered(offered);
         }

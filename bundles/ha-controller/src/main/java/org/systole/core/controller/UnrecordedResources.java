@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.ResourceId;
@@ -16,6 +18,7 @@ import org.systole.core.state.ActiveResource;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
 import org.systole.core.state.IntentId;
+import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
@@ -25,11 +28,12 @@ import org.systole.policy.Action;
 /**
  * Handles the resources that {@link LocalActivity} has and the Raft log lacks. A configured one is probed with the
  * parameters that it was started with, after which the cluster manages it. The others keep running until the node
- * shuts down.
+ * shuts down, and are probed locally, so that the record of one that has stopped blocks nothing.
  */
 final class UnrecordedResources {
     private static final int NOT_RUNNING = 7;
     private static final long RETRY_MILLIS = 1000;
+    private static final long LOCAL_PROBE_MILLIS = 10_000;
     /** A stop can fail because its order is not known, so it is repeated after the others. */
     private static final int STOP_ATTEMPTS = 2;
 
@@ -37,7 +41,9 @@ final class UnrecordedResources {
     private final LocalActivity activity;
     private final SortedMap<ResourceId, Integer> stopAttempts = new TreeMap<>();
     private Optional<IntentId> stopping = Optional.empty();
-    private int stops;
+    private final SortedSet<IntentId> localProbes = new TreeSet<>();
+    private int localOperations;
+    private long nextLocalProbe = Long.MIN_VALUE;
     private long nextProbe = Long.MIN_VALUE;
 
     UnrecordedResources(Knowledge known, LocalActivity activity) {
@@ -52,6 +58,13 @@ final class UnrecordedResources {
                 && known.nowMillis >= nextProbe
                 && keepsParameters()) {
             probe();
+        }
+        if (!leaves && known.nowMillis >= nextLocalProbe && known.me().isLiving(known.incarnation)) {
+            activity.unrecorded().stream()
+                    .filter(record -> !isConfigured(record) && !activity.isOperating(record.id()))
+                    // This log may lack the secret, and an agent may then miss an instance that runs.
+                    .filter(record -> !record.definition().parameters().containsValue(KeptSecrets.REFERENCE))
+                    .forEach(this::probeLocally);
         }
         if (leaves && stopping.isEmpty()) {
             toStop().stream()
@@ -144,20 +157,29 @@ final class UnrecordedResources {
     }
 
     private void stop(ActiveResource record) {
-        // No log has this index.
-        IntentId id = new IntentId(Long.MAX_VALUE, stops++);
-        stopping = Optional.of(id);
         stopAttempts.merge(record.id(), 1, Integer::sum);
         known.info("SY-1125 stopping " + record.id() + ", which this node started before its restart");
-        Intent intent = new Intent(
-                "stop", record.id(), known.self(), known.incarnation, record.stopMillis(), 0, "", known.at());
-        known.effect(new Effect.Operate(id, intent, Optional.of(record.definition())));
+        stopping = Optional.of(operate("stop", record, 0));
     }
 
-    /** Returns whether the operation was one of these stops. */
+    private void probeLocally(ActiveResource record) {
+        nextLocalProbe = known.nowMillis + LOCAL_PROBE_MILLIS;
+        localProbes.add(operate("monitor", record, NOT_RUNNING));
+    }
+
+    private IntentId operate(String operation, ActiveResource record, int expected) {
+        // No log has this index.
+        IntentId id = new IntentId(Long.MAX_VALUE, localOperations++);
+        Intent intent = new Intent(
+                operation, record.id(), known.self(), known.incarnation, record.stopMillis(), expected, "", known.at());
+        known.effect(new Effect.Operate(id, intent, Optional.of(record.definition())));
+        return id;
+    }
+
+    /** Returns whether the operation was one of these stops or local probes. */
     boolean ended(Event.OperationEnded event) {
         if (stopping.filter(event.id()::equals).isEmpty()) {
-            return false;
+            return localProbes.remove(event.id());
         }
         stopping = Optional.empty();
         if (event.execution().notRun() || event.execution().rc() != 0) {

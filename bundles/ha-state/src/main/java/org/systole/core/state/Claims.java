@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Definition;
+import org.systole.cib.view.Digest;
 
 /**
  * What only one resource can have: an address or a device in the cluster, a directory on a node. While something runs
@@ -63,6 +64,13 @@ final class Claims {
             }
         });
         return claims;
+    }
+
+    /** A word for each thing that the definition takes from all other nodes. */
+    static Stream<String> clusterWide(Definition definition) {
+        return of(definition).entrySet().stream()
+                .filter(claim -> !OF_THE_NODE.contains(claim.getKey()))
+                .map(claim -> Digest.ofParameters(Map.of(claim.getKey(), claim.getValue())));
     }
 
     private static Stream<String> shared(Map<String, String> wanted, Map<String, String> held, boolean sameNode) {

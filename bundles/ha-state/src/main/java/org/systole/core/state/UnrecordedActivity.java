@@ -3,6 +3,7 @@ package org.systole.core.state;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.NodeRanges;
@@ -17,7 +18,17 @@ public final class UnrecordedActivity {
     /** In {@link Entry.Agents}, the prefix of a resource that the node's own records have and the log lacks. */
     public static final String WORD = "systole:unrecorded:";
 
+    /** The prefix of {@code CLAIM:RESOURCE}: the configuration may have that device or address under another ID. */
+    private static final String CLAIM = "systole:unrecorded-claim:";
+
     private UnrecordedActivity() {}
+
+    /** What a node publishes for a record that the log lacks. */
+    public static Stream<String> words(ActiveResource record) {
+        return Stream.concat(
+                Stream.of(WORD + record.id()),
+                Claims.clusterWide(record.definition()).map(claim -> CLAIM + claim + ":" + record.id()));
+    }
 
     /** Whether the node may run any resource, because it has not reported since a restore or a quorum recovery. */
     public static boolean isReportDue(ClusterState state, NodeId node) {
@@ -56,7 +67,18 @@ public final class UnrecordedActivity {
                 }
             }
         }
-        return Optional.empty();
+        return state.facts().exclusive(intent.resource()) ? claimed(state, intent) : Optional.empty();
+    }
+
+    private static Optional<String> claimed(ClusterState state, Intent intent) {
+        return intent.definition().stream()
+                .flatMap(Claims::clusterWide)
+                .flatMap(claim -> state.nodes().values().stream()
+                        .filter(node -> !node.node().equals(intent.node()))
+                        .flatMap(node -> node.offered(CLAIM + claim + ":").stream()
+                                .map(other -> node.node() + " reports that it may be running " + other
+                                        + " with the same device or address")))
+                .findFirst();
     }
 
     public static List<Problem> problems(ClusterState state) {
@@ -82,8 +104,11 @@ public final class UnrecordedActivity {
                                 + (configured
                                         ? ", which cannot start elsewhere until it has been probed there"
                                         : ", which is not in the configuration, and is neither monitored nor recovered"));
-                problems.add(
-                        configured ? problem.withRemedy("If this lasts, check that the node has its agent.") : problem);
+                problems.add(problem.withRemedy(
+                        configured
+                                ? "If this lasts, check that the node has its agent."
+                                : "Nothing with its device or address starts on another node. Add it to the configuration, stop it manually, or run: systole drain "
+                                        + node.node()));
             }
         }
         return problems;
