@@ -57,6 +57,22 @@ class UnjoinedWorkerTest {
     }
 
     @Test
+    void aDeclaredWorkerBlocksStartsWhileAnUnknownVoterPreventsItsRegistration() {
+        CoordinatedCluster cluster = new CoordinatedCluster(
+                CoordinatedCluster.options("stonith-enabled=false")
+                        + "<nodes><node id='io1' uname='io1' type='remote'/></nodes>" + RESOURCES + "<constraints/>",
+                Members.NODES.subList(0, 2));
+
+        assertThat(cluster.runFor(200).running()).isEmpty();
+        assertThat(cluster.problems()).anyMatch(cause -> cause.contains("no resource can start until node3"));
+
+        assertThat(cluster.joins(Members.NODES.get(2)).runFor(20).state().isWorker(WORKER))
+                .isTrue();
+        cluster.members.apply(new Entry.ConfirmDown(WORKER, "root", cluster.members.known.at()));
+        assertThat(cluster.runFor(20).running()).anyMatch(service -> service.startsWith("disk"));
+    }
+
+    @Test
     void nothingWaitsForOneThatIsDeclaredIdle() {
         assertThat(added(false, "stonith-enabled=true").running()).anyMatch(service -> service.startsWith("disk"));
     }
