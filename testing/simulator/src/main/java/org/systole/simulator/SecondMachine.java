@@ -16,7 +16,7 @@ import org.systole.core.state.DuplicateMachines;
  * real machine is absent. S19: it never becomes the member.
  */
 final class SecondMachine {
-    private static final Incarnation INCARNATION = new Incarnation("second", "boot1", 1);
+    private static final Incarnation INCARNATION = new Incarnation("second", "second-boot", 1);
     /** In this time, a quiet cluster has noticed both machines. */
     private static final int SECONDS_TOGETHER = 9;
 
