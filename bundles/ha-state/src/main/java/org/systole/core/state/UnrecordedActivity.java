@@ -107,7 +107,8 @@ public final class UnrecordedActivity {
                 problems.add(problem.withRemedy(
                         configured
                                 ? "If this lasts, check that the node has its agent."
-                                : "Nothing with its device or address starts on another node. Add it to the configuration, stop it manually, or run: systole drain "
+                                : "Nothing with its device or address starts on another node. Add it to the"
+                                        + " configuration, stop it manually, or run: systole drain "
                                         + node.node()));
             }
         }

@@ -295,7 +295,12 @@ final class Subcommands {
                 query("set-aside show", "list the changes in a Raft log that this node set aside", ADMINISTRATOR),
                 SetAsideCommand::show);
         add(
-                change("set-aside restore", "use the configuration of that log", ADMINISTRATOR, YES, ObjectCommand.FORCE),
+                change(
+                        "set-aside restore",
+                        "use the configuration of that log",
+                        ADMINISTRATOR,
+                        YES,
+                        ObjectCommand.FORCE),
                 SetAsideCommand::restore);
         add(change("set-aside dismiss", "keep the current configuration", ADMINISTRATOR), SetAsideCommand::dismiss);
     }
