@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,6 +92,33 @@ class DivergedLogsIT {
             cluster.require("node1", "cd /var/lib/systole/var; rm -r raft; mv raft.outdated-* raft");
             cluster.startSoftware("node1");
             startAndConfirm(cluster, "node1", "node2");
+            assertThat(cluster.ranTwice()).isFalse();
+        }
+    }
+
+    @Test
+    void twoLastVotersWithABrokenLinkStopFencingEachOther() throws IOException {
+        try (TestCluster cluster = TestCluster.start("two-last-voters", ClusterSpec.ofNodes(2))) {
+            cluster.cutPower("node2");
+            cluster.awaitService("node1");
+            cluster.cutPower("node1");
+            startAndConfirm(cluster, "node2", "node1");
+            write(cluster, "node2", "latest");
+            int fencings = cluster.fencings().size();
+
+            cluster.bed().split(List.of(List.of("node1"), List.of("node2")));
+            start(cluster, "node1");
+            await().atMost(TestCluster.LONG_LIMIT)
+                    .until(() -> cluster.fencings().size() == fencings + 2);
+            cluster.awaitService("node2");
+            awaitStatus(cluster, "node1", "may have fenced node1");
+            await().during(Duration.ofSeconds(30))
+                    .atMost(TestCluster.LIMIT)
+                    .until(() -> cluster.fencings().size() == fencings + 2);
+
+            cluster.bed().heal();
+            awaitStatus(cluster, "node1", "online 2/");
+            assertThat(stored(cluster, "node1")).contains("mark-latest");
             assertThat(cluster.ranTwice()).isFalse();
         }
     }

@@ -352,6 +352,7 @@ final class Coordinator {
                 && !mayFollow()
                 && !absences.isWaitedFor(record)
                 && !(TwoNodeMode.isAwaitedAfterCleanStop(record) && known.state.fencingEnabled())
+                && FenceLoopGuard.pausedUntil(known, record).isEmpty()
                 && !absences.isBetweenLives(record);
     }
 

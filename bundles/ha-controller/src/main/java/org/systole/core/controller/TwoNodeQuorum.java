@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -170,6 +171,13 @@ final class TwoNodeQuorum {
         if (TwoNodeMode.isAwaitedAfterCleanStop(known.peer()) && !known.seesPeer()) {
             return Optional.of("both nodes were shut down, so " + known.self() + " starts resources when " + peer
                     + " has joined. To continue without it, run: stonith_admin --fence " + peer);
+        }
+        Optional<Instant> paused = FenceLoopGuard.pausedUntil(known, known.peer());
+        if (paused.isPresent() && !known.seesPeer()) {
+            return Optional.of(known.self() + " has rebooted soon after it fenced " + peer + " again, so " + peer
+                    + " may have fenced " + known.self() + " and be serving. Repair the cluster network. "
+                    + known.self()
+                    + " waits until " + paused.get() + "; to continue now, run: stonith_admin --fence " + peer);
         }
         if (known.peer().life() == Life.UNSEEN && !known.seesPeer()) {
             return Optional.of(known.self() + " was the last voter. It starts resources when " + peer

@@ -121,7 +121,7 @@ final class OneOfTwo {
     }
 
     OneOfTwo restartIn(String boot) {
-        start(new Incarnation(incarnation.uuid(), boot, 2));
+        start(new Incarnation(incarnation.uuid(), boot, incarnation.counter() + 1));
         return losePeer().tell(new Event.StateAdvanced(new Position(term, index), state));
     }
 

@@ -5,6 +5,7 @@ import static org.systole.core.controller.OneOfTwo.NODE1;
 import static org.systole.core.controller.OneOfTwo.NODE2;
 import static org.systole.core.controller.OneOfTwo.ON;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +92,24 @@ class OwnVoteTest {
         node.tell(new Event.FencingEnded(node.state.fencings().get(NODE2), Fencing.Outcome.CONFIRMED, ""))
                 .after(1);
         assertThat(node.operations).contains("start web");
+    }
+
+    @Test
+    void aLastVoterThatLosesPowerAfterEachFencingPauses() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON)
+                .peerSets(NodeRecord.SHUTDOWN, "1")
+                .after(5)
+                .peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(NODE2)));
+        for (String boot : List.of("second-boot", "third-boot")) {
+            node.restartIn(boot).elect().after(21);
+            node.tell(new Event.FencingEnded(node.state.fencings().get(NODE2), Fencing.Outcome.CONFIRMED, ""))
+                    .after(1);
+        }
+
+        assertThat(node.restartIn("fourth-boot").elect().after(1700).state.fencings())
+                .isEmpty();
+        assertThat(node.problems()).contains("may have fenced node1", "stonith_admin --fence node2");
+        assertThat(node.after(101).state.fencings()).containsKey(NODE2);
     }
 
     @Test

@@ -90,7 +90,7 @@ public final class TwoNodeMode {
     }
 
     /** Whether {@link #afterStartOf} applies to this unseen node, which is fenced even without startup fencing. */
-    static boolean isAwaitedByLastVoter(ClusterState state, NodeRecord unseen) {
+    public static boolean isAwaitedByLastVoter(ClusterState state, NodeRecord unseen) {
         return isPossible(state)
                 && isSoleVoter(state, peerOf(state, unseen.node()).node());
     }
