@@ -33,7 +33,6 @@ final class GaneshaCluster implements AutoCloseable {
             (umask 077; echo %2$s > /etc/apc.community)
             mkdir -p %3$s /var/log/ganesha /var/lib/nfs
             cp /lib/systemd/system/nfs-ganesha.service %3$s
-            grep '^native' /opt/systole/etc/agent-ocf.conf > /var/lib/systole/agent-ocf.conf
             printf 'systemd_units = %3$s\\nsystemd_runtime = %3$s\\n' >> /var/lib/systole/agent-ocf.conf
             """;
 

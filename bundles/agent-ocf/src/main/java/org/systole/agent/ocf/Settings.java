@@ -43,7 +43,9 @@ record Settings(
                     "/etc/systemd/system /run/systemd/system /run/systemd/generator /usr/local/lib/systemd/system"
                             + " /usr/lib/systemd/system /lib/systemd/system /run/systemd/generator.late",
             "systemd_runtime", "/run/systemd/system",
-            "native", "");
+            "native",
+                    "ocf:heartbeat:IPaddr ocf:heartbeat:IPaddr2 ocf:heartbeat:Filesystem ocf:external:Filesystem"
+                            + " ocf:external:Filesystem-qla-monitor ocf:external:PVFS2 ocf:external:PVFS2-notify");
 
     Settings {
         systemdUnits = List.copyOf(systemdUnits);

@@ -37,9 +37,22 @@ final class Systemctl {
                 .run(command, Map.of(), request, deadline.left()));
     }
 
+    /** A query fails while systemd executes itself anew, so it is repeated for half of the remaining time. */
+    private Completed query(String... arguments) throws InterruptedException {
+        Deadline retries = deadline.earlierBy(deadline.left().dividedBy(2));
+        Completed completed = run(arguments);
+        Duration pause = POLL;
+        while (!completed.ok() && !completed.notInstalled() && retries.left().compareTo(pause) > 0) {
+            surroundings.ticker().pause(pause);
+            pause = pause.multipliedBy(2);
+            completed = run(arguments);
+        }
+        return completed;
+    }
+
     /** Without an answer the unit may be running, so that is an error and never "not installed". */
     Checked<UnitState> state(String unit) throws InterruptedException {
-        Completed completed = run("show", "--property=" + UnitState.PROPERTIES, unit);
+        Completed completed = query("show", "--property=" + UnitState.PROPERTIES, unit);
         return UnitState.parse(completed.ok() ? completed.out() : "", ProcessTable.local())
                 .map(Checked::of)
                 .orElseGet(() -> Checked.refused(

@@ -191,7 +191,7 @@ class ScriptCatalogueTest {
         Settings settings = Settings.read(List.of(scripts.base.resolve(Settings.FILE)));
 
         assertThat(settings.ocfRoot()).isEqualTo(scripts.root);
-        assertThat(settings.nativeTypes()).isEmpty();
+        assertThat(settings.nativeTypes()).contains("ocf:heartbeat:Filesystem").doesNotContain("ocf:test:Three");
         assertThat(settings.problems()).hasSize(4).allSatisfy(problem -> assertThat(problem)
                 .contains(Settings.FILE + ":")
                 .contains("is ignored"));
@@ -210,7 +210,6 @@ class ScriptCatalogueTest {
                         "ocf:heartbeat:IPaddr2",
                         "ocf:heartbeat:Filesystem",
                         "ocf:external:PVFS2");
-        assertThat(settings.systemctl()).isEqualTo(Settings.defaults().systemctl());
-        assertThat(settings.systemdUnits()).isEqualTo(Settings.defaults().systemdUnits());
+        assertThat(settings).as("a file that omits a line means the same").isEqualTo(Settings.defaults());
     }
 }

@@ -19,7 +19,8 @@ class SystemdAgentTest implements ResourceAgentContract {
             """
             d=%s
             case "$1 $3$2" in
-            "show "*) [ -e $d/load ] && l=$(cat $d/load) || l=loaded
+            "show "*) rm $d/busy 2>/dev/null && { echo "Connection reset by peer" >&2; exit 1; }
+              [ -e $d/load ] && l=$(cat $d/load) || l=loaded
               echo "LoadState=$l"; echo "ActiveState=$(cat $d/active)"; echo "SubState=sub"; cat $d/more 2>/dev/null; echo "Result=$(cat $d/result)"
               [ -e $d/next ] && mv $d/next $d/active; exit 0;;
             "start "*) cat $d/onstart > $d/active; [ -e $d/soon ] && mv $d/soon $d/next
@@ -129,6 +130,15 @@ class SystemdAgentTest implements ResourceAgentContract {
         state("onstart", "activating");
         state("active", "inactive");
         assertThat(calls.within(Duration.ofSeconds(2)).start().reason()).contains("is activating");
+    }
+
+    @Test
+    void repeatsAQueryThatFails() throws Exception {
+        state("active", "active");
+        state("busy", "");
+
+        assertThat(calls.monitor().status()).isEqualTo(Status.OK);
+        assertThat(dir.resolve("busy")).doesNotExist();
     }
 
     @Test
