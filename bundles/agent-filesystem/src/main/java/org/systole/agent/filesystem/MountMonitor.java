@@ -17,6 +17,8 @@ final class MountMonitor {
     /** Types that can only be read, so that this is no sign of trouble. */
     private static final List<String> ONLY_READ = List.of("squashfs", "iso9660", "erofs", "udf");
 
+    private static final String LUSTRE = "lustre";
+
     /** How file systems show that they let nobody write any more. */
     private static final List<String> FROZEN = List.of("ro", "emergency_ro", "shutdown");
 
@@ -109,7 +111,11 @@ final class MountMonitor {
     }
 
     private Optional<String> readOnly(Mount mount) {
-        boolean meant = call.settings().options().contains("ro") || ONLY_READ.contains(mount.fsType());
+        // A Lustre server shows each of its targets as read-only.
+        boolean meant = call.settings().options().contains("ro")
+                || ONLY_READ.contains(mount.fsType())
+                || mount.fsType().equals(LUSTRE)
+                || call.settings().fsType().equals(LUSTRE);
         return !meant && mount.superOptions().stream().anyMatch(FROZEN::contains)
                 ? Optional.of("has become read-only, as after a disk error; check the kernel log and the file system")
                 : Optional.empty();

@@ -45,7 +45,7 @@ record Settings(Request request) {
                 Parameter.optional(
                         "force_unmount",
                         "true",
-                        "false: do not kill processes to unmount, so the unmount may fail; safe means true"),
+                        "false: do not kill processes to unmount, so the unmount may fail; safe and move mean true"),
                 Parameter.optional(
                         "san_paths",
                         paths,
@@ -121,7 +121,7 @@ record Settings(Request request) {
             return wrong("san_paths", "is invalid; use off, auto, powerpath, multipath or sysfs");
         }
         for (String name : List.of("fast_stop", "force_unmount", "force_clones")) {
-            boolean safe = name.equals("force_unmount") && lower(name).equals("safe");
+            boolean safe = name.equals("force_unmount") && lower(name).matches("safe|move");
             if (!lower(name).isEmpty() && !YES.contains(lower(name)) && !NO.contains(lower(name)) && !safe) {
                 return wrong(name, "is neither true nor false");
             }

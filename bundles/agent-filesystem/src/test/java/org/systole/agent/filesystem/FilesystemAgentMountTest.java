@@ -226,6 +226,15 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
     }
 
     @Test
+    void acceptsTheUnmountModeOfNewerScripts() throws Exception {
+        AgentCalls moving = calls().with("force_unmount", "move");
+
+        assertThat(moving.start().reason()).isEmpty();
+        assertThat(moving.stop().reason()).isEmpty();
+        assertThat(disk.mounts()).isEmpty();
+    }
+
+    @Test
     void seesADiskThatBecameReadOnly() throws Exception {
         calls().start();
         disk.must("mount", "-o", "remount,ro", disk.point.toString());
@@ -233,6 +242,7 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
         assertThat(calls().monitor().status()).isEqualTo(Status.GENERIC_ERROR);
         assertThat(calls().monitor().reason()).contains("read-only");
         assertThat(calls().with("options", "ro").monitor().reason()).isEmpty();
+        assertThat(calls().with("fstype", "lustre").monitor().reason()).isEmpty();
     }
 
     @Test
