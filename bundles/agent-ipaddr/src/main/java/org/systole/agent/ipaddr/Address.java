@@ -1,10 +1,13 @@
 package org.systole.agent.ipaddr;
 
+import java.math.BigInteger;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** An IP address as a number; equal however it was spelled. */
 record Address(InetAddress number) {
@@ -45,15 +48,27 @@ record Address(InetAddress number) {
 
     /** The address that many after this one; empty beyond the last. */
     Optional<Address> plus(int offset) {
+        BigInteger sum = new BigInteger(1, number.getAddress()).add(BigInteger.valueOf(offset));
+        return sum.bitLength() > bits() ? Optional.empty() : Optional.of(withValue(sum));
+    }
+
+    /** The middles of this many equal parts of the subnet around this address. */
+    List<Address> spreadOver(int hostBits, int parts) {
+        BigInteger first =
+                new BigInteger(1, number.getAddress()).shiftRight(hostBits).shiftLeft(hostBits);
+        BigInteger halfPart = BigInteger.ONE.shiftLeft(hostBits).divide(BigInteger.valueOf(2L * parts));
+        return IntStream.range(0, parts)
+                .mapToObj(part -> withValue(first.add(halfPart.multiply(BigInteger.valueOf(2L * part + 1)))))
+                .toList();
+    }
+
+    private Address withValue(BigInteger value) {
         byte[] bytes = number.getAddress();
-        long carry = offset;
-        for (int i = bytes.length - 1; i >= 0; i--) {
-            carry += bytes[i] & 0xff;
-            bytes[i] = (byte) carry;
-            carry >>= 8;
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[bytes.length - 1 - i] = value.shiftRight(8 * i).byteValue();
         }
         try {
-            return carry == 0 ? Optional.of(new Address(InetAddress.getByAddress(bytes))) : Optional.empty();
+            return new Address(InetAddress.getByAddress(bytes));
         } catch (UnknownHostException e) {
             throw new IllegalStateException("an address of " + bytes.length + " bytes", e);
         }

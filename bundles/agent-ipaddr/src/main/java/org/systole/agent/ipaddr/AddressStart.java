@@ -50,15 +50,16 @@ final class AddressStart {
             return steps.refused(sources);
         }
         if (!holdings.isEmpty()) {
-            return alreadyHere(holdings.get(0), sources.value(), ip);
+            return alreadyHere(holdings.get(0), settings.device(look.value().links()), sources.value(), ip);
         }
         Checked<Place> place =
                 Place.choose(settings, look.value().links(), look.value().towards());
         return place.isRefused() ? steps.refused(place) : take(place.value(), sources.value(), question, ip);
     }
 
-    private Result alreadyHere(Holding holding, List<Command> sources, Iproute ip) throws InterruptedException {
-        if (!settings.nic().isEmpty() && !holding.device().equals(settings.nic())) {
+    private Result alreadyHere(Holding holding, String nic, List<Command> sources, Iproute ip)
+            throws InterruptedException {
+        if (!nic.isEmpty() && !holding.device().equals(nic)) {
             return steps.failed("address " + settings.address() + " is already on " + holding.device() + ", not on nic="
                     + settings.nic() + "; stop the resource to remove it there");
         }
@@ -87,7 +88,9 @@ final class AddressStart {
             throws InterruptedException {
         if (settings.asksNetwork()) {
             Heard heard = steps.take("check for a duplicate address", () -> question.answer(place.device()));
-            if (!heard.owner().isEmpty()) {
+            if (!heard.owner().isEmpty() && isProxy(place, heard.owner())) {
+                steps.note(heard.owner() + " also answers for unused addresses, so its answer is no conflict");
+            } else if (!heard.owner().isEmpty()) {
                 return steps.failed("address " + settings.address() + " is in use on " + place.device()
                         + " by the host with " + heard.owner()
                         + "; find that host, or set nodad=true to skip duplicate address detection");
@@ -107,6 +110,12 @@ final class AddressStart {
         }
         announce(place.device(), settings.announcements());
         return steps.ok();
+    }
+
+    private boolean isProxy(Place place, String host) throws InterruptedException {
+        return steps.take(
+                "check whether the network answers for unused addresses",
+                () -> ProxyDetection.isProxy(new Neighbours(commands), place, settings.address(), host));
     }
 
     private Checked<Boolean> add(Place place, Iproute ip) throws InterruptedException {

@@ -90,7 +90,11 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
     @Override
     public BooleanSupplier signOfLife(Request request) {
         Settings settings = Settings.of(request);
-        return settings.namespace().name().isEmpty() ? glance.at(settings.address()) : () -> true;
+        if (!settings.namespace().name().isEmpty()) {
+            return () -> true;
+        }
+        Address address = settings.address();
+        return settings.checksLink() ? glance.at(address) : () -> glance.isHere(address);
     }
 
     private Result withoutNamespace(Request request, Settings settings) {
@@ -212,7 +216,7 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
     }
 
     private static Optional<String> trouble(Settings settings, Holding holding, Look look) {
-        if (!settings.nic().isEmpty() && !holding.device().equals(settings.nic())) {
+        if (!settings.nic().isEmpty() && !holding.device().equals(settings.device(look.links()))) {
             return Optional.of(
                     "address " + settings.address() + " is on " + holding.device() + ", not on nic=" + settings.nic());
         }
@@ -220,7 +224,7 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
             return Optional.of("address " + settings.address()
                     + " is unusable: the kernel detected another host with the same address");
         }
-        return Place.usable(holding.device(), look.links())
+        return Place.usable(settings, holding.device(), look.links())
                 .or(() -> SourceRoutes.missing(settings, look.ours()))
                 .map(why -> "address " + settings.address() + " is on this node, but " + why);
     }

@@ -10,8 +10,9 @@ import java.util.TreeMap;
  *
  * @param flags such as {@code UP} (an administrator wants it) and {@code LOWER_UP} (there is a carrier)
  */
-record Link(String name, List<String> flags, List<Assigned> addresses) {
+record Link(String name, List<String> alternativeNames, List<String> flags, List<Assigned> addresses) {
     Link {
+        alternativeNames = List.copyOf(alternativeNames);
         flags = List.copyOf(flags);
         addresses = List.copyOf(addresses);
     }
@@ -49,6 +50,7 @@ record Link(String name, List<String> flags, List<Assigned> addresses) {
         return named(links).stream()
                 .map(entry -> new Link(
                         text(entry, "ifname"),
+                        strings(entry.get("altnames")),
                         strings(entry.get("flags")),
                         assigned.getOrDefault(text(entry, "ifname"), List.of())))
                 .toList();

@@ -13,9 +13,10 @@ record Place(String device, int prefix) {
      * is not a place: neighbours would never look for the address here.
      */
     static Checked<Place> choose(Settings settings, List<Link> links, List<Route> routes) {
+        String nic = settings.device(links);
         Optional<Route> subnet = routes.stream()
                 .filter(route -> route.gateway().isEmpty() && route.prefix() > 0)
-                .filter(route -> settings.nic().isEmpty() || route.device().equals(settings.nic()))
+                .filter(route -> nic.isEmpty() || route.device().equals(nic))
                 .findFirst();
         if (settings.nic().isEmpty() && subnet.isEmpty()) {
             return Checked.refused(
@@ -23,7 +24,7 @@ record Place(String device, int prefix) {
                     "address " + settings.address() + " is not in any subnet of this node, which has " + shown(links)
                             + "; set nic and cidr_netmask, or correct ip");
         }
-        String device = subnet.map(Route::device).orElse(settings.nic());
+        String device = subnet.map(Route::device).orElse(nic);
         if (device.equals(Holding.LOOPBACK) && !settings.isOnLoopback()) {
             return Checked.refused(
                     Status.NOT_INSTALLED,
@@ -40,7 +41,7 @@ record Place(String device, int prefix) {
                             + "first or last address of its subnet, which no host can have (/" + prefix + " on "
                             + device + "); correct ip or cidr_netmask");
         }
-        return usable(device, links).isEmpty()
+        return usable(settings, device, links).isEmpty()
                 ? Checked.of(new Place(device, prefix))
                 : Checked.refused(
                         links.stream().anyMatch(link -> link.name().equals(device))
@@ -50,11 +51,11 @@ record Place(String device, int prefix) {
                                         ? ""
                                         : "nic=" + settings.nic() + " of "
                                                 + settings.request().resource() + ": ")
-                                + usable(device, links).get());
+                                + usable(settings, device, links).get());
     }
 
     /** Why nothing can be reached through the device; empty when it can. */
-    static Optional<String> usable(String device, List<Link> links) {
+    static Optional<String> usable(Settings settings, String device, List<Link> links) {
         Optional<Link> link = links.stream()
                 .filter(candidate -> candidate.name().equals(device))
                 .findFirst();
@@ -63,12 +64,16 @@ record Place(String device, int prefix) {
                     + links.stream().map(Link::name).collect(Collectors.joining(", "))
                     + "; correct nic, or create the device");
         }
+        if (!settings.checksLink()) {
+            return Optional.empty();
+        }
         if (!link.get().isUp()) {
             return Optional.of("device " + device + " is down; bring it up: ip link set " + device + " up");
         }
         return link.get().hasCarrier()
                 ? Optional.empty()
-                : Optional.of("device " + device + " has no carrier; check its cable and switch");
+                : Optional.of("device " + device
+                        + " has no carrier; check its cable and switch, or set check_link_status=false");
     }
 
     private static String shown(List<Link> links) {

@@ -23,7 +23,8 @@ record Settings(Request request) {
             "lvs_support",
             "lvs_ipv6_addrlabel",
             "unique_clone_address",
-            "flush_routes");
+            "flush_routes",
+            "check_link_status");
     private static final List<String> NUMBERS =
             List.of("arp_count", "arp_interval", "arp_count_refresh", "lvs_ipv6_addrlabel_value");
     private static final int LABEL_LIMIT = 15;
@@ -79,6 +80,8 @@ record Settings(Request request) {
                     "false",
                     "true: each instance of a globally unique clone adds its number to the address"),
             Parameter.optional("flush_routes", "false", "true: flush the route cache after the stop"),
+            Parameter.optional("check_link_status", "true", "false: accept a device that is down or has no carrier"),
+            Parameter.optional("proto", "", "has no effect; the address gets no protocol mark"),
             Parameter.optional("network_namespace", "", "the network namespace to use, as listed by ip netns"));
 
     /** One value that cannot be right, whatever the state of the machine. */
@@ -185,13 +188,14 @@ record Settings(Request request) {
                         .isEmpty()) {
             return wrong("broadcast", "is not a valid broadcast address for " + value("ip"));
         }
-        boolean tooLong = (nic() + ":" + label()).length() > LABEL_LIMIT;
+        // A longer name is an alternative name, which does not become part of the label.
+        boolean tooLong = ((nic().length() > LABEL_LIMIT ? "" : nic()) + ":" + label()).length() > LABEL_LIMIT;
         if (!label().isEmpty() && (tooLong || !label().matches("[A-Za-z0-9_.:-]*"))) {
             return wrong(
                     label().equals(value("iflabel")) ? "iflabel" : "nic",
                     "is not a valid label: use letters and digits, at most 15 characters including the device name");
         }
-        return nic().matches("[^/\\s]{0,15}") ? Optional.empty() : wrong("nic", "is not a valid device name");
+        return nic().matches("[^/\\s]{0,127}") ? Optional.empty() : wrong("nic", "is not a valid device name");
     }
 
     boolean hasAddress() {
@@ -240,6 +244,19 @@ record Settings(Request request) {
     /** The device that is asked for, without the label that older configurations append; empty for none. */
     String nic() {
         return value("nic").replaceFirst(":.*", "");
+    }
+
+    /** The kernel's name for {@link #nic}, which may be one of the device's alternative names. */
+    String device(List<Link> links) {
+        return links.stream()
+                .filter(link -> link.alternativeNames().contains(nic()))
+                .map(Link::name)
+                .findFirst()
+                .orElse(nic());
+    }
+
+    boolean checksLink() {
+        return !is(NO, "check_link_status");
     }
 
     /** The prefix length that is asked for; empty when it is not, or makes no sense. */

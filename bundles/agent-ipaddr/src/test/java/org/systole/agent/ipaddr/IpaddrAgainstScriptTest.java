@@ -42,6 +42,9 @@ class IpaddrAgainstScriptTest {
             // Both refuse. Another node may have the device, so only this node is ruled out.
             "no such device",
             "start=5[] stop=0[]",
+            // The script adds the address, but can neither find nor remove it.
+            "alternative name",
+            "start=0[eth0 10.99.0.100/24] monitor=0[eth0 10.99.0.100/24] stop=0[]",
             // The script adds an address that another host has.
             "in use",
             "start=1[] stop=0[]",
@@ -84,6 +87,9 @@ class IpaddrAgainstScriptTest {
             there already | | address add 10.99.0.100/24 dev eth0 | probe start stop
             on another device | nic=eth0 | address add 10.99.0.100/24 dev eth1 | probe stop
             in use | ip=10.99.0.2 | | start stop
+            alternative name | nic=enp2s5 cidr_netmask=24 | link property add dev eth0 altname enp2s5 | start monitor stop
+            bridge | nic=br0 cidr_netmask=24 check_link_status=false | link add br0 up type bridge | start monitor stop
+            no carrier | nic=eth2 cidr_netmask=24 check_link_status=false | link add eth2 up type veth peer eth3 | start monitor stop
             no such device | nic=eth7 | | start stop
             clone | @clone=0 @clone_max=3 @globally_unique=false | | probe start stop
             clone of one | @clone=0 @clone_max=1 @globally_unique=false | | start stop

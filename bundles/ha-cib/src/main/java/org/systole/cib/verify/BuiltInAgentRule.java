@@ -61,6 +61,8 @@ final class BuiltInAgentRule implements Rule {
             "lvs_ipv6_addrlabel_value",
             "unique_clone_address",
             "flush_routes",
+            "check_link_status",
+            "proto",
             "network_namespace");
 
     private static final Map<String, List<String>> PARAMETERS = Map.of(
