@@ -90,7 +90,7 @@ public final class Platform implements AutoCloseable {
         try {
             framework.start();
         } catch (BundleException e) {
-            throw new Refusal(Refusal.SOFTWARE, "the OSGi framework failed to start: " + e.getMessage());
+            throw Refusal.ofDistribution("the OSGi framework failed to start", e);
         }
         return new Platform(framework, says, classPath);
     }
@@ -120,9 +120,7 @@ public final class Platform implements AutoCloseable {
             bundle.adapt(BundleStartLevel.class).setStartLevel(level);
             return bundle;
         } catch (BundleException | IOException e) {
-            throw new Refusal(
-                    Refusal.SOFTWARE,
-                    file + " cannot be installed: " + e.getMessage() + "; reinstall the distribution");
+            throw Refusal.ofDistribution(file + " cannot be installed", e);
         }
     }
 
@@ -133,10 +131,7 @@ public final class Platform implements AutoCloseable {
                 bundle.start();
             }
         } catch (BundleException e) {
-            throw new Refusal(
-                    Refusal.SOFTWARE,
-                    "bundle " + bundle.getSymbolicName() + " failed to start: " + e.getMessage()
-                            + "; reinstall the distribution");
+            throw Refusal.ofDistribution("bundle " + bundle.getSymbolicName() + " failed to start", e);
         }
     }
 

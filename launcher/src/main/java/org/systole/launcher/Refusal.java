@@ -1,5 +1,7 @@
 package org.systole.launcher;
 
+import org.systole.launcher.deploy.Exhaustion;
+
 /**
  * Why a node does not start or go on, with the exit code that says so; the message is one sentence for the operator.
  */
@@ -20,6 +22,13 @@ public final class Refusal extends Exception {
     Refusal(int code, String message) {
         super(message);
         this.code = code;
+    }
+
+    /** A failure of the framework or a shipped bundle. Their own messages omit a cause such as a full disk. */
+    static Refusal ofDistribution(String what, Exception failure) {
+        return new Refusal(
+                SOFTWARE,
+                what + ": " + Exhaustion.among(failure).orElse(failure.getMessage() + "; reinstall the distribution"));
     }
 
     /** The exit code that says so. */

@@ -1,6 +1,9 @@
 package org.systole.launcher.deploy;
 
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Recognizes failures that end when disk space, file descriptors or threads are available again. */
 public final class Exhaustion {
@@ -8,7 +11,19 @@ public final class Exhaustion {
     private static final Pattern MESSAGES = Pattern.compile("No space left on device|has no space for|[Qq]uota exceeded"
             + "|Too many open files|unable to create native thread");
 
+    /** A chain of causes can be circular. */
+    private static final int MOST_CAUSES = 20;
+
     private Exhaustion() {}
+
+    /** The message of the first such failure in the chain of causes. */
+    public static Optional<String> among(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MOST_CAUSES)
+                .map(Throwable::getMessage)
+                .filter(message -> message != null && explains(message))
+                .findFirst();
+    }
 
     public static boolean explains(String failure) {
         return MESSAGES.matcher(failure).find();
