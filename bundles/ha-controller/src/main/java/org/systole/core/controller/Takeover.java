@@ -117,11 +117,13 @@ final class Takeover {
         boolean confirmsLate = !known.peer().mailboxes().isEmpty()
                 || !known.peer().watchedBySbd().isEmpty()
                 || fencing.waitsForDump(order);
-        if (!confirmsLate && took.compareTo(fencing.headStart()) >= 0) {
+        TakeoverDelay delays = fencing.delays();
+        if (!confirmsLate && took.plus(delays.deadtime()).compareTo(delays.headStart()) >= 0) {
             known.warn("SY-1146 " + order.device() + " needed " + took.toSeconds() + " s to switch " + order.target()
-                    + " off, but the head start is only " + fencing.headStart().toSeconds()
-                    + " s, so both nodes could lose power if their link breaks. Run: crm_attribute -n"
-                    + " priority-fencing-delay -v " + 2 * took.toSeconds() + "s");
+                    + " off, but the head start is only " + delays.headStart().toSeconds()
+                    + " s including deadtime, so both nodes could lose power if their link breaks. Run: crm_attribute -n"
+                    + " priority-fencing-delay -v "
+                    + delays.deadtime().plus(took.multipliedBy(2)).toSeconds() + "s");
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -27,6 +28,8 @@ import org.systole.core.state.TwoNodeMode;
 final class TakeoverDelay {
     /** Longer than the preferred node needs to detect the loss and to switch a common power device. */
     private static final Duration DEFAULT_HEAD_START = Duration.ofSeconds(10);
+
+    private static final Duration TIME_TO_SWITCH = Duration.ofSeconds(7);
 
     /** Even, so that the preferred node's multiple stays even, and the other's odd. */
     private static final int UNABLE_TO_SERVE = 2;
@@ -52,11 +55,35 @@ final class TakeoverDelay {
 
     Duration headStart() {
         Duration configured = state.options().priorityFencingDelay();
-        Duration least = configured.isZero() ? DEFAULT_HEAD_START : configured;
+        Duration least = configured.isZero() ? defaultHeadStart() : configured;
         Duration longest = Collections.max(delays(DeviceOptions::longestDelay));
         return state.level() < LogLevel.SURVIVOR_RANKING
                 ? least
                 : Collections.max(List.of(least, longest.minus(commonDelay())));
+    }
+
+    private Duration defaultHeadStart() {
+        return state.level() < LogLevel.HEAD_START_FOLLOWS_DEADTIME ? DEFAULT_HEAD_START : sufficientHeadStart();
+    }
+
+    private Duration sufficientHeadStart() {
+        return Collections.max(List.of(DEFAULT_HEAD_START, deadtime().plus(TIME_TO_SWITCH)));
+    }
+
+    /** If the link breaks in one direction, the preferred node can notice it this much later than its peer. */
+    Duration deadtime() {
+        return Collections.max(
+                state.nodes().values().stream().map(NodeRecord::deadtime).toList());
+    }
+
+    /** Present if the head start leaves no time for any device. */
+    Optional<String> problem() {
+        Duration headStart = headStart();
+        return headStart.compareTo(deadtime().plusSeconds(1)) > 0
+                ? Optional.empty()
+                : Optional.of("the head start of " + headStart.toSeconds() + " s leaves no time for a fencing after"
+                        + " deadtime, so both nodes could lose power if their link breaks. Run: crm_attribute -n"
+                        + " priority-fencing-delay -v " + sufficientHeadStart().toSeconds() + "s");
     }
 
     private Duration commonDelay() {

@@ -114,11 +114,11 @@ final class TakeoverFencing {
 
     /** How long this node lets its peer fence first. */
     Duration delay() {
-        return new TakeoverDelay(known.state, this::firstDevices).of(known.me(), known.serviceNetworkUp);
+        return delays().of(known.me(), known.serviceNetworkUp);
     }
 
-    Duration headStart() {
-        return new TakeoverDelay(known.state, this::firstDevices).headStart();
+    TakeoverDelay delays() {
+        return new TakeoverDelay(known.state, this::firstDevices);
     }
 
     boolean waitsForDump(FencingOrder order) {

@@ -191,7 +191,8 @@ final class TwoNodeQuorum {
                     + " is shut down, its resources stay stopped until " + peer
                     + " joins or you run: stonith_admin --fence " + peer);
         }
-        return fencing.whyNoTakeover(known.me(), vote.mayTakeOver());
+        return fencing.whyNoTakeover(known.me(), vote.mayTakeOver())
+                .or(() -> fencing.delays().problem());
     }
 
     private String confirmAdvice() {

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Fencing;
@@ -45,6 +46,23 @@ class TakeoverTest {
 
         assertThat(node.after(1).stepNames()).containsExactly("PowerOff");
         assertThat(node.operations).isEmpty();
+    }
+
+    @Test
+    void theDefaultHeadStartFollowsTheDeadtime() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON)
+                .tell(new Event.AgentsChanged(OneOfTwo.agents(NodeRecord.pace(new Pace(1000, 10_000)))))
+                .after(1);
+
+        assertThat(node.problems()).doesNotContain("head start");
+        assertThat(node.losePeer().after(16).steps).isEmpty();
+        assertThat(node.after(1).stepNames()).containsExactly("PowerOff");
+    }
+
+    @Test
+    void aHeadStartThatIsTooShortIsAProblem() {
+        assertThat(new OneOfTwo(NODE1, ON, "priority-fencing-delay=3s").problems())
+                .contains("head start of 3 s", "priority-fencing-delay -v 10s");
     }
 
     @Test
@@ -171,11 +189,11 @@ class TakeoverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 12})
+    @ValueSource(ints = {3, 8, 12})
     void aDeviceThatIsSlowerThanTheHeadStartIsReported(int seconds) {
         OneOfTwo node = new OneOfTwo(NODE2, ON).losePeer().after(seconds).endStep(How.ACCEPTED);
 
-        assertThat(node.log).filteredOn(line -> line.contains("SY-1146")).hasSize(seconds > 10 ? 1 : 0);
+        assertThat(node.log).filteredOn(line -> line.contains("SY-1146")).hasSize(seconds > 7 ? 1 : 0);
     }
 
     @Test

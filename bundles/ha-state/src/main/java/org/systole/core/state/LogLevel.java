@@ -166,6 +166,9 @@ public final class LogLevel {
     /** A node reports the changes in a log that it has set aside, and can restore them. */
     public static final int SET_ASIDE_LOGS = 6;
 
+    /** The default head start of one of two nodes follows {@code deadtime}. Both nodes must compute the same one. */
+    public static final int HEAD_START_FOLLOWS_DEADTIME = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 
