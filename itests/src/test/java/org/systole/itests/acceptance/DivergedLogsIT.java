@@ -106,7 +106,7 @@ class DivergedLogsIT {
             write(cluster, "node2", "latest");
             int fencings = cluster.fencings().size();
 
-            cluster.bed().split(List.of(List.of("node1"), List.of("node2")));
+            cluster.bed().split(List.of(List.of("node2"), List.of("node1")));
             start(cluster, "node1");
             await().atMost(TestCluster.LONG_LIMIT)
                     .until(() -> cluster.fencings().size() == fencings + 2);
