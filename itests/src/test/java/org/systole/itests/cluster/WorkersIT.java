@@ -102,6 +102,9 @@ class WorkersIT {
         for (int voter : List.of(3, 4)) {
             cuts.only((from, to) -> from == 2 && to != voter);
             awaitStatus("node5", "node2 cannot reach node" + (7 - voter));
+            // That report can date from the earlier cuts. Until the worker notices, a request may take a dead link.
+            awaitStatus("node2", "node2 cannot reach node5");
+            awaitStatus("node2", "node2 cannot reach node" + (7 - voter));
             cluster.require("node2", "crm_attribute -n through -v " + voter);
         }
         assertThat(daemon()).isEqualTo(before);
