@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.TestCluster;
+import org.systole.testbed.BedException;
 
 /** Each node of a pair continues alone while the other is really off, and then they meet. */
 @Tag("cluster")
@@ -171,6 +172,7 @@ class DivergedLogsIT {
 
     private static String awaitStatus(TestCluster cluster, String node, String text) {
         return await().atMost(TestCluster.LIMIT)
+                .ignoreException(BedException.class) // a fenced node is still off
                 .until(() -> cluster.run(node, "systole status").text(), status -> status.contains(text));
     }
 }
