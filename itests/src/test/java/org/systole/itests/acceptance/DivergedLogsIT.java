@@ -118,8 +118,8 @@ class DivergedLogsIT {
                     .until(() -> cluster.fencings().size() == fencings + 2);
 
             cluster.bed().heal();
-            awaitStatus(cluster, "node1", "online 2/");
-            assertThat(stored(cluster, "node1")).contains("mark-latest");
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(stored(cluster, "node1")).contains("mark-latest"));
             assertThat(cluster.ranTwice()).isFalse();
         }
     }
