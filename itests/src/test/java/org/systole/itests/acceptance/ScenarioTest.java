@@ -16,6 +16,17 @@ class ScenarioTest {
     }
 
     @Test
+    void everyCombinationBelongsToOneTestClass() {
+        List<AcceptanceCheck> tests = List.of(
+                new AcceptancePairIT(), new AcceptanceWitnessIT(), new AcceptanceVotersIT(), new AcceptanceWorkersIT());
+
+        assertThat(tests.stream().flatMap(test -> test.combinations().stream()).map(Combination::name))
+                .containsExactlyInAnyOrderElementsOf(Combination.matching(".*").stream()
+                        .map(Combination::name)
+                        .toList());
+    }
+
+    @Test
     void aNameSelectsOneCombinationAndStatesItsLayout() {
         for (Combination combination : Combination.matching(".*")) {
             assertThat(Combination.matching(combination.name())).hasSize(1);
