@@ -18,6 +18,9 @@ import java.util.Random;
 public final class RolloutBundles {
     public static final String NAME = "demo.rollout";
 
+    /** Released versions install this plug-in too, and it uses nothing that their API lacks. */
+    private static final String ANY_RELEASE = "org.systole.api.*;version=\"[1.0,2)\",";
+
     private static final String SOURCE =
             """
             package demo;
@@ -62,7 +65,7 @@ public final class RolloutBundles {
     /** Builds one version, padded with so many random bytes. */
     public static Path build(Path directory, String version, int padding) throws IOException {
         Path plain = new PlugInBuilder(directory)
-                .build(NAME, version, "demo/RolloutAgent.java", SOURCE.replace("VERSION", version), "");
+                .build(NAME, version, "demo/RolloutAgent.java", SOURCE.replace("VERSION", version), ANY_RELEASE);
         byte[] random = new byte[padding];
         new Random(version.hashCode()).nextBytes(random);
         try (FileSystem jar = FileSystems.newFileSystem(plain)) {
