@@ -51,7 +51,11 @@ class QuestionTest {
         return new Command.Completed(command.words(), 124, "", "", false, limit);
     }
 
+    /** A host that has only 192.0.2.9. */
     private static Command.Completed owner(Command command) {
+        if (!command.words().contains("192.0.2.9")) {
+            return silence(command, Duration.ZERO);
+        }
         String reply = "Unicast reply from 192.0.2.9 [02:00:00:00:00:07]  0.6ms";
         return new Command.Completed(command.words(), 1, reply, "", false, Duration.ZERO);
     }
