@@ -17,7 +17,7 @@ final class ProxyDetection {
 
     private ProxyDetection() {}
 
-    /** Whether the host that has answered for the address also answers for addresses that it cannot all have. */
+    /** Whether the host also answers for enough of the samples. A real host with much of the subnet does too. */
     static boolean isProxy(Neighbours neighbours, Place place, Address address, String host)
             throws InterruptedException {
         int hostBits = Math.max(FEWEST_HOST_BITS, address.bits() - place.prefix());

@@ -37,7 +37,7 @@ final class Systemctl {
                 .run(command, Map.of(), request, deadline.left()));
     }
 
-    /** A query fails while systemd executes itself anew, so it is repeated for half of the remaining time. */
+    /** A query can fail during {@code daemon-reexec}, so it is retried for half of the remaining time. */
     private Completed query(String... arguments) throws InterruptedException {
         Deadline retries = deadline.earlierBy(deadline.left().dividedBy(2));
         Completed completed = run(arguments);
