@@ -19,8 +19,8 @@ final class CibBuilder {
     private static final String SECTION = " (?=(params|meta|utilization|op|select) )";
 
     /** By default, Pacemaker runs one operation at a time on a busy machine. */
-    private final Map<String, String> properties =
-            new TreeMap<>(Map.of("stonith-enabled", "false", "dc-deadtime", "5s", "load-threshold", "10000%"));
+    private final Map<String, String> properties = new TreeMap<>(Map.of(
+            "stonith-enabled", "false", "dc-deadtime", "5s", "load-threshold", "10000%", "failure-retry", "false"));
 
     private final Map<String, Statement> statements = new LinkedHashMap<>();
     private final Set<Setting> settings =

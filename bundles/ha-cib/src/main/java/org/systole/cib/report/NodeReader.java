@@ -66,6 +66,11 @@ final class NodeReader {
             return truth(state.attribute("in_ccm", "false")) && !online();
         }
 
+        /** Whether a node of Systole has shut down. Its history has only what it has left running, or locked. */
+        boolean drained() {
+            return truth(state.attribute("drained", "false"));
+        }
+
         boolean has(String attribute) {
             return Booleans.isTrue(attributes.getOrDefault(attribute, "false"));
         }
@@ -96,7 +101,7 @@ final class NodeReader {
                 .computeIfAbsent(id, key -> new ArrayList<>())
                 .add(name)));
         byName.values().stream()
-                .filter(n -> n.online() || n.pending() || unclean(n))
+                .filter(n -> n.online() || n.pending() || unclean(n) || n.drained())
                 .forEach(n -> counting.add(n.name()));
         collectPaths(cib.childOrEmpty("configuration").childOrEmpty("resources"), List.of());
     }
@@ -169,7 +174,9 @@ final class NodeReader {
         if (Booleans.isTrue(node.state().attribute("unreachable", "false"))) {
             return true; // not declared down, so its resources may still run, with fencing or without
         }
-        if (!(Booleans.isTrue(options.get("stonith-enabled")) || workers.contains(node.name()))
+        // Systole keeps a node unclean that was lost before fencing was disabled.
+        boolean recorded = node.state().attribute("crm-debug-origin", "").equals("systole");
+        if (!(Booleans.isTrue(options.get("stonith-enabled")) || workers.contains(node.name()) || recorded)
                 || node.online()
                 || node.pending()) {
             return false;

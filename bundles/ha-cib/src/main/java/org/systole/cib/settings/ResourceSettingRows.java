@@ -15,6 +15,7 @@ final class ResourceSettingRows {
             fencing-kind | {power fabric} |  | FenceDeviceSettingsTest#aDeclaredKindDecidesAboutTheReboot | On a fence device: whether it stops the machine, or only cuts its access to storage or a network.
             migration-threshold | limit | INFINITY | scenarios/migration-threshold.txt | The number of failures on a node after which the resource moves away; 0 for never.
             failure-timeout | duration | 0 | scenarios/failures-forgotten.txt | The time after which failures expire; 0 for never.
+            failure-retry | boolean |  | LastResortRecoveryTest#theMetaAttributeOverridesTheOption | Whether the resource is retried when it can run nowhere because of earlier failures; by default the cluster option of that name.
             multiple-active | {stop_start stop_only stop_unexpected block} | stop_start | scenarios/multiple-active-stop-only.txt | What the cluster does when the resource is found active on several nodes.
             allow-migrate | boolean | false | LiveOperationsIT#aServiceThatMigratesIsNotStoppedBeforeItHasArrived | Whether the resource moves by live migration.
             allow-unhealthy-nodes | boolean | false | scenarios/node-health-red.txt | Whether the resource may run on a node that is banned by its health score.

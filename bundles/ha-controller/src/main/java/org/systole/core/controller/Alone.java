@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -10,6 +11,8 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.controller.PlanRequest.Manner;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
@@ -35,6 +38,7 @@ final class Alone {
     private SortedSet<ResourceId> ours = new TreeSet<>();
     private ClusterState fork;
     private ClusterState planned;
+    private ClusterState onlyUnmanagedIn;
     private Displayed displayed;
     private long forkIndex;
     private long number;
@@ -66,6 +70,21 @@ final class Alone {
             displayed = new Displayed(known.state, fork, known.state.withRecordFrom(fork, known.self()));
         }
         return displayed.result();
+    }
+
+    /** What the other nodes cannot read from the replicated state. */
+    List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        if (acted && known.inMajority()) {
+            problems.add(ProblemCode.UNPROBED_NODE.of(
+                    known.self(),
+                    known.self() + " has stopped or restarted resources without quorum, and has not been probed since,"
+                            + " so those that are shown as running there may be stopped"));
+        }
+        if (leaves() && known.me().online()) {
+            problems.add(NodeShutdowns.pending(displayedState().node(known.self())));
+        }
+        return problems;
     }
 
     boolean executes() {
@@ -355,6 +374,11 @@ final class Alone {
         // A plan from before this node lost its right to take over could restart what the peer now runs.
         boolean wanted = fork != null && planned == fork && event.plan().isPresent();
         if (wanted && !known.inMajority() && !known.inMaintenance()) {
+            if (leaves()
+                    && NodeShutdowns.leavesOnlyUnmanaged(
+                            fork, known.self(), event.plan().get())) {
+                onlyUnmanagedIn = fork;
+            }
             known.brain.configuration(event.request().state().view());
             walk(event.plan().get());
         }
@@ -405,7 +429,7 @@ final class Alone {
     /** Without a majority nobody can record that this node is drained; it may leave once nothing runs here. */
     Optional<String> mayLeave() {
         boolean canStop = leaves() && !known.inMajority() && running.isEmpty();
-        boolean idle = fork == null || fork.node(known.self()).idle();
+        boolean idle = fork == null || fork.node(known.self()).idle() || fork == onlyUnmanagedIn;
         return canStop && idle
                 ? Optional.of("drained without quorum: the other nodes will consider this node lost")
                 : Optional.empty();

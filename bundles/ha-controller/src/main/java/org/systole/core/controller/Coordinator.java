@@ -17,7 +17,6 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
-import org.systole.core.state.ExclusiveClaims;
 import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
@@ -26,7 +25,6 @@ import org.systole.core.state.OptionCompatibility;
 import org.systole.core.state.Return;
 import org.systole.core.state.TwoNodeMode;
 import org.systole.core.state.UnrecordedActivity;
-import org.systole.core.transition.Leftovers;
 import org.systole.core.transition.Walk;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
@@ -63,6 +61,9 @@ final class Coordinator {
     private final HeldFencings heldFencings;
     private final MemberDeadlines deadlines;
     private final Forgetting forgetting;
+    private final LastResortRecovery recovery;
+    private final NodeShutdowns shutdowns;
+    private final BlockedSteps blocked;
     private final MissingAgentProbes missingAgents;
     private final FirstProbeRetries probeRetries;
     private final LockLimit lockLimit;
@@ -79,8 +80,6 @@ final class Coordinator {
     private long regained = Long.MIN_VALUE;
 
     private SortedSet<String> said = new TreeSet<>();
-    private ClusterState leftoversIn;
-    private List<String> leftovers = List.of();
 
     Coordinator(Knowledge known) {
         this(known, new Outsiders(known));
@@ -102,6 +101,9 @@ final class Coordinator {
         this.heldFencings = new HeldFencings(known);
         this.deadlines = new MemberDeadlines(known);
         this.forgetting = new Forgetting(known);
+        this.recovery = new LastResortRecovery(known);
+        this.shutdowns = new NodeShutdowns(known, planning);
+        this.blocked = new BlockedSteps(known, planning);
         this.missingAgents = new MissingAgentProbes(known);
         this.probeRetries = new FirstProbeRetries(known);
         this.lockLimit = new LockLimit(known);
@@ -134,25 +136,11 @@ final class Coordinator {
         all.addAll(workerFencing.problems());
         all.addAll(workers.problems());
         all.addAll(DuplicateMachines.problems(known.state));
-        List<String> blocked = new ArrayList<>(leftovers());
-        blocked.addAll(grace.problems());
-        if (!planning.trouble().isEmpty()) {
-            blocked.add(planning.trouble());
-        }
-        blocked.addAll(planning.blocked());
-        planning.waiting().stream().filter(ExclusiveClaims::isConflict).forEach(blocked::add);
-        all.addAll(ProblemCode.RECOVERY_BLOCKED.each("", blocked));
+        all.addAll(shutdowns.problems());
+        all.addAll(recovery.problems());
+        all.addAll(ProblemCode.RECOVERY_BLOCKED.each("", blocked.causes()));
+        all.addAll(ProblemCode.RECOVERY_BLOCKED.each("", grace.problems()));
         return all;
-    }
-
-    /** Asked after each event, of all resources. */
-    private List<String> leftovers() {
-        if (leftoversIn != known.state) {
-            leftoversIn = known.state;
-            leftovers = new ArrayList<>(Leftovers.problems(known.state));
-            leftovers.addAll(ExclusiveClaims.problems(known.state));
-        }
-        return leftovers;
     }
 
     void paused() {
@@ -172,6 +160,9 @@ final class Coordinator {
         fencing.forget();
         unfencing.forget();
         forgetting.forget();
+        recovery.forget();
+        shutdowns.forget();
+        blocked.forget();
         lockLimit.forget();
         dateRules.forget();
         Optional<NodeId> leader = known.leadership.leader();
@@ -284,16 +275,12 @@ final class Coordinator {
             } else if (record.online() && possibleClone) {
                 String why = "has started in a new boot, and its version cannot prove that it is the same machine";
                 membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
-            } else if (record.isLiving(incarnation)
-                    && record.draining()
-                    && record.idle()
-                    && !UnrecordedActivity.isPossible(known.state, node)
-                    && planning.leaving().isTurn(node)
-                    && !RebootCompletion.mustStayMember(known, node)) {
+            } else if (record.isLiving(incarnation) && shutdowns.isFinished(record)) {
                 membership(node, new Entry.Drained(term(), node, incarnation, known.at()));
             }
         });
         for (NodeRecord record : known.state.nodes().values()) {
+            shutdowns.fencing(record).ifPresent(request -> membership(record.node(), request));
             if (!known.view.members().containsKey(record.node()) && giveUp(record)) {
                 String why = record.life() == Life.UNSEEN
                         ? "was not seen within the startup timeout of "
@@ -330,7 +317,7 @@ final class Coordinator {
         boolean older = record.incarnation()
                 .filter(i -> i.uuid().equals(incarnation.uuid()) && i.counter() >= incarnation.counter())
                 .isPresent();
-        boolean nameInUse = record.life() != Life.DOWN && isAnotherMachine(record, incarnation);
+        boolean nameInUse = !record.isDownAndIdle() && isAnotherMachine(record, incarnation);
         return !older && !nameInUse && !incarnation.boot().equals(record.barredBoot());
     }
 
@@ -410,6 +397,7 @@ final class Coordinator {
             begin(planning.next());
         }
         forgetting.decide(planning);
+        recovery.decide();
         probeRetries.decide();
         lockLimit.decide();
         unfencing.decide();
@@ -418,7 +406,11 @@ final class Coordinator {
 
     /** A plan has been made beside the controller. */
     void planned(Event.Planned event) {
-        if (known.coordinating() && planning.made(event)) {
+        if (event.request().manner() == PlanRequest.Manner.FORECAST) {
+            recovery.forecast(event);
+        } else if (known.coordinating() && planning.made(event)) {
+            blocked.planned();
+            recovery.planned(event.plan().orElseThrow(), event.request().state());
             sayWaiting();
             event.plan().ifPresent(missingAgents::planned);
             forgetting.decide(planning);

@@ -22,7 +22,9 @@ final class FenceLoopGuard {
 
     /** The cluster time before which this node must not declare the peer lost, if that is in the future. */
     static Optional<Instant> pausedUntil(Knowledge known, NodeRecord peer) {
-        if (peer.life() != Life.UNSEEN || !TwoNodeMode.isAwaitedByLastVoter(known.state, peer)) {
+        if (peer.life() != Life.UNSEEN
+                || peer.why().equals(TwoNodeMode.AFTER_CLEAN_RESTART)
+                || !TwoNodeMode.isAwaitedByLastVoter(known.state, peer)) {
             return Optional.empty();
         }
         // The peer has not joined between these, so all but the first were startup fencings.

@@ -43,6 +43,7 @@ final class FencingDecisions {
     private final UnfencingDevices unfencing;
     private final LateUnfencingGuard lateUnfencing;
     private final AbandonedFencings abandoned;
+    private final InterruptedReboots interrupted;
     private final FencingDeviceCache cache = new FencingDeviceCache();
     private final SortedSet<NodeId> underWay = new TreeSet<>();
     private final SortedMap<NodeId, Long> notBefore = new TreeMap<>();
@@ -57,6 +58,7 @@ final class FencingDecisions {
         this.unfencing = new UnfencingDevices(known);
         this.lateUnfencing = new LateUnfencingGuard(known, unfencing);
         this.abandoned = new AbandonedFencings(known, cache);
+        this.interrupted = new InterruptedReboots(known, cache, unfencing);
     }
 
     void forget() {
@@ -75,6 +77,7 @@ final class FencingDecisions {
     /** @param cuts nodes whose power is to be cut now */
     void decide(SortedMap<NodeId, Walk.Fence> cuts) {
         abandoned.decide();
+        interrupted.decide();
         SortedMap<NodeId, Walk.Fence> due = new TreeMap<>(cuts);
         known.state.fencing().demands().values().stream()
                 .filter(d -> !d.cuts())
@@ -156,6 +159,10 @@ final class FencingDecisions {
 
     /** What the cluster wants a node switched on by is asked of all those devices; all else goes by the topology. */
     private Levels levels(NodeId target, Kind kind) {
+        if (known.state.fencing().demand(target).filter(Demand::finishesReboot).isPresent()) {
+            List<Device> devices = interrupted.devices(known.state.node(target));
+            return new Levels(devices.isEmpty() ? List.of() : List.of(new Level(devices)), List.of());
+        }
         boolean needed = kind == Kind.ON
                 && known.state
                         .fencing()

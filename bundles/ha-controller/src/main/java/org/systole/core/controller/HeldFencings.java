@@ -1,6 +1,7 @@
 package org.systole.core.controller;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
+import org.systole.core.state.RestartInPlace;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -55,33 +57,36 @@ final class HeldFencings {
 
     /**
      * The scheduler orders every start after every fencing. A held member still reports what it runs, so a start waits
-     * only through the stops that the fencing implies.
+     * only through the stops that the fencing implies. A {@link RestartInPlace} does not wait either.
      */
     static Plan withoutNeedlessWaits(Knowledge known, Plan plan) {
-        List<Integer> held = plan.steps().stream()
-                .filter(step -> step.action() instanceof Action.Fence fence
-                        && !fence.how().equals(Action.Fence.ON)
-                        && reason(known, fence.node()).isPresent())
-                .map(Plan.Step::id)
-                .toList();
-        if (held.isEmpty()) {
+        SortedMap<Integer, NodeId> fencings = new TreeMap<>();
+        for (Plan.Step step : plan.steps()) {
+            if (step.action() instanceof Action.Fence fence && !fence.how().equals(Action.Fence.ON)) {
+                fencings.put(step.id(), fence.node());
+            }
+        }
+        if (fencings.isEmpty()) {
             return plan;
         }
-        List<Plan.Step> steps =
-                plan.steps().stream().map(step -> withoutWaits(step, held)).toList();
+        List<NodeId> held = fencings.values().stream()
+                .filter(node -> reason(known, node).isPresent())
+                .toList();
+        List<Plan.Step> steps = new ArrayList<>();
+        for (Plan.Step step : plan.steps()) {
+            SortedSet<Integer> after = new TreeSet<>(step.after());
+            after.removeIf(id -> fencings.containsKey(id) && isNeedless(known, step, fencings.get(id), held));
+            steps.add(new Plan.Step(step.id(), step.action(), after, step.inFlight(), step.blocked(), step.reason()));
+        }
         return new Plan(steps, plan.placement(), plan.reasons(), plan.warnings());
     }
 
     /** The fencing of another node does not queue behind a held one either. */
-    private static Plan.Step withoutWaits(Plan.Step step, List<Integer> held) {
-        boolean starts =
-                step.action() instanceof Action.ResourceAction action && action.operation() == Action.Operation.START;
-        if (!starts && !(step.action() instanceof Action.Fence)) {
-            return step;
+    private static boolean isNeedless(Knowledge known, Plan.Step step, NodeId fenced, List<NodeId> held) {
+        if (step.action() instanceof Action.ResourceAction start && start.operation() == Action.Operation.START) {
+            return held.contains(fenced) || RestartInPlace.ignores(known.state, start.resource(), start.node(), fenced);
         }
-        SortedSet<Integer> after = new TreeSet<>(step.after());
-        after.removeAll(held);
-        return new Plan.Step(step.id(), step.action(), after, step.inFlight(), step.blocked(), step.reason());
+        return step.action() instanceof Action.Fence && held.contains(fenced);
     }
 
     private static Optional<String> reason(Knowledge known, NodeId node) {

@@ -151,7 +151,8 @@ public final class NodeController {
             participant.lifeBegan();
             alone.lifeBegan();
         } else if (event instanceof Event.Planned e) {
-            if (e.request().manner() == PlanRequest.Manner.TOGETHER) {
+            if (e.request().manner() == PlanRequest.Manner.TOGETHER
+                    || e.request().manner() == PlanRequest.Manner.FORECAST) {
                 coordinator.planned(e);
             } else {
                 alone.planned(e);
@@ -249,6 +250,7 @@ public final class NodeController {
                 known.coordinating() ? coordinator.problems() : ProblemCode.FENCING_BLOCKED.each("", held()));
         twoNodes.problem().ifPresent(cause -> all.add(ProblemCode.TWO_NODE.of("", cause)));
         all.addAll(ProblemCode.NODE_STALLED.each(known.self(), participant.problems()));
+        all.addAll(alone.problems());
         all.addAll(outsiders.problems());
         unrecorded.problem().ifPresent(all::add);
         all.addAll(ProblemCode.CLOCK.each("", known.clock.problems()));

@@ -5,7 +5,6 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
@@ -85,7 +84,7 @@ final class PeerConfirmation {
                 + (request.gaveUpLog()
                         ? ". Any change that " + peer.node() + " made alone is lost" + remedy(peer)
                         : "");
-        if (peer.life() == Life.DOWN) {
+        if (peer.isDownAndIdle()) {
             known.effect(new Effect.Reply(request.ticket(), new Answer.Done(done)));
             return;
         }

@@ -46,6 +46,8 @@ public record PlanRequest(
     public enum Manner {
         /** The coordinator's, for a cluster with quorum. */
         TOGETHER,
+        /** The coordinator's, for a state that it only assumes. Nothing of it is executed. */
+        FORECAST,
         /** A node's that is without a majority, for itself. */
         ALONE,
         /** The same, and whatever the configuration says, everything on it has to stop. */
@@ -75,7 +77,7 @@ public record PlanRequest(
 
     /** Whether the scheduler may plan starts. {@link Alone} executes only those of its own resources. */
     boolean quorate() {
-        return manner == Manner.TOGETHER || manner == Manner.ALONE_AND_FROZEN;
+        return manner == Manner.TOGETHER || manner == Manner.FORECAST || manner == Manner.ALONE_AND_FROZEN;
     }
 
     /**

@@ -3,8 +3,8 @@ package org.systole.core.controller;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Fencing;
@@ -16,7 +16,7 @@ import org.systole.core.state.TwoNodeMode;
 
 /**
  * Starts this node's fencing attempts, and delays its exit until the reboots among them are complete. Switching a node
- * on needs quorum, so the other nodes of a cluster that shuts down wait too.
+ * on usually needs quorum, so the other nodes of a cluster that shuts down wait too.
  */
 final class RebootCompletion {
     /** A device that does not respond must not block a shutdown. */
@@ -26,7 +26,7 @@ final class RebootCompletion {
     private static final long SWITCH_ON_SECONDS = 30;
 
     private final Knowledge known;
-    private final SortedSet<IntentId> unfinished = new TreeSet<>();
+    private final SortedMap<IntentId, Fencing> unfinished = new TreeMap<>();
     private Optional<PowerCut> takeover = Optional.empty();
     private OptionalLong rebootingPeerInView = OptionalLong.empty();
     private OptionalLong waitingSince = OptionalLong.empty();
@@ -72,7 +72,7 @@ final class RebootCompletion {
 
     void execute(Fencing attempt) {
         if (attempt.switchesOnAgain()) {
-            unfinished.add(attempt.id());
+            unfinished.put(attempt.id(), attempt);
         }
         known.effect(new Effect.Fence(
                 attempt, takeover.filter(cut -> confirms(cut, attempt)).isPresent()));
@@ -105,8 +105,13 @@ final class RebootCompletion {
     boolean delaysExit(boolean mayTakeOver) {
         waitingSince = OptionalLong.of(waitingSince.orElse(known.nowMillis));
         return known.nowMillis - waitingSince.getAsLong() < LONGEST_WAIT_MILLIS
-                && (known.inMajority() || mayTakeOver)
+                && (known.inMajority() || mayTakeOver || maySwitchOnWithoutQuorum())
                 && (isRebootingAnotherNode() || isVoteNeeded());
+    }
+
+    private boolean maySwitchOnWithoutQuorum() {
+        return unfinished.values().stream()
+                .anyMatch(attempt -> SwitchOnPermission.withoutQuorum(known.state, known.view, attempt));
     }
 
     private boolean isVoteNeeded() {

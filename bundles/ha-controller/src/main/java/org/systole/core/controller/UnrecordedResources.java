@@ -145,7 +145,7 @@ final class UnrecordedResources {
     /** What a shutdown must stop, and no plan will. */
     private List<ActiveResource> toStop() {
         return activity.unrecorded().stream()
-                .filter(record -> !known.inMaintenance())
+                .filter(record -> !known.inMaintenance() && !known.me().hasLeftResources())
                 .filter(record -> known.inMajority()
                         ? !isConfigured(record) && known.me().isLiving(known.incarnation)
                         : record.managed())

@@ -163,6 +163,30 @@ class AloneTest {
     }
 
     @Test
+    void whatWasDoneAloneIsAProblemWhileTheStopIsStillRunning() throws Xml.Malformed {
+        withoutMajority("stop", true);
+        assertThat(operations(decide())).containsExactly("stop");
+
+        known.view = new View(3, new TreeMap<>(Map.of(SELF, life(SELF), NODES.get(1), life(NODES.get(1)))));
+        decide();
+
+        assertThat(alone.problems()).singleElement().matches(problem -> problem.id()
+                .equals("unprobed-node:node1"));
+    }
+
+    @Test
+    void aShutdownIsReportedAndDoesNotWaitForAnUnmanagedResource() throws Xml.Malformed {
+        webSettings = "<meta_attributes id='m'><nvpair id='r' name='is-managed' value='false'/></meta_attributes>";
+        withoutMajority("stop", true);
+        alone.drainSelf();
+
+        assertThat(operations(decide())).isEmpty();
+
+        assertThat(alone.problems()).singleElement().asString().contains("node1 is shutting down, and still runs web");
+        assertThat(alone.mayLeave()).isPresent();
+    }
+
+    @Test
     void suicideResetsTheMachineOnceAndStopsWhatRunsWhereThatDoesNotEndIt() throws Xml.Malformed {
         withoutMajority("suicide", true);
 

@@ -42,6 +42,9 @@ final class CoordinatedCluster {
     /** Operations that fail the next time, in the same form. */
     final List<String> failOnce = new ArrayList<>();
 
+    /** Operations that begin with one of these texts always fail. */
+    final List<String> failing = new ArrayList<>();
+
     /** Nodes that stay in the view but carry out nothing. */
     final SortedSet<NodeId> hanging = new TreeSet<>();
 
@@ -118,6 +121,10 @@ final class CoordinatedCluster {
 
     List<String> problems() {
         return Problem.causes(coordinator.problems());
+    }
+
+    List<String> remedies() {
+        return coordinator.problems().stream().map(Problem::remedy).toList();
     }
 
     int probes() {
@@ -307,7 +314,7 @@ final class CoordinatedCluster {
             rc = failOnce.remove(operation) ? 1 : running.contains(instance) ? 0 : NOT_RUNNING;
         } else {
             operations.add(operation);
-            if (failOnce.remove(operation)) {
+            if (failOnce.remove(operation) || failing.stream().anyMatch(operation::startsWith)) {
                 rc = 1;
             } else if (intent.operation().equals("start")) {
                 running.add(instance);

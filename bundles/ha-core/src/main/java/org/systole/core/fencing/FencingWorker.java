@@ -42,6 +42,7 @@ public final class FencingWorker implements AutoCloseable {
      */
     static final Duration DWELL = Duration.ofSeconds(5);
 
+    private static final int SWITCH_ON_ATTEMPTS = 3;
     private static final Duration POLL = Duration.ofMillis(100);
 
     private static final Logger log = LoggerFactory.getLogger(FencingWorker.class);
@@ -66,6 +67,11 @@ public final class FencingWorker implements AutoCloseable {
 
         /** Whether this node follows a leader with a majority, so that it knows of every later attempt. */
         boolean maySwitchOn();
+
+        /** Whether no majority can exist without the target, so that none can have ordered a later attempt. */
+        default boolean targetIsNeededForQuorum() {
+            return false;
+        }
 
         /** Whether a later attempt at the same node was decided, so that this one has nothing to say any more. */
         boolean overtaken();
@@ -322,6 +328,7 @@ public final class FencingWorker implements AutoCloseable {
 
     /** The second half of a reboot. */
     private void switchOn(Job job) {
+        long confirmed = System.nanoTime();
         Map<Device, RebootMethod> back = new LinkedHashMap<>();
         for (Device device : job.devices()) {
             RebootMethod method = method(job, device);
@@ -335,21 +342,33 @@ public final class FencingWorker implements AutoCloseable {
             }
         }
         awaitOrElse(longest(List.copyOf(back.keySet()), FencingWorker::dwell), () -> false);
-        back.forEach((device, method) -> switchOn(job, device, method == RebootMethod.OFF_THEN_OWN_REBOOT));
+        // After a long pause of this node, an operator may have switched the target on, and a majority may exist.
+        long until = confirmed
+                + longest(job.devices(), FencingWorker::dwell)
+                        .plus(job.timeout().multipliedBy(back.size()))
+                        .toNanos();
+        BooleanSupplier allowed = () -> job.orders().maySwitchOn()
+                || (System.nanoTime() - until < 0 && job.orders().targetIsNeededForQuorum());
+        back.forEach((device, method) -> switchOn(job, device, method == RebootMethod.OFF_THEN_OWN_REBOOT, allowed));
     }
 
     /** Asked again at each device: waiting for it may have taken longer than others need to decide anew. */
-    private void switchOn(Job job, Device device, boolean ownReboot) {
+    private void switchOn(Job job, Device device, boolean ownReboot, BooleanSupplier allowed) {
         Orders orders = job.orders();
         Outcome on = new Outcome.Failed("not started", List.of());
-        boolean stands = false;
-        while (!stands && !orders.overtaken() && !Thread.currentThread().isInterrupted()) {
-            awaitOrElse(null, () -> orders.overtaken() || orders.maySwitchOn());
+        // A reboot command must not be repeated.
+        int remaining = ownReboot ? 1 : SWITCH_ON_ATTEMPTS;
+        while (remaining > 0 && !orders.overtaken() && !Thread.currentThread().isInterrupted()) {
+            awaitOrElse(null, () -> orders.overtaken() || allowed.getAsBoolean());
             on = calls.command(
                     job.call(device, Kind.ON, ownReboot),
-                    () -> !orders.overtaken() && orders.maySwitchOn(),
+                    () -> !orders.overtaken() && allowed.getAsBoolean(),
                     "not started: this node has lost quorum");
-            stands = orders.maySwitchOn() || on instanceof Outcome.Confirmed;
+            if (on instanceof Outcome.Confirmed) {
+                remaining = 0;
+            } else if (allowed.getAsBoolean() && --remaining > 0) {
+                awaitOrElse(dwell(device), orders::overtaken);
+            }
         }
         if (orders.overtaken()) {
             log.info(

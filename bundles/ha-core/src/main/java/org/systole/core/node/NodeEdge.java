@@ -24,6 +24,7 @@ import org.systole.cib.view.Operation;
 import org.systole.core.alert.AlertWorker;
 import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
+import org.systole.core.controller.SwitchOnPermission;
 import org.systole.core.executor.ActivityFiles;
 import org.systole.core.executor.MonitorSchedule;
 import org.systole.core.executor.RecurringMonitors;
@@ -245,6 +246,12 @@ final class NodeEdge implements Effect.Visitor<Void> {
             @Override
             public boolean maySwitchOn() {
                 return parts.now().get().quorate();
+            }
+
+            @Override
+            public boolean targetIsNeededForQuorum() {
+                NodeSnapshot now = parts.now().get();
+                return SwitchOnPermission.withoutQuorum(now.state(), now.view(), attempt);
             }
 
             @Override

@@ -43,7 +43,9 @@ final class Planner implements AutoCloseable {
     private Event plan(PlanRequest request) {
         try {
             Plan plan = maker.make(request);
-            record.made(request, plan, maker.input());
+            if (request.manner() != PlanRequest.Manner.FORECAST) {
+                record.made(request, plan, maker.input());
+            }
             return new Event.Planned(request, Optional.of(plan), "");
         } catch (RuntimeException | StackOverflowError e) {
             log.error("SY-1303 The scheduler failed; no actions will be started until the cluster state changes.", e);

@@ -15,8 +15,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.systole.api.agent.ResourceAgent.Parameter;
@@ -44,6 +42,7 @@ class FencingWorkerTest {
     private final Strip strip = new Strip();
     private volatile boolean mayCut = true;
     private volatile boolean maySwitchOn = true;
+    private volatile boolean targetIsNeeded;
     private volatile boolean overtaken;
     private boolean alreadyOff;
     private final CompletableFuture<List<String>> finished = new CompletableFuture<>();
@@ -143,6 +142,11 @@ class FencingWorkerTest {
             }
 
             @Override
+            public boolean targetIsNeededForQuorum() {
+                return targetIsNeeded;
+            }
+
+            @Override
             public boolean overtaken() {
                 return overtaken;
             }
@@ -223,57 +227,6 @@ class FencingWorkerTest {
         assertThat(fence("node2", "on", disk).join()).startsWith("FAILED").endsWith("node2 must unfence itself");
         assertThat(strip.asked).isEmpty();
         assertThat(fence("node1", "on", disk).join()).startsWith("CONFIRMED");
-    }
-
-    /** Waits for the watchdog of node2; whether the attempt is wanted is asked of this, time after time. */
-    private CompletableFuture<String> awaitWatchdog(long millis, BooleanSupplier wanted) {
-        Incarnation life = new Incarnation("uuid", "boot", 1);
-        FencingOrder order = new FencingOrder(
-                new NodeId("node2"),
-                Optional.of(life),
-                "reboot",
-                List.of("watchdog"),
-                new NodeId("node1"),
-                life,
-                millis,
-                "a test",
-                "tester",
-                100);
-        FencingWorker.Orders orders = new FencingWorker.Orders() {
-            @Override
-            public boolean mayCut() {
-                return wanted.getAsBoolean();
-            }
-
-            @Override
-            public boolean maySwitchOn() {
-                return true;
-            }
-
-            @Override
-            public boolean overtaken() {
-                return false;
-            }
-        };
-        CompletableFuture<String> outcome = new CompletableFuture<>();
-        worker.awaitWatchdog(
-                new Fencing(new IntentId(1, 7), order, Outcome.PENDING, "", 0),
-                orders,
-                (o, said) -> outcome.complete(o + ": " + said));
-        return outcome;
-    }
-
-    @Test
-    void aWatchdogIsBelievedAfterTheWholeTime() throws Exception {
-        assertThat(outcome(awaitWatchdog(150, () -> true))).startsWith("CONFIRMED: reset by its watchdog");
-    }
-
-    @Test
-    void aMajorityThatIsBackDoesNotMakeUpForTheTimeOfAWatchdog() throws Exception {
-        AtomicInteger asked = new AtomicInteger();
-
-        assertThat(outcome(awaitWatchdog(3_600_000, () -> asked.incrementAndGet() != 2)))
-                .startsWith("FAILED: the wait for the watchdog was aborted");
     }
 
     private static String outcome(CompletableFuture<String> future) throws Exception {
@@ -361,6 +314,28 @@ class FencingWorkerTest {
 
         assertThat(strip.interrupted.await(60, TimeUnit.SECONDS)).isTrue();
         assertThat(outcome(outcome)).isEqualTo("UNKNOWN: cancelled: no longer needed");
+    }
+
+    @Test
+    void aRebootThatHasEndedTheQuorumIsFinished() throws Exception {
+        maySwitchOn = false;
+        targetIsNeeded = true;
+
+        fence("node2", "reboot", PDU).join();
+
+        assertThat(finished.get(60, TimeUnit.SECONDS)).containsExactly("pdu OFF 2", "pdu ON 2");
+    }
+
+    @Test
+    void aRefusedCommandToSwitchOnIsRepeated() throws Exception {
+        alreadyOff = true;
+        strip.refuses = "pdu";
+
+        fence("node2", "reboot", PDU).join();
+
+        assertThat(finished.get(60, TimeUnit.SECONDS))
+                .filteredOn("pdu ON 2"::equals)
+                .hasSizeGreaterThan(2);
     }
 
     @Test

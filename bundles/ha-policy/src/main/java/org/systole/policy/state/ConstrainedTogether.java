@@ -2,7 +2,9 @@ package org.systole.policy.state;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.systole.api.model.ResourceId;
@@ -25,6 +27,9 @@ public final class ConstrainedTogether {
     private final Configuration configuration;
     /** The resources of the top level, by their place in the document. */
     private final Map<ResourceId, Integer> places = new LinkedHashMap<>();
+
+    private final List<ResourceId> ids;
+
     /** By place the number of the island. */
     private final int[] islands;
     /** By island whether it is not plain. */
@@ -33,6 +38,7 @@ public final class ConstrainedTogether {
     private ConstrainedTogether(Configuration configuration) {
         this.configuration = configuration;
         configuration.resources().forEach(r -> places.putIfAbsent(r.id(), places.size()));
+        this.ids = List.copyOf(places.keySet());
         int[] nearer = IntStream.range(0, places.size()).toArray(); // towards the one that stands for the island
         for (Order order : configuration.orders()) {
             order.first().forEach(first -> bind(first, order.then(), nearer));
@@ -77,6 +83,12 @@ public final class ConstrainedTogether {
             }
         });
         return beyond;
+    }
+
+    /** One top-level resource that stands for all that are tied to this one; empty if it is not configured. */
+    public Optional<ResourceId> representative(ResourceId id) {
+        int place = place(id);
+        return place < 0 ? Optional.empty() : Optional.of(ids.get(islands[place]));
     }
 
     private static boolean plain(Resource resource) {

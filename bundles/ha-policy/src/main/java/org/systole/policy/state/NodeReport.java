@@ -62,6 +62,11 @@ public record NodeReport(
         return state != null && flag(state, "being-switched-on", "true");
     }
 
+    /** Whether it has shut down in order; a cluster of ours says so, and decides about what it has left running. */
+    boolean drained() {
+        return state != null && flag(state, "drained", "true");
+    }
+
     /** Whether it only votes; a cluster of ours says so. */
     public boolean witness() {
         return state != null && flag(state, "witness", "true");

@@ -19,7 +19,7 @@ final class Suspicion {
     /** The reason for which the node is unclean after all; empty for none. */
     static String of(NodeReport report, ClusterSnapshot snapshot) {
         var options = snapshot.configuration().options();
-        if (!options.fencingEnabled() || options.maintenance() || report.maintenance()) {
+        if (!options.fencingEnabled() || options.maintenance() || report.maintenance() || report.drained()) {
             return "";
         }
         for (NodeReport.ResourceHistory history : report.history()) {

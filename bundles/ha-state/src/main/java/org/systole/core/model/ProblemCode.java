@@ -18,10 +18,12 @@ public enum ProblemCode {
     RESOURCE_MULTIPLE_ACTIVE(true, "The cluster stops it there, unless it is unmanaged or has multiple-active=block."),
     RESOURCE_FAILED(true, "Fix the cause, and run: crm_resource --cleanup --resource RESOURCE"),
     RESOURCE_STOPPED(true, "To see the cause: systole why RESOURCE"),
+    RESOURCE_BANNED(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),
     NO_PRIMARY(true, "To see the promotion scores: crm_mon -1 -A"),
     RECOVERY_BLOCKED(true, "To see the blocked steps: systole diagnose"),
     UNRECORDED_RESOURCE(
             true, "Add the resource to the configuration, or stop it by draining the node: systole drain NODE"),
+    UNPROBED_NODE(true, "The cluster probes and recovers its resources when its current operations have ended."),
     DUPLICATE_NAME(
             true,
             "Rename or switch off the wrong machine; var/node-uuid has each one's ID. Then run: systole identify NODE ID"),
@@ -29,6 +31,9 @@ public enum ProblemCode {
     SHARED_FILE_CONFLICT(true, "Put one version of the file on all nodes, and restart the resources that read it."),
     STATUS_INCOMPLETE(false, "If this lasts, read the status on another node."),
     NODE_OFFLINE(false, "If this lasts, see the log file of the node."),
+    NODE_STOPPING(false, "It exits when its managed resources have stopped. To see what blocks that: systole diagnose"),
+    LEFT_RUNNING(
+            false, "Start Systole on NODE. If the machine is off, run on another node: stonith_admin --confirm NODE"),
     NODE_STANDBY(false, "To end it: systole online NODE"),
     MAINTENANCE(false, "To end it: crm_attribute -n maintenance-mode -v false"),
     RESOURCE_CHANGING(false, "It serves clients when the operation completes."),

@@ -2,6 +2,8 @@ package org.systole.core.state;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
@@ -12,6 +14,9 @@ import org.systole.core.model.Incarnation;
  * asks it before, to spare the log.
  */
 public final class Admission {
+    private static final Pattern ACTIVATION_REFUSED =
+            Pattern.compile("(start|promote|migrate_to|migrate_from) of \\S+ on \\S+ refused: ");
+
     private Admission() {}
 
     /**
@@ -114,7 +119,11 @@ public final class Admission {
         if (!state.facts().exclusive(intent.resource())) {
             return Optional.empty();
         }
-        return elsewhere(state, intent.resource(), Set.of(intent.node())).flatMap(other -> because(intent, other));
+        Set<NodeId> harmless = new TreeSet<>(Set.of(intent.node()));
+        state.fencing().demands().keySet().stream()
+                .filter(unclean -> RestartInPlace.ignores(state, intent.resource(), intent.node(), unclean))
+                .forEach(harmless::add);
+        return elsewhere(state, intent.resource(), harmless).flatMap(other -> because(intent, other));
     }
 
     /** Why nothing may become active on the node. */
@@ -206,6 +215,11 @@ public final class Admission {
             case STARTED, PROMOTED, FAILED, FAILED_PROMOTED, STRAY -> ": it must stop there first";
             case SENT, ARRIVING -> ": its migration must finish first";
         };
+    }
+
+    /** Whether a text is the refusal of a start, a promotion or a live migration. */
+    public static boolean isRefusalToActivate(String text) {
+        return ACTIVATION_REFUSED.matcher(text).lookingAt();
     }
 
     private static Optional<String> because(Intent intent, String why) {

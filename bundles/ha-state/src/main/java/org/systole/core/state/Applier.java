@@ -162,7 +162,8 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         }
         return stale(entry.term()).orElseGet(() -> {
             NodeRecord node = state.node(entry.node());
-            if (!node.isLiving(entry.incarnation()) || !node.draining() || !node.idle()) {
+            boolean finished = node.idle() || (node.isCalm() && state.level() >= LogLevel.LEFT_RESOURCES);
+            if (!node.isLiving(entry.incarnation()) || !node.draining() || !finished) {
                 return refused(entry.node() + " is not drained: it is " + node.life() + ", draining " + node.draining()
                         + ", idle " + node.idle());
             }

@@ -58,6 +58,10 @@ public final class Belonging {
             return Optional.of(
                     "there is no node " + node + "; nodes are " + state.nodes().keySet());
         }
+        if (record.hasLeftResources()) {
+            return Optional.of(node + " has left unmanaged resources running. Start Systole there and stop them, or"
+                    + " switch the machine off and run: stonith_admin --confirm " + node);
+        }
         if (record.life() != Life.DOWN) {
             return Optional.of(node + " is " + record.life().name().toLowerCase(java.util.Locale.ROOT)
                     + "; only a node that is confirmed down can be removed. Drain it with 'systole drain " + node

@@ -103,7 +103,41 @@ public record Brake(List<Cut> cuts, Release released) {
         Stream<NodeId> unclean = state.nodes().values().stream()
                 .filter(node -> node.life() == Life.UNCLEAN)
                 .map(NodeRecord::node);
-        return holds(target, state, Stream.concat(fenced, unclean).toList(), 0, now);
+        List<NodeId> down = Stream.concat(fenced, unclean).toList();
+        return holds(target, state, down, 0, now).or(() -> holdsVoter(target, state, down, now));
+    }
+
+    /** Not all nodes vote, and one that is only switched off does not come back. */
+    private Optional<String> holdsVoter(NodeId target, ClusterState state, List<NodeId> down, long now) {
+        Collection<NodeId> voters = state.voters();
+        if (state.level() < LogLevel.BREAKER_COUNTS_VOTES
+                || !voters.contains(target)
+                || TwoNodeMode.isActive(state)
+                || isEnding(state.nodes().values())) {
+            return Optional.empty();
+        }
+        SortedSet<NodeId> lost = new TreeSet<>(down);
+        lost.removeIf(node -> node.equals(target) || !voters.contains(node));
+        int limit = limit(voters.size());
+        if (lost.size() >= limit) {
+            return Optional.of(sentence(
+                    target,
+                    "the voters " + lost + " were fenced, or are being fenced, and have not rejoined",
+                    limit,
+                    now));
+        }
+        long remaining = voters.stream()
+                .filter(node -> !node.equals(target) && state.node(node).online())
+                .count();
+        boolean endsQuorum = remaining <= voters.size() / 2
+                && state.options().fencingAction().equals(FencingOrder.OFF)
+                && (released.at() == 0 || released.at() <= now - SECONDS);
+        return endsQuorum
+                ? Optional.of(target + " is not fenced: the circuit breaker has tripped, because the cluster would lose"
+                        + " quorum, and stonith-action=off would not switch the node on again. The node's resources are"
+                        + " not recovered. Start the voters that are down; to fence it now, run: stonith_admin"
+                        + " --release-brake --reason TEXT")
+                : Optional.empty();
     }
 
     private Optional<String> holds(

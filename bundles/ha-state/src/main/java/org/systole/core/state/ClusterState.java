@@ -1,6 +1,7 @@
 package org.systole.core.state;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -124,6 +125,11 @@ public record ClusterState(
         return nodes.keySet().stream().filter(node -> !isWorker(node)).toList();
     }
 
+    /** The nodes whose votes count, as far as the log has been applied. */
+    public Collection<NodeId> voters() {
+        return roll.called() ? roll.voters() : fullMembers();
+    }
+
     /** Whether a node must have probed the resource, or be down, before it starts elsewhere. */
     public Predicate<NodeId> scopeOf(ResourceId resource) {
         return facts.scope(resource)
@@ -139,7 +145,7 @@ public record ClusterState(
                 return !node.certainlyInactive(resource);
             }
             ResourceRecord record = node.resources().get(resource);
-            return record != null && !record.certainlyInactive() && node.life() != Life.DOWN;
+            return record != null && !record.certainlyInactive() && !node.certainlyInactive(resource);
         };
     }
 

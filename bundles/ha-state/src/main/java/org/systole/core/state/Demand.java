@@ -25,6 +25,9 @@ public record Demand(NodeId target, String how, String who, String reason, long 
         Objects.requireNonNull(reason);
     }
 
+    /** The reason of a request to switch on a node whose reboot was interrupted. */
+    public static final String FINISHES_REBOOT = "the executor of its reboot has failed";
+
     private static final String CLUSTER = "the cluster, coordinated by ";
 
     /** Who asks where no operator does. */
@@ -55,6 +58,10 @@ public record Demand(NodeId target, String how, String who, String reason, long 
         boolean stays = later.how.equals(FencingOrder.OFF) || how.isEmpty();
         return new Demand(
                 target, stays ? later.how : how, who, reason, since, cuts() ? tries : 0, Math.min(delay, later.delay));
+    }
+
+    public boolean finishesReboot() {
+        return !cuts() && reason.equals(FINISHES_REBOOT);
     }
 
     public boolean cuts() {

@@ -125,7 +125,7 @@ public final class DuplicateMachines {
             return Optional.of("'" + change.machine() + "' does not identify one of the machines named " + node + ": "
                     + describeAll(state, node));
         }
-        if (!matches.get(0).equals(recorded(state, node)) && state.node(node).life() != Life.DOWN) {
+        if (!matches.get(0).equals(recorded(state, node)) && !state.node(node).isDownAndIdle()) {
             return Optional.of("the machine " + shown(recorded(state, node)) + " may be running resources as " + node
                     + "; first run 'systole drain " + node + "', or switch that machine off and run 'stonith_admin"
                     + " --confirm " + node + "'");

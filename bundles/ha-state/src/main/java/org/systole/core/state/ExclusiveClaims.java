@@ -46,7 +46,7 @@ public final class ExclusiveClaims {
     /** Describes a resource on another node that holds the identity; empty if there is none. */
     public static Optional<String> conflict(ClusterState state, NodeId node, ResourceId resource, String identity) {
         return state.nodes().values().stream()
-                .filter(other -> !other.node().equals(node) && other.life() != Life.DOWN)
+                .filter(other -> !other.node().equals(node) && !other.isDownAndIdle())
                 .flatMap(other -> other.resources(Unusual.CLAIMING, state.facts()).entrySet().stream()
                         .filter(held ->
                                 held.getValue().claim().orElseThrow().identity().equals(identity))

@@ -53,7 +53,9 @@ final class FencingRules {
 
     /** What was asked for nodes that are not unclean any more is settled. */
     static ClusterState settled(ClusterState state) {
-        Predicate<Demand> over = d -> d.cuts() && state.node(d.target()).life() != Life.UNCLEAN;
+        Predicate<Demand> over = d -> d.cuts()
+                ? state.node(d.target()).life() != Life.UNCLEAN
+                : d.finishesReboot() && state.node(d.target()).life() != Life.DOWN;
         FencingRecords now = state.fencing().withoutDemands(over);
         return now == state.fencing() ? state : state.withFencing(now);
     }
@@ -133,7 +135,7 @@ final class FencingRules {
                     entry.node() + " is waiting to be fenced; it can be unfenced afterwards");
             return demanded(state, demand);
         }
-        refuseIf(node.life() == Life.DOWN, entry.node() + " need not be fenced: it is " + node.life());
+        refuseIf(node.isDownAndIdle(), entry.node() + " need not be fenced: it is " + node.life());
         refuseIf(!state.fencingEnabled(), "fencing is disabled (stonith-enabled=false); set it to true first");
         Optional<String> ambiguous = DuplicateMachines.fencingObstacle(state, entry.node());
         refuseIf(ambiguous.isPresent(), ambiguous.orElse(""));
@@ -154,7 +156,7 @@ final class FencingRules {
     ClusterState confirmed(Entry.ConfirmDown entry) throws Refused {
         NodeRecord node = state.node(entry.node());
         refuseIf(
-                node.life() != Life.UNCLEAN && node.life() != Life.UNSEEN,
+                node.online() || node.isDownAndIdle(),
                 entry.node() + " is " + node.life() + "; only a node in an unknown state can be confirmed down");
         String boot = node.incarnation().map(Incarnation::boot).orElse("");
         ClusterState next = state.withNode(node.down(boot, "confirmed to be down by " + entry.who()));

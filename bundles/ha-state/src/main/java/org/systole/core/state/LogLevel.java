@@ -169,6 +169,21 @@ public final class LogLevel {
     /** The default head start of one of two nodes follows {@code deadtime}. Both nodes must compute the same one. */
     public static final int HEAD_START_FOLLOWS_DEADTIME = 6;
 
+    /** A resource restarts on its node while a node where it was stopped is unclean. */
+    public static final int RESTARTS_IN_PLACE = 6;
+
+    /** A node shuts down although it runs unmanaged resources, whose records remain. */
+    public static final int LEFT_RESOURCES = 6;
+
+    /** The circuit breaker counts votes, and delays a fencing that would end the quorum for good. */
+    public static final int BREAKER_COUNTS_VOTES = 6;
+
+    /** The cluster finishes a reboot whose executor has failed. */
+    public static final int INTERRUPTED_REBOOTS = 6;
+
+    /** It is recorded that the last voter of two has restarted without a failure. */
+    public static final int CLEAN_RESTARTS = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 
@@ -212,6 +227,9 @@ public final class LogLevel {
         }
         if (state.roll().duplicates().keySet().stream().anyMatch(node -> DuplicateMachines.isUnresolved(state, node))) {
             uses.add(new Use(DUPLICATE_MACHINES, "a name that several machines have used"));
+        }
+        if (state.nodes().values().stream().anyMatch(NodeRecord::hasLeftResources)) {
+            uses.add(new Use(LEFT_RESOURCES, "unmanaged resources on a node that has shut down"));
         }
         if (TwoNodeMode.isActive(state)) {
             uses.add(new Use(TWO_NODES, "two-node mode"));

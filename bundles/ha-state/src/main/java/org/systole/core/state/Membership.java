@@ -39,10 +39,11 @@ final class Membership {
      * where no agent is left to probe with. The rest is as if never heard of.
      */
     static TreeMap<ResourceId, ResourceRecord> perhapsStillActive(NodeRecord before) {
-        if (before.life() == Life.DOWN) {
+        if (before.isDownAndIdle()) {
             return perhapsBrought(before);
         }
-        TreeMap<ResourceId, ResourceRecord> unknown = new TreeMap<>();
+        TreeMap<ResourceId, ResourceRecord> unknown =
+                before.life() == Life.DOWN ? perhapsBrought(before) : new TreeMap<>();
         before.resources().forEach((id, record) -> {
             if (!record.certainlyInactive()) {
                 unknown.put(id, record.doubted());
@@ -83,7 +84,7 @@ final class Membership {
         }
         Incarnation known = node.incarnation().get();
         Incarnation now = entry.incarnation();
-        if (!known.uuid().equals(now.uuid()) && node.life() != Life.DOWN) {
+        if (!known.uuid().equals(now.uuid()) && !node.isDownAndIdle()) {
             return "another machine uses the name " + entry.node() + ", and the one known by that name is "
                     + node.life();
         }

@@ -269,12 +269,36 @@ public record NodeRecord(
     /** Whether it can be taken for certain that the resource is not active here. */
     public boolean certainlyInactive(ResourceId resource) {
         return switch (life) {
-            case DOWN -> true;
+            case DOWN -> !why.equals(DRAINED) || !resources.containsKey(resource) || !isLeft(resources.get(resource));
             case UNSEEN, UNCLEAN -> false;
             case ONLINE -> resources.containsKey(resource)
                     ? resources.get(resource).certainlyInactive()
                     : witness();
         };
+    }
+
+    /** Whether it has shut down while unmanaged resources were running, and has not rejoined since. */
+    public boolean hasLeftResources() {
+        return life == Life.DOWN
+                && why.equals(DRAINED)
+                && resources.values().stream().anyMatch(NodeRecord::isLeft);
+    }
+
+    /** What a live migration may have delivered is handled by {@link StrayDelivery}. */
+    static boolean isLeft(ResourceRecord record) {
+        return !record.certainlyInactive() && !record.known().brought();
+    }
+
+    public boolean isDownAndIdle() {
+        return life == Life.DOWN && !hasLeftResources();
+    }
+
+    /** Whether no operation and no live migration is under way here. */
+    public boolean isCalm() {
+        return resources.values().stream()
+                .allMatch(r -> r.pending().isEmpty()
+                        && r.known() != Known.SENT
+                        && !r.known().brought());
     }
 
     /** Whether nothing is active, possibly active or under way here. */

@@ -198,7 +198,7 @@ public final class ResourceFacts {
     }
 
     /** Whether two ids of operation histories are of copies of the same resource. */
-    boolean sameResource(ResourceId one, ResourceId other) {
+    public boolean sameResource(ResourceId one, ResourceId other) {
         return configured(one).equals(configured(other));
     }
 

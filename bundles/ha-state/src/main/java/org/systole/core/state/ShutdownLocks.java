@@ -1,5 +1,6 @@
 package org.systole.core.state;
 
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.systole.api.model.ResourceId;
@@ -24,9 +25,19 @@ final class ShutdownLocks {
         return locks ? after.locked(Long.parseLong(since)) : after;
     }
 
-    /** The node after it has left: nothing is known of what ran there but what is locked to it. */
+    /** The node after it has left, with only what is locked to it and what it has left running. */
     static NodeRecord left(NodeRecord node) {
-        return node.down("", NodeRecord.DRAINED).withResources(locked(node, Function.identity()));
+        TreeMap<ResourceId, ResourceRecord> kept = locked(node, Function.identity());
+        node.resources().forEach((id, record) -> {
+            if (NodeRecord.isLeft(record) && !record.agent().startsWith("stonith:")) {
+                kept.put(id, record);
+            }
+        });
+        NodeRecord left = node.down("", NodeRecord.DRAINED).withResources(kept);
+        return left.hasLeftResources()
+                ? left.withAttribute(
+                        "maintenance", Optional.ofNullable(node.attributes().get("maintenance")))
+                : left;
     }
 
     /** What is locked to a node that comes back; whether it runs there now has to be asked. */
@@ -50,6 +61,9 @@ final class ShutdownLocks {
      * would start what waits for its node.
      */
     static NodeRecord cleanedUp(NodeRecord node, ResourceId resource, boolean named) {
+        if (node.life() == Life.DOWN && !node.certainlyInactive(resource)) {
+            return node; // it was left running, and no probe could follow
+        }
         NodeRecord forgotten = History.forgotten(node, resource);
         ResourceRecord before = node.resources().get(resource);
         boolean stays = !named && before != null && before.lockedSince() > 0;

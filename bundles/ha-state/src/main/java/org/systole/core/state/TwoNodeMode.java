@@ -10,6 +10,9 @@ public final class TwoNodeMode {
     /** A transient attribute that only the node itself writes: {@link #held} or {@link #released}. */
     public static final String VOTE = "#two-node-vote";
 
+    /** Why the peer is unseen, if the last voter had shut down and so cannot have been fenced by it. */
+    public static final String AFTER_CLEAN_RESTART = "has not joined since the last voter was restarted";
+
     private TwoNodeMode() {}
 
     public static boolean isActive(ClusterState state) {
@@ -71,8 +74,11 @@ public final class TwoNodeMode {
         boolean cleanStop = state.level() >= LogLevel.WAIT_AFTER_CLEAN_STOP
                 && beforeStart.why().equals(NodeRecord.DRAINED)
                 && peer.why().equals(NodeRecord.DRAINED);
+        boolean cleanRestart =
+                state.level() >= LogLevel.CLEAN_RESTARTS && beforeStart.why().equals(NodeRecord.DRAINED);
+        String why = cleanRestart ? AFTER_CLEAN_RESTART : "";
         return peer.life() == Life.DOWN
-                ? state.withNode(peer.withLife(Life.UNSEEN, cleanStop ? NodeRecord.DRAINED : ""))
+                ? state.withNode(peer.withLife(Life.UNSEEN, cleanStop ? NodeRecord.DRAINED : why))
                 : state;
     }
 

@@ -57,11 +57,7 @@ public final class PlanForecast implements Session.Forecast {
             return described.text();
         }
         Change change = ((Planned) preview).edit().apply();
-        if (now.quorate()
-                && change.leaving()
-                        .filter(node -> !now.keepsQuorumWithout(node.value()))
-                        .filter(node -> !handsOverVote(now, verb, node))
-                        .isPresent()) {
+        if (endsQuorum(now, verb, change)) {
             return "Dry run, nothing was changed.\n" + change.sentence()
                     + "\nThe remaining nodes would have no quorum: they would start nothing, and handle their resources"
                     + " according to no-quorum-policy.\n";
@@ -88,6 +84,20 @@ public final class PlanForecast implements Session.Forecast {
                         .append('\n'));
         moved(before, after).forEach(l -> out.append(l).append('\n'));
         return out.toString();
+    }
+
+    @Override
+    public boolean endsQuorum(Snapshot now, Verb verb) throws Refusal {
+        return verb.accept(new Previews(now.cib())) instanceof Planned planned
+                && endsQuorum(now, verb, planned.edit().apply());
+    }
+
+    private static boolean endsQuorum(Snapshot now, Verb verb, Change change) {
+        return now.quorate()
+                && change.leaving()
+                        .filter(node -> !now.keepsQuorumWithout(node.value()))
+                        .filter(node -> !handsOverVote(now, verb, node))
+                        .isPresent();
     }
 
     private static boolean handsOverVote(Snapshot now, Verb verb, NodeId node) {
@@ -296,7 +306,7 @@ public final class PlanForecast implements Session.Forecast {
         public Preview drain(Verb.Drain request) {
             return new Planned(() -> new Change(
                     StatusEdits.attribute(cib, request.node().value(), "standby", Optional.of("on")),
-                    "Node " + request.node() + " would stop all its resources and leave the cluster.",
+                    "Node " + request.node() + " would stop all its managed resources and leave the cluster.",
                     Optional.of(request.node())));
         }
 

@@ -33,6 +33,7 @@ final class ResourceParameters {
     static {
         META.put("target-role", List.of("Stopped", "Started", "Unpromoted", "Promoted"));
         META.put("is-managed", List.of("true", "false"));
+        META.put("failure-retry", List.of("true", "false"));
         META.put("maintenance", List.of("true", "false"));
         META.put("multiple-active", List.of("block", "stop_only", "stop_start", "stop_unexpected"));
         META.put("requires", List.of("nothing", "quorum", "fencing", "unfencing"));

@@ -81,6 +81,13 @@ public record ChangeSubmitter(Session session) {
     }
 
     private void refuseIfOthersStop(Verb verb) throws Refusal {
+        if (session.forecast().endsQuorum(session.snapshot(), verb)) {
+            session.record("refused: --safe, and quorum would be lost");
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed: --safe is set, and the remaining nodes would have no quorum. Start the nodes"
+                            + " that are down first.");
+        }
         Set<String> named = Stream.concat(
                         session.words().operands().stream(),
                         session.words().options().values().stream().flatMap(List::stream))

@@ -46,6 +46,11 @@ final class GuardedForecast implements Session.Forecast {
     }
 
     @Override
+    public boolean endsQuorum(Snapshot now, Verb verb) throws Refusal {
+        return forecast.endsQuorum(cluster.whole(), permitted(verb));
+    }
+
+    @Override
     public Plan plan(Snapshot now, Element cib) {
         Snapshot whole = cluster.whole();
         return forecast.plan(whole, Secrets.restored(whole.cib(), cib));

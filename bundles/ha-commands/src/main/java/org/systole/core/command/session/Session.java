@@ -77,6 +77,13 @@ public final class Session {
          */
         List<String> stopped(Snapshot now, Verb verb, Set<String> named) throws Refusal;
 
+        /**
+         * Whether the cluster would lose quorum.
+         *
+         * @throws Refusal where the change would be refused
+         */
+        boolean endsQuorum(Snapshot now, Verb verb) throws Refusal;
+
         /** The plan the cluster would make if its document were this one. */
         Plan plan(Snapshot now, Element cib);
 

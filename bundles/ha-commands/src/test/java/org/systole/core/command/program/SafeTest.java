@@ -2,7 +2,11 @@ package org.systole.core.command.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
+import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
@@ -45,6 +49,25 @@ class SafeTest {
                         "--safe"))
                 .as("others of its group stop with it")
                 .isEqualTo(ExitCode.UNSAFE);
+        assertThat(cluster.asked()).isEmpty();
+    }
+
+    @Test
+    void aDrainThatWouldEndTheQuorumIsRefused() {
+        Snapshot all = cluster.snapshot();
+        cluster.with(new Snapshot(
+                all.self(),
+                all.cib(),
+                all.leadership(),
+                true,
+                all.present().headSet(new NodeId("node4")),
+                all.plan(),
+                new TreeMap<>(),
+                List.of(),
+                List.of()));
+
+        assertThat(run("systole", "drain", "node3", "--safe")).isEqualTo(ExitCode.UNSAFE);
+        assertThat(terminal.err()).contains("would have no quorum");
         assertThat(cluster.asked()).isEmpty();
     }
 

@@ -24,6 +24,11 @@ public final class FakeForecast implements Session.Forecast {
     }
 
     @Override
+    public boolean endsQuorum(Snapshot now, Verb verb) {
+        return false;
+    }
+
+    @Override
     public Plan plan(Snapshot now, Element cib) {
         return new Plan(List.of(), new TreeMap<>(), List.of(), List.of());
     }

@@ -26,7 +26,6 @@ import org.systole.core.settings.NodeLines;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.core.transport.Ports;
@@ -74,7 +73,7 @@ final class Welcome implements Reception.Household {
                     + " rebooted, first run on a voter: stonith_admin --confirm " + name);
         }
         boolean replacesWorker = state.isWorker(name)
-                && (record.life() == Life.DOWN || record.incarnation().isEmpty());
+                && (record.isDownAndIdle() || record.incarnation().isEmpty());
         if (record != null && !record.isAwaited() && !itself && !replacesWorker) {
             return Optional.of("the cluster already has a node " + name
                     + "; to replace it with this machine, run 'systole replace " + name

@@ -1,0 +1,111 @@
+package org.systole.core.controller;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.OnFail;
+import org.systole.cib.view.Primitive;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.OperationRecord;
+import org.systole.core.state.ResourceRecord;
+import org.systole.policy.Plan;
+import org.systole.policy.state.FailCounts;
+
+/**
+ * Failures that keep a resource from a node, and that the cluster may clear by itself.
+ *
+ * @param resource by its ID in the operation history
+ * @param record what the state has of the resource on that node
+ * @param failedAt the cluster time of the last failure, in seconds
+ */
+record FailureBan(ResourceId resource, NodeId node, ResourceRecord record, long failedAt) {
+    private static final String FAIL_COUNT = "fail-count-";
+
+    /** With these, the operator has asked for the outage. */
+    private static final Set<OnFail> LASTING = Set.of(OnFail.STOP, OnFail.BLOCK, OnFail.STANDBY, OnFail.FENCE);
+
+    /** The bans in a plan that was made for this state. */
+    static List<FailureBan> of(Plan plan, ClusterState state) {
+        return plan.reasons().stream()
+                .filter(reason ->
+                        reason.rule().equals("FAIL-COUNT") && reason.object().startsWith(FAIL_COUNT))
+                .flatMap(reason -> of(
+                        state,
+                        new ResourceId(reason.object().substring(FAIL_COUNT.length())),
+                        state.node(new NodeId(reason.node())))
+                        .stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<FailureBan> of(ClusterState state, ResourceId resource, NodeRecord node) {
+        ResourceRecord record = node.resources().get(resource);
+        Optional<Primitive> primitive = state.view().primitive(resource).filter(p -> p.managed() && !p.maintenance());
+        if (primitive.isEmpty()
+                || !node.online()
+                || record == null
+                || !record.certainlyInactive()
+                || record.pending().isPresent()
+                || record.lockedSince() > 0
+                || isLasting(primitive.get(), resource, node)) {
+            return Optional.empty();
+        }
+        FailCounts counts = FailCounts.of(node.attributes(), resource.value(), false);
+        Optional<OperationRecord> failure = lastFailure(record);
+        // A fatal error bans a resource from all nodes, but is cleared where it happened.
+        return counts.count() == 0 && failure.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new FailureBan(
+                        resource,
+                        node.node(),
+                        record,
+                        Math.max(counts.last(), failure.map(OperationRecord::at).orElse(0L))));
+    }
+
+    /** Whether a stop has failed, or an operation whose {@code on-fail} keeps the resource down. */
+    private static boolean isLasting(Primitive primitive, ResourceId resource, NodeRecord node) {
+        String prefix = FAIL_COUNT + resource + "#";
+        Stream<String> counted = node.attributes().subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
+                .map(name -> name.substring(prefix.length()));
+        Stream<String> recorded = lastFailure(node.resources().get(resource)).stream()
+                .map(line -> line.operation() + "_" + line.intervalMillis());
+        return Stream.concat(counted, recorded).anyMatch(key -> isLasting(primitive, key));
+    }
+
+    private static boolean isLasting(Primitive primitive, String operationKey) {
+        int split = operationKey.lastIndexOf('_');
+        if (split < 0 || !operationKey.substring(split + 1).matches("[0-9]{1,18}")) {
+            return false;
+        }
+        String operation = operationKey.substring(0, split);
+        Duration interval = Duration.ofMillis(Long.parseLong(operationKey.substring(split + 1)));
+        return operation.equals("stop")
+                || LASTING.contains(primitive.operation(operation, interval).onFail());
+    }
+
+    private static Optional<OperationRecord> lastFailure(ResourceRecord record) {
+        return record.history().values().stream()
+                .filter(line -> !line.asExpected() && !line.operation().equals("notify"))
+                .max(Comparator.comparingLong(OperationRecord::call));
+    }
+
+    /** Whether nothing has happened to the resource on that node since. */
+    boolean isCurrent(ClusterState state) {
+        return state.node(node).online()
+                && record.equals(state.node(node).resources().get(resource));
+    }
+
+    /** The last failure, with the agent's reason. */
+    String describe() {
+        return lastFailure(record)
+                .map(line -> "the " + line.operation() + " of " + resource + " failed on " + node + " ("
+                        + (line.reason().isBlank() ? "exit code " + line.rc() : line.reason()) + ")")
+                .orElse(resource + " has reached its migration-threshold on " + node);
+    }
+}
