@@ -58,7 +58,7 @@ final class AvailabilityCheck {
 
     /** Incidents leave a majority, or one node of a working pair. */
     private boolean mustRun() {
-        boolean failureBans = site.has(Site.Feature.THRESHOLD) || site.onFail().equals("standby");
+        boolean failureBans = site.onFail().equals("standby");
         return simulation.names().stream()
                 .filter(node -> !failed.contains(node) && !standby.contains(node) && site.mayRunGroup(node))
                 .anyMatch(node -> !(failureBans && hasAgentFailure(node)));

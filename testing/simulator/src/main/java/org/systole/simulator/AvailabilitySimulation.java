@@ -1,11 +1,13 @@
 package org.systole.simulator;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.PolicyBrain;
+import org.systole.core.request.Verb;
 
 /**
  * Takes a {@link Site} through ordinary incidents. The services must return while a fault lasts. The operator then
@@ -16,6 +18,12 @@ final class AvailabilitySimulation {
 
     /** More fencings of running nodes within ten minutes are a fence loop, which the circuit breaker must stop. */
     private static final int FENCINGS_FOR_AGENTS = 2;
+
+    /** After these, another incident may follow before the repair. */
+    private static final Set<Incident> FIRST_OF_TWO = EnumSet.of(Incident.POWER_CUT, Incident.REBOOT, Incident.STANDBY);
+
+    private static final List<Incident> SECOND_OF_TWO =
+            List.of(Incident.DAEMON_CRASH, Incident.STORAGE_OUTAGE, Incident.FAILED_STOP_WITHOUT_SHUTDOWN);
 
     final Site site;
     final Simulation simulation;
@@ -48,7 +56,12 @@ final class AvailabilitySimulation {
         TEST_FENCING_IN_MAINTENANCE,
         STANDBY,
         JOIN,
-        REMOVE
+        REMOVE,
+        STORAGE_OUTAGE,
+        SHUTDOWN_WITH_UNMANAGED_GROUP,
+        EXECUTOR_CRASH,
+        DAEMON_CRASH_WHILE_FENCING_FAILS,
+        FAILED_STOP_WITHOUT_SHUTDOWN
     }
 
     AvailabilitySimulation(long seed) {
@@ -82,11 +95,29 @@ final class AvailabilitySimulation {
                 check.beginIncident();
                 play(incident, node);
                 check.expectServices();
+                if (FIRST_OF_TWO.contains(incident)) {
+                    check.active().ifPresent(active -> playSecond(incident, active));
+                }
                 operator.repair();
                 check.endIncident();
             }
         }
         return simulation.outcome();
+    }
+
+    /** A fencing needs a voter to execute it, and the circuit breaker delays one that follows a lost node's. */
+    private void playSecond(Incident first, NodeId active) {
+        Incident second = SECOND_OF_TWO.get(agenda.pick(SECOND_OF_TWO.size()));
+        boolean fences =
+                second == Incident.FAILED_STOP_WITHOUT_SHUTDOWN || site.onFail().equals("fence");
+        boolean mayFence = first == Incident.STANDBY
+                || (first == Incident.REBOOT && simulation.names().size() > 2 && !site.has(Site.Feature.WATCHDOG));
+        if (isPossible(second, active) && (mayFence || !fences)) {
+            played.add(second);
+            simulation.tale("---- and then " + second + " " + active);
+            play(second, active);
+            check.expectServices();
+        }
     }
 
     List<Incident> played() {
@@ -113,6 +144,14 @@ final class AvailabilitySimulation {
             case POWER_CUT_WITH_DEVICE -> nodes == 2 && active;
             case DAEMON_CRASH -> active && (fenceable || !site.onFail().equals("fence"));
             case FAILED_STOP, FAILED_STOP_IN_SHUTDOWN_OF_ALL -> active && fenceable;
+            case FAILED_STOP_WITHOUT_SHUTDOWN -> active && fenceable;
+            case STORAGE_OUTAGE -> active && site.onFail().equals("restart");
+            case DAEMON_CRASH_WHILE_FENCING_FAILS -> active
+                    && nodes > 2
+                    && site.onFail().equals("restart")
+                    && !site.has(Site.Feature.THRESHOLD);
+            case SHUTDOWN_WITH_UNMANAGED_GROUP -> active && nodes > 1 && site.supply() != Options.Supply.WATCHDOG;
+            case EXECUTOR_CRASH -> nodes > 2 && site.supply() != Options.Supply.WATCHDOG;
             case JOIN -> devices && nodes < simulation.machines().size();
             case REMOVE -> devices && nodes > 1 && !site.has(Site.Feature.WITNESS) && !site.needsDelayOf(node);
         };
@@ -166,11 +205,19 @@ final class AvailabilitySimulation {
             case STANDBY -> operator.toggleStandby(check.standby.isEmpty() ? node : check.standby.first());
             case JOIN -> operator.join();
             case REMOVE -> operator.remove(node);
+            case STORAGE_OUTAGE -> storageOutage(node);
+            case SHUTDOWN_WITH_UNMANAGED_GROUP -> shutDownWithUnmanagedGroup(node);
+            case EXECUTOR_CRASH -> crashExecutorDuringReboot(node);
+            case DAEMON_CRASH_WHILE_FENCING_FAILS -> losePeerAndDevice(node);
+            case FAILED_STOP_WITHOUT_SHUTDOWN -> failStopAfterCrash(node);
         }
     }
 
     private NodeId peerOf(NodeId node) {
-        return simulation.names().get(1 - simulation.names().indexOf(node));
+        return simulation.names().stream()
+                .filter(other -> !other.equals(node))
+                .findFirst()
+                .orElseThrow();
     }
 
     void isolate(List<NodeId> nodes, boolean carrier) {
@@ -252,6 +299,47 @@ final class AvailabilitySimulation {
             fencingsForAgents++;
             check.mayReboot.add(node);
         }
+    }
+
+    private void storageOutage(NodeId active) {
+        simulation.names().forEach(check::agentFails);
+        world.machines().values().forEach(machine -> machine.startsFail = true);
+        crashDaemon(active);
+        check.advance(5000L + agenda.pick(40_000));
+        world.machines().values().forEach(machine -> machine.startsFail = false);
+    }
+
+    /** The machine is switched off after the shutdown, so the group must be recovered when it is managed again. */
+    private void shutDownWithUnmanagedGroup(NodeId node) {
+        operator.setManaged(false);
+        int commands = simulation.powerSwitch.orElseThrow().offCommands;
+        operator.shutDown(List.of(node));
+        check.advance(40_000);
+        if (simulation.powerSwitch.orElseThrow().offCommands > commands) {
+            world.violation("A4 " + node + " was fenced for an unmanaged resource");
+        }
+        operator.setManaged(true);
+    }
+
+    /** The executor's process ends while its target is off. */
+    private void crashExecutorDuringReboot(NodeId target) {
+        check.mayReboot.addAll(simulation.names());
+        simulation.operators.ask(new Verb.Fence(target, "reboot", "test", "operator"));
+        check.expect("A5 the target is switched off", 0, () -> !world.machine(target).power);
+        NodeId executor = simulation.powerSwitch.orElseThrow().lastExecutor;
+        check.advance(agenda.pick(5000));
+        simulation.killProcess(executor);
+        agenda.within(2000, 8000, () -> simulation.startProcess(executor));
+    }
+
+    private void failStopAfterCrash(NodeId node) {
+        int boot = world.machine(node).boot;
+        fencingsForAgents++;
+        check.mayReboot.add(node);
+        check.agentFails(node);
+        world.machine(node).stopsFail = true;
+        world.stop(node, Site.identity("daemon"));
+        check.expect("A5 the reboot is finished", 0, () -> world.machine(node).boot > boot);
     }
 
     private void failStop(NodeId node, List<NodeId> leaving) {

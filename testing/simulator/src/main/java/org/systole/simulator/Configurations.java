@@ -173,6 +173,7 @@ final class Configurations {
         option(text, "no-quorum-policy", options.noQuorumPolicy());
         if (options.seed() % 3 == 0 && options.bugs().isEmpty()) {
             option(text, "no-quorum-grace", "30s");
+            option(text, "failure-retry", "true");
         }
         if (options.nodes() == 2) {
             option(text, "two-node", "true");

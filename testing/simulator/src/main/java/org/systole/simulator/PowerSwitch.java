@@ -2,8 +2,10 @@ package org.systole.simulator;
 
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
+import org.systole.core.controller.SwitchOnPermission;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
@@ -23,6 +25,7 @@ final class PowerSwitch {
     boolean reachable = true;
     boolean confirms = true;
     int offCommands;
+    NodeId lastExecutor;
 
     PowerSwitch(Simulation simulation, Site site) {
         this.simulation = simulation;
@@ -40,6 +43,7 @@ final class PowerSwitch {
 
     void off(FencingOrder order, Consumer<Boolean> then) {
         offCommands++;
+        lastExecutor = order.executor();
         if (!responds(order)) {
             agenda.after(TIMEOUT_MILLIS, () -> then.accept(false));
             return;
@@ -54,6 +58,16 @@ final class PowerSwitch {
     /** Follows the rules of the node's own executor of fencing attempts. */
     void fence(SimulatedNode executor, Effect.Fence effect) {
         Fencing attempt = effect.attempt();
+        if (!attempt.cuts()) {
+            agenda.after(200, () -> {
+                boolean on = executor.alive && responds(attempt.order());
+                if (on) {
+                    switchOn(executor, attempt);
+                }
+                executor.fenced(attempt, on ? Fencing.Outcome.CONFIRMED : Fencing.Outcome.FAILED, "simulated");
+            });
+            return;
+        }
         Consumer<Boolean> ended = off -> {
             executor.fenced(attempt, off ? Fencing.Outcome.CONFIRMED : Fencing.Outcome.FAILED, "simulated");
             if (off) {
@@ -87,15 +101,21 @@ final class PowerSwitch {
         boolean superseded = Stream.concat(state.fencings().values().stream(), state.fencingHistory().stream())
                 .anyMatch(other ->
                         other.target().equals(attempt.target()) && other.id().compareTo(attempt.id()) > 0);
-        if (executor.paused || !(superseded || executor.controller().quorate())) {
+        boolean allowed = executor.controller().quorate()
+                || SwitchOnPermission.withoutQuorum(state, executor.controller().view(), attempt);
+        if (executor.paused || !(superseded || allowed)) {
             agenda.after(100, () -> on(executor, attempt));
             return;
         }
         if (!superseded && reachable) {
-            simulation.tale(executor.node + " switches " + attempt.target() + " on");
-            simulation.world.machine(attempt.target()).withheld.clear();
-            simulation.boot(attempt.target());
+            switchOn(executor, attempt);
         }
         executor.tell(new Event.FencingFinished(attempt.id()));
+    }
+
+    private void switchOn(SimulatedNode executor, Fencing attempt) {
+        simulation.tale(executor.node + " switches " + attempt.target() + " on");
+        simulation.world.machine(attempt.target()).withheld.clear();
+        simulation.boot(attempt.target());
     }
 }

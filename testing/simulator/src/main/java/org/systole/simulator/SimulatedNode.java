@@ -197,7 +197,8 @@ final class SimulatedNode implements Effect.Visitor<Void> {
         }
         double trouble = intent.sends() || intent.receives() ? 0.2 : 0.03;
         boolean fails = simulation.troubled() && agenda.chance(trouble)
-                || world.machine(node).stopsFail && intent.operation().equals("stop");
+                || world.machine(node).stopsFail && intent.operation().equals("stop")
+                || world.machine(node).startsFail && intent.operation().equals("start") && service.equals("daemon");
         perform(effect, () -> agents.carryOut(effect, given.get(), fails));
         return null;
     }

@@ -348,6 +348,9 @@ public final class Simulation {
 
     /** One device of an attempt. */
     Fencing.Outcome drive(Fencing attempt, String device) {
+        if (!attempt.cuts() && !device.equals(FabricSwitch.DEVICE)) {
+            return Fencing.Outcome.CONFIRMED; // these switch a machine on again by themselves
+        }
         boolean broken = options.supply() == Options.Supply.LEVELS && device.equals("power-a");
         double luck = !troubled ? 99 : broken ? agenda.pick(30) : agenda.pick(100);
         if (luck < 10) {

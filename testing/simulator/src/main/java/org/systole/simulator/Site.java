@@ -109,6 +109,7 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onF
         String options = pair("o", "no-quorum-policy", quorumPolicy)
                 + pair("o", "no-quorum-grace", graceSeconds())
                 + pair("o", "maintenance-mode", false)
+                + pair("o", "failure-retry", true)
                 + pair("o", "auto-tie-breaker", has(Feature.TIE_BREAKER))
                 + pair("o", "last-man-standing", has(Feature.LAST_MAN_STANDING))
                 + pair("o", "priority-fencing-delay", has(Feature.PRIORITY_DELAY) ? 15 : 0)

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.core.controller.Event;
 import org.systole.core.request.Verb;
@@ -80,6 +81,20 @@ final class SiteOperator {
         repeat(
                 () -> change(Site.pair("o", "maintenance-mode", on)),
                 () -> simulation.log.committed().options().maintenance() == on);
+    }
+
+    void setManaged(boolean managed) {
+        repeat(
+                () -> change("<group id='web'><meta_attributes id='w'>" + Site.pair("w", "is-managed", managed)
+                        + "</meta_attributes></group>"),
+                () -> simulation
+                                .log
+                                .committed()
+                                .view()
+                                .primitive(new ResourceId("daemon"))
+                                .orElseThrow()
+                                .managed()
+                        == managed);
     }
 
     void toggleStandby(NodeId node) {

@@ -45,6 +45,9 @@ final class World {
         /** Whether every stop fails until the next boot. */
         boolean stopsFail;
 
+        /** Whether every start of the daemon fails, as while shared storage reboots. */
+        boolean startsFail;
+
         boolean carrier = true;
         int boot = 1;
         int group;
