@@ -93,14 +93,24 @@ final class Outsiders {
                 .removeIf(sighting -> known.nowMillis - sighting.last() > FORGET_MILLIS
                         || isMember(sighting.outsider())
                         || isMemberRejected(sighting));
-        sightings.replaceAll((key, sighting) -> record(sighting).drained(sighting.member())
-                ? new Sighting(sighting.outsider(), sighting.member(), sighting.first(), sighting.last(), true)
-                : sighting);
+        sightings.replaceAll(
+                (key, sighting) -> record(sighting).drained(sighting.member()) || hasOutlastedReport(sighting)
+                        ? new Sighting(sighting.outsider(), sighting.member(), sighting.first(), sighting.last(), true)
+                        : sighting);
         if (known.quorate() && known.nowMillis >= nextSubmission) {
             sightings.values().stream().filter(this::awaitsLog).findFirst().ifPresent(this::submit);
         }
         boolean released = active.values().removeIf(this::isOver);
         return unregistered.keySet().removeIf(this::isAccountedFor) || released;
+    }
+
+    /** A second machine that runs resources is recorded even if it has fallen silent, so that they stay blocked. */
+    private boolean hasOutlastedReport(Sighting sighting) {
+        return !sighting.outsider().resources().isEmpty()
+                && sighting.member()
+                        .equals(known.view.members().get(sighting.outsider().node()))
+                && known.nowMillis - sighting.first()
+                        >= 2 * known.me().deadtime().toMillis();
     }
 
     private boolean isOver(Report report) {

@@ -136,6 +136,22 @@ class OutsidersTest {
     }
 
     @Test
+    void theResourcesOfASecondMachineThatIsHeardOnlyOnceStayBlocked() {
+        ResourceId disk = new ResourceId("disk");
+        Intent start = new Intent("start", disk, Members.NODE2, Members.life(Members.NODE2), 1000, 0, "", 100);
+        outsiders.heard(new Outsider(NODE1, SECOND.uuid(), "", List.of(disk)));
+
+        for (int second = 0; second < 60; second++) {
+            members.known.nowMillis += 1000;
+            outsiders.decide();
+            members.effects();
+        }
+
+        assertThat(outsiders.holds(start)).isTrue();
+        assertThat(DuplicateMachines.isUnresolved(members.known.state, NODE1)).isTrue();
+    }
+
+    @Test
     void theResourcesOfAnUnregisteredWorkerWaitUntilItIsAccountedFor() {
         ResourceId disk = new ResourceId("disk");
         Intent start = new Intent("start", disk, NODE1, Members.life(NODE1), 1000, 0, "", 100);
