@@ -75,6 +75,8 @@ class SupportLibraryTest {
                 .as("use AtomicFile to replace a file; list any other rename here, with its reason")
                 .containsExactlyInAnyOrder(
                         "AtomicFile.java",
+                        // ReservedFile exchanges two files.
+                        "LocalDisk.java",
                         // Moves a directory to a new name.
                         "SetAsideReview.java",
                         // Raft storage needs an interface into which tests can inject faults.
