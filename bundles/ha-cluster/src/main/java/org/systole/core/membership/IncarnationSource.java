@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +15,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.BootId;
+import org.systole.support.ReservedFile;
 
 /**
  * Makes this node's incarnations. The uuid in {@code var/node-uuid} is minted once for each machine; the boot is the
@@ -26,6 +28,9 @@ public final class IncarnationSource {
     private static final String UUID_FILE = "node-uuid";
     private static final String NAME_FILE = "node-name";
     private static final String MACHINE_FILE = "node-machine";
+
+    private static final String COUNTER_FILE = "incarnation";
+    private static final int RESERVED_BYTES = 512;
 
     private final Path var;
     private final Path proc;
@@ -53,7 +58,7 @@ public final class IncarnationSource {
     public synchronized Incarnation next() throws IOException {
         Files.createDirectories(var);
         long counter = Math.max(counter(), recorded.get()) + 1;
-        write(var.resolve("incarnation"), Long.toString(counter));
+        reserved(var.resolve(COUNTER_FILE)).writeText(Long.toString(counter));
         return new Incarnation(uuid(), BootId.read(proc), counter);
     }
 
@@ -102,7 +107,7 @@ public final class IncarnationSource {
         Path machineFile = var.resolve(MACHINE_FILE);
         MachineIdentity machine = MachineIdentity.read(sys, BootId.read(proc));
         MachineIdentity recordedMachine =
-                MachineIdentity.parse(Files.exists(machineFile) ? Files.readString(machineFile) : "");
+                MachineIdentity.parse(read(machineFile).orElse(""));
         // The same uuid in a new boot proves that the previous boot has ended. A copy of the disk must not claim that.
         boolean moved = !machine.matches(recordedMachine);
         if (moved) {
@@ -112,18 +117,17 @@ public final class IncarnationSource {
                             + " has been confirmed down with 'stonith_admin --confirm'",
                     machineFile);
         }
-        if (moved || !Files.exists(file)) {
-            write(
-                    file,
-                    (derived
+        if (moved || read(file).isEmpty()) {
+            reserved(file)
+                    .writeText((derived
                                     ? UUID.nameUUIDFromBytes(machine.format().getBytes(StandardCharsets.UTF_8))
                                     : UUID.randomUUID())
                             .toString());
         }
         if (!recordedMachine.equals(machine)) {
-            write(machineFile, machine.format());
+            reserved(machineFile).writeText(machine.format());
         }
-        String text = Files.readString(file).strip();
+        String text = read(file).orElse("").strip();
         try {
             return UUID.fromString(text).toString();
         } catch (IllegalArgumentException e) {
@@ -136,11 +140,8 @@ public final class IncarnationSource {
     }
 
     private long counter() throws IOException {
-        Path file = var.resolve("incarnation");
-        if (!Files.exists(file)) {
-            return 0;
-        }
-        String text = Files.readString(file).strip();
+        Path file = var.resolve(COUNTER_FILE);
+        String text = read(file).orElse("0").strip();
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
@@ -150,6 +151,19 @@ public final class IncarnationSource {
                             + " the seconds since 1970",
                     e);
         }
+    }
+
+    /** A start may have to rewrite such a file on a full disk. */
+    private static ReservedFile reserved(Path file) {
+        return new ReservedFile(file, RESERVED_BYTES);
+    }
+
+    /** Also reserves the space for a later change. */
+    private static Optional<String> read(Path path) throws IOException {
+        ReservedFile file = reserved(path);
+        Optional<String> text = file.readText();
+        file.reserve(text.orElse("").length());
+        return text;
     }
 
     private void write(Path file, String text) throws IOException {

@@ -39,6 +39,7 @@ import org.systole.core.transport.JGroupsMessenger;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.MemberAddress;
 import org.systole.core.transport.Messenger;
+import org.systole.support.DiskSpace;
 
 /**
  * A node's three ways to the others, over one channel: who is there, what is asked, what is decided. Opened before
@@ -212,6 +213,11 @@ public final class ClusterNode implements AutoCloseable {
         replicated.useRecorded(incarnations);
     }
 
+    /** Whether the Raft log has reserved all the space that it needs on a full disk. Never waits. */
+    public boolean hasCompleteReserve() {
+        return store.hasCompleteReserve();
+    }
+
     public OutsiderWatch outsiders() {
         return outsiders;
     }
@@ -259,6 +265,9 @@ public final class ClusterNode implements AutoCloseable {
      * @throws IOException if that could not be written down
      */
     public void outlive(Collection<NodeId> left) throws IOException {
+        if (DiskSpace.isFull(settings.base().resolve("var/raft"))) {
+            throw new IOException("the disk of " + settings.self() + " is full; free some space first");
+        }
         List<String> names = left.stream().map(NodeId::value).toList();
         List<String> lost = replicated.logsOfOthers(names);
         givenUp.update(list -> list.withRemovals(lost, Instant.now().getEpochSecond()));

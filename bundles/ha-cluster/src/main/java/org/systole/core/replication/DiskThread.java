@@ -1,11 +1,14 @@
 package org.systole.core.replication;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.systole.core.thread.EssentialThread;
+import org.systole.support.PeriodicExecutor;
 
 /**
  * Runs everything that touches the log's files, one thing at a time, on a thread of its own: an interrupt of the
@@ -13,8 +16,7 @@ import org.systole.core.thread.EssentialThread;
  * caller waits, whatever happens.
  */
 final class DiskThread {
-    private final ExecutorService executor =
-            Executors.newSingleThreadExecutor(EssentialThread.factory("systole-log-disk"));
+    private final ScheduledExecutorService executor = new PeriodicExecutor(EssentialThread.factory("systole-log-disk"));
 
     /** Work on files. */
     interface Work<T> {
@@ -31,6 +33,12 @@ final class DiskThread {
             }
         });
         return await(done);
+    }
+
+    /** Repeats a task between the other work, until this is closed. */
+    void repeat(Duration pause, Runnable task) {
+        Future<?> unused =
+                executor.scheduleWithFixedDelay(task, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     void close() {

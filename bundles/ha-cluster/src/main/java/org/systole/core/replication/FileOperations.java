@@ -12,9 +12,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.systole.support.DiskSpace;
+import org.systole.support.ReservedFile;
 
 /** Everything the log does to its directory, so that a test can let any step fail. */
-interface FileOperations {
+interface FileOperations extends ReservedFile.Disk {
     /** Opens a file for writing; it must not exist when {@code fresh}. */
     Output open(Path file, boolean fresh) throws IOException;
 
@@ -23,18 +25,15 @@ interface FileOperations {
     /** The names in a directory, sorted. */
     List<Path> list(Path directory) throws IOException;
 
-    void rename(Path from, Path to) throws IOException;
+    @Override
+    default void overwrite(Path file, long position, byte[] bytes) throws IOException {
+        try (Output out = open(file, false)) {
+            out.write(ByteBuffer.wrap(bytes), position);
+            out.force();
+        }
+    }
 
-    /** Deletes a file if it is there. */
-    void delete(Path file) throws IOException;
-
-    /** Makes renames and deletions in a directory durable. */
-    void forceDirectory(Path directory) throws IOException;
-
-    /** Bytes this process may still write in the directory's file system. */
-    long usableSpace(Path directory) throws IOException;
-
-    /** Replaces a small file in one step; it is on disk when this returns. */
+    /** Replaces a small file in one step, which needs free space; it is on disk when this returns. */
     default void replace(Path file, String text) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         delete(temporary);
@@ -116,8 +115,8 @@ interface FileOperations {
         }
 
         @Override
-        public long usableSpace(Path directory) throws IOException {
-            return Files.getFileStore(directory).getUsableSpace();
+        public long usableSpace(Path directory) {
+            return DiskSpace.usableBytes(directory);
         }
     };
 }

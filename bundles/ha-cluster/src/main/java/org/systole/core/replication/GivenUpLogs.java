@@ -1,33 +1,29 @@
 package org.systole.core.replication;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.UnaryOperator;
+import org.systole.support.ReservedFile;
 
 /**
  * Stores the {@link GivenUpList} of a node in {@code var/raft.given-up}. A node that finds its own log there has lost
  * in {@link LogConflicts}, and never uses that log again.
  */
 final class GivenUpLogs {
-    private final Path file;
-    private final FileOperations files;
+    private static final int RESERVED_BYTES = 4096;
+
+    private final ReservedFile file;
     private volatile GivenUpList list;
 
-    /** Reads the list that is kept beside the directory of a log. */
+    /** Reads the list that is kept beside the directory of a log, and reserves space for a takeover on a full disk. */
     GivenUpLogs(Path log, FileOperations files) throws IOException {
-        this.file = log.resolveSibling(log.getFileName() + ".given-up");
-        this.files = files;
+        Files.createDirectories(log.toAbsolutePath().getParent());
+        this.file = new ReservedFile(log.resolveSibling(log.getFileName() + ".given-up"), RESERVED_BYTES, files);
+        String text = file.readText().orElse("");
         this.list = new GivenUpList(
-                Files.notExists(file)
-                        ? List.of()
-                        : new String(files.read(file), StandardCharsets.UTF_8)
-                                .lines()
-                                .map(String::strip)
-                                .filter(line -> !line.isEmpty())
-                                .toList());
+                text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList());
+        file.reserve(text.length());
     }
 
     GivenUpList list() {
@@ -38,7 +34,7 @@ final class GivenUpLogs {
     synchronized void update(UnaryOperator<GivenUpList> change) throws IOException {
         GivenUpList next = change.apply(list);
         if (!next.equals(list)) {
-            files.replace(file, String.join("\n", next.lines()) + "\n");
+            file.writeText(String.join("\n", next.lines()));
             list = next;
         }
     }

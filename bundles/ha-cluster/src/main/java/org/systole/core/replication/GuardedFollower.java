@@ -136,7 +136,7 @@ final class GuardedFollower extends Follower {
         if (missing.isEmpty()) {
             return;
         }
-        if (!engine.store().reserve(firstMissing, missing.size(), bytes)) {
+        if (!engine.reserve(firstMissing, missing.size(), bytes)) {
             throw new NoRoom();
         }
         engine.store().append(firstMissing, missing);

@@ -389,6 +389,14 @@ final class GuardedRaft extends OneAtATimeRaft {
 
     // ---------------------------------------------------------------- for the roles and the election
 
+    /** Makes room for entries, if necessary by a snapshot that has become due since the queue was last empty. */
+    boolean reserve(long index, int entries, long bytes) {
+        return store.reserve(index, entries, bytes)
+                || (store.snapshotIsDue()
+                        && store.keepSnapshot(machine.snapshot())
+                        && store.reserve(index, entries, bytes));
+    }
+
     LogStore store() {
         return store;
     }

@@ -10,7 +10,6 @@ import org.systole.core.replication.LogStore.Entry;
 final class LogContent {
     private static final int BATCH_HEADER = Long.BYTES * 2 + Integer.BYTES;
     private static final int ENTRY_HEADER = Long.BYTES + Integer.BYTES;
-    private static final int REWRITE_BATCH = 1 << 20;
 
     private Position base;
     private final List<Entry> entries = new ArrayList<>();
@@ -125,22 +124,5 @@ final class LogContent {
         put(index, read);
         committed = Math.max(committed, known);
         return true;
-    }
-
-    /** All entries as batches, to write them anew. */
-    List<byte[]> batches() {
-        List<byte[]> batches = new ArrayList<>();
-        int from = 0;
-        while (from < entries.size()) {
-            int to = from;
-            long bytes = 0;
-            while (to < entries.size() && (to == from || bytes < REWRITE_BATCH)) {
-                bytes += entries.get(to++).body().length;
-            }
-            long known = Math.min(committed, base.index() + to);
-            batches.add(batch(known, base.index() + from + 1, entries.subList(from, to)));
-            from = to;
-        }
-        return batches;
     }
 }

@@ -14,6 +14,7 @@ import org.systole.core.replication.SnapshotFile.Snapshot;
 final class LogRecovery {
     private final Path directory;
     private final FileOperations files;
+    private boolean superseded;
 
     private LogRecovery(Path directory, FileOperations files) {
         this.directory = directory;
@@ -23,26 +24,25 @@ final class LogRecovery {
     /**
      * What was found.
      *
-     * @param nextSegment number of the next segment
-     * @param nextBatch number of the next batch
+     * @param segments those that count, oldest first
+     * @param resumable whether the last of them can be continued, which it cannot if a snapshot has replaced them
      */
     record Recovered(
             Ballot ballot,
             SnapshotFile snapshots,
             Optional<Snapshot> snapshot,
             LogContent content,
-            long nextSegment,
-            long nextBatch) {}
+            List<Segment> segments,
+            boolean resumable) {}
 
-    static Recovered recover(Path directory, FileOperations files) throws IOException {
+    static Recovered recover(Path directory, FileOperations files, LogStore.Limits limits) throws IOException {
         Files.createDirectories(directory);
-        return new LogRecovery(directory, files).recover();
+        return new LogRecovery(directory, files).recover(limits);
     }
 
-    private Recovered recover() throws IOException {
-        SnapshotFile snapshots = new SnapshotFile(directory, files);
+    private Recovered recover(LogStore.Limits limits) throws IOException {
+        SnapshotFile snapshots = new SnapshotFile(directory, files, limits.segmentBytes());
         snapshots.discardUnfinished();
-        files.delete(directory.resolve("spare"));
         List<Path> segmentFiles =
                 files.list(directory).stream().filter(LogWriter::isSegment).toList();
         boolean ballotThere = Files.exists(directory.resolve("ballot"));
@@ -56,9 +56,7 @@ final class LogRecovery {
             throw new LogDamaged(directory.resolve(Segment.name(1)), 0, "the segments of the Raft log are missing");
         }
         LogContent content = content(segments, snapshot);
-        long nextSegment = segments.isEmpty() ? 1 : last(segments).header().number() + 1;
-        long nextBatch = segments.isEmpty() ? 1 : last(segments).nextBatch();
-        return new Recovered(ballot, snapshots, snapshot, content, nextSegment, nextBatch);
+        return new Recovered(ballot, snapshots, snapshot, content, segments, !segments.isEmpty() && !superseded);
     }
 
     private List<Segment> segments(List<Path> all, UUID disk) throws IOException {
@@ -124,6 +122,7 @@ final class LogRecovery {
             if (same == null || same.term() != position.term()) {
                 // The process died after it had taken another node's snapshot and before it had dropped its entries.
                 content.startAt(position);
+                superseded = true;
             }
         }
         content.commit(Math.max(reached, content.committed()));

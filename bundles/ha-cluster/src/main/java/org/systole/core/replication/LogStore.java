@@ -2,22 +2,30 @@ package org.systole.core.replication;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.systole.core.model.Position;
 import org.systole.core.replication.SnapshotFile.Snapshot;
+import org.systole.support.NoSpaceException;
 
 /**
  * This node's part of the replicated log on disk: entries, term and vote, the newest snapshot. What a method here
  * wrote is on disk when it returns. After any failed write nothing is ever written again ({@link LogFailed}), because
- * nobody knows what reached the disk; a full disk is no failure, as space is taken before it is needed.
+ * nobody knows what reached the disk; a full disk is no failure. The log reserves its space once and reuses it, so
+ * it notices a full disk only when it outgrows that reserve.
  *
  * <p>Entries since the last snapshot, and some before, are also kept in memory. Safe for use by several threads.
  */
 final class LogStore implements AutoCloseable {
     /** Limits the entries that stay in memory although a snapshot covers them. */
     static final long KEPT_BYTES = 16 << 20;
+
+    private static final Logger log = LoggerFactory.getLogger(LogStore.class);
+    private static final Duration RESERVE_CHECK = Duration.ofSeconds(5);
 
     private final Limits limits;
     private final DiskThread thread;
@@ -30,11 +38,14 @@ final class LogStore implements AutoCloseable {
     private Optional<Snapshot> snapshot;
     private long bytesSinceSnapshot;
     private boolean ready;
+    private boolean resumable;
     private long refusedBytes;
-    private LogFailed failure;
+    private volatile LogFailed failure;
+    private volatile boolean reserveComplete;
+    private boolean writerClosed;
 
     /**
-     * @param segmentBytes length of a segment file
+     * @param segmentBytes length of a segment file, and the least space for a snapshot
      * @param entriesPerSnapshot a snapshot is due after this many entries
      * @param bytesPerSnapshot or after this many bytes of entries
      * @param entriesKept how many entries before the snapshot stay for nodes that lag a little
@@ -61,6 +72,7 @@ final class LogStore implements AutoCloseable {
         this.snapshots = found.snapshots();
         this.snapshot = found.snapshot();
         this.content = found.content();
+        this.resumable = found.resumable();
         this.writer = writer;
     }
 
@@ -74,20 +86,15 @@ final class LogStore implements AutoCloseable {
         DiskThread thread = new DiskThread();
         try {
             LogStore store = thread.run(() -> {
-                LogRecovery.Recovered found = LogRecovery.recover(directory, files);
+                LogRecovery.Recovered found = LogRecovery.recover(directory, files, limits);
                 LogWriter writer = new LogWriter(
-                        directory,
-                        files,
-                        found.ballot().disk(),
-                        limits.segmentBytes / Sectors.SIZE,
-                        found.nextSegment(),
-                        found.nextBatch());
+                        directory, files, found.ballot().disk(), limits.segmentBytes / Sectors.SIZE, found.segments());
                 boolean replacesDamaged = !new DamagedLogs(directory).all().isEmpty()
                         || Newcomer.at(directory).isMarked();
                 return new LogStore(
                         limits, thread, found, writer, SurvivorsFile.open(directory, files), replacesDamaged);
             });
-            store.begin(directory);
+            store.begin(directory, files);
             if (!store.isEmpty()) {
                 Newcomer.at(directory).hasLog();
             }
@@ -99,11 +106,17 @@ final class LogStore implements AutoCloseable {
     }
 
     /** Whatever fails here, nothing is still at work in the directory afterwards: another store may be opened there. */
-    private void begin(Path directory) throws IOException {
+    private void begin(Path directory, FileOperations files) throws IOException {
         try {
+            write(() -> {
+                writer.adopt();
+                writer.dropUpTo(snapshot.map(s -> s.position().index()).orElse(-1L));
+            });
             if (!makeReady() && isEmpty()) {
-                throw new LogWriter.NoSpace(directory, limits.segmentBytes);
+                throw new NoSpaceException(directory, limits.segmentBytes);
             }
+            write(this::completeReserve);
+            thread.repeat(RESERVE_CHECK, () -> checkReserve(directory, files));
         } catch (IOException | RuntimeException e) {
             try {
                 close();
@@ -112,6 +125,30 @@ final class LogStore implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    private void completeReserve() throws IOException {
+        boolean segments = writer.replenish();
+        reserveComplete = snapshots.reserve() && segments;
+    }
+
+    /** Runs on the disk's thread. After one failure it waits for free space, which its attempts would use up. */
+    private void checkReserve(Path directory, FileOperations files) {
+        try {
+            if (failure == null
+                    && !writerClosed
+                    && (reserveComplete || files.usableSpace(directory) > limits.segmentBytes)) {
+                completeReserve();
+            }
+        } catch (IOException e) {
+            log.debug("The reserve of the Raft log in {} cannot be completed", directory, e);
+            reserveComplete = false;
+        }
+    }
+
+    /** Whether all the space is reserved that the log needs on a full disk. Never waits. */
+    boolean hasCompleteReserve() {
+        return reserveComplete;
     }
 
     /** Identifies this disk's part of the log: a replaced or emptied disk has another one. */
@@ -213,7 +250,7 @@ final class LogStore implements AutoCloseable {
             });
             refusedBytes = 0;
             return true;
-        } catch (LogWriter.NoSpace e) {
+        } catch (NoSpaceException e) {
             refusedBytes = Math.max(refusedBytes, bytes);
             return false;
         } catch (IOException e) {
@@ -257,7 +294,10 @@ final class LogStore implements AutoCloseable {
     synchronized boolean snapshotIsDue() {
         long since =
                 content.committed() - snapshot.map(s -> s.position().index()).orElse(0L);
-        return since > 0 && (since >= limits.entriesPerSnapshot || bytesSinceSnapshot >= limits.bytesPerSnapshot);
+        return since > 0
+                && (since >= limits.entriesPerSnapshot
+                        || bytesSinceSnapshot >= limits.bytesPerSnapshot
+                        || writer.needsSnapshotAt(content.committed()));
     }
 
     /**
@@ -290,6 +330,7 @@ final class LogStore implements AutoCloseable {
             return false;
         }
         content.startAt(next.position());
+        resumable = false;
         bytesSinceSnapshot = 0;
         // When this finds no space, the next reservation tries again.
         makeReady();
@@ -303,29 +344,31 @@ final class LogStore implements AutoCloseable {
                 snapshots.save(next, ballot.disk());
                 return null;
             });
-        } catch (IOException e) {
-            if (!LogWriter.isNoSpace(e)) {
-                throw fail(e);
-            }
-            write(snapshots::discardUnfinished);
+        } catch (NoSpaceException e) {
             return false;
+        } catch (IOException e) {
+            throw fail(e);
         }
         snapshot = Optional.of(next);
         return true;
     }
 
-    /** Writes everything anew, because nobody knows what a former process could not force to disk. */
+    /** Opens a segment for appending: the last one, or an empty one if there is none or a snapshot has replaced it. */
     private synchronized boolean makeReady() {
         check();
         ready = false;
         try {
             thread.run(() -> {
-                writer.beginWith(content.batches(), content.base());
+                if (resumable) {
+                    writer.resume();
+                } else {
+                    writer.beginAfter(content.base());
+                }
                 return null;
             });
             ready = true;
             return true;
-        } catch (LogWriter.NoSpace e) {
+        } catch (NoSpaceException e) {
             return false;
         } catch (IOException e) {
             throw fail(e);
@@ -367,6 +410,7 @@ final class LogStore implements AutoCloseable {
     public synchronized void close() {
         try {
             thread.run(() -> {
+                writerClosed = true;
                 writer.close();
                 ballot.close();
                 return null;

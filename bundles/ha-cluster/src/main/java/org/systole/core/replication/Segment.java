@@ -68,6 +68,14 @@ record Segment(Path file, Header header, List<Batch> batches) {
         return header.firstBatch() + batches.size();
     }
 
+    /** The sector after the last complete batch. */
+    int nextSector() {
+        return 1
+                + batches.stream()
+                        .mapToInt(batch -> Sectors.count(batch.bytes().length))
+                        .sum();
+    }
+
     /**
      * Reads a segment. A last batch that was not written in full was never acknowledged and is left out.
      *

@@ -85,7 +85,7 @@ public final class SetAsideLog {
         if (Files.notExists(directory.resolve("ballot"))) {
             throw new IOException(directory + " contains no Raft log");
         }
-        LogRecovery.Recovered found = LogRecovery.recover(directory, FileOperations.REAL);
+        LogRecovery.Recovered found = LogRecovery.recover(directory, FileOperations.REAL, LogStore.Limits.NORMAL);
         found.ballot().close();
         LogMachine machine = new LogMachine(user);
         found.snapshot().ifPresent(snapshot -> {

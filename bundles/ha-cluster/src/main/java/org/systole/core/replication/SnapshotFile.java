@@ -8,23 +8,26 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.systole.core.model.Position;
+import org.systole.support.ReservedFile;
 
 /**
- * The newest snapshot and the position it stands for, in one file that is replaced in one step: temporary file, fsync,
- * rename, fsync of the directory.
+ * The newest snapshot and the position it stands for, in a {@link ReservedFile}: a header with the length of the data,
+ * the data, zeros, and a checksum of all that at the end of the file.
  */
 final class SnapshotFile {
     private static final long MAGIC = 0x5359_5353_4E41_3031L; // SYSSNA01
     private static final int HEADER = Long.BYTES * 6;
 
-    private final Path directory;
     private final Path file;
     private final FileOperations files;
+    private final ReservedFile slots;
+    private int length;
 
-    SnapshotFile(Path directory, FileOperations files) {
-        this.directory = directory;
+    /** @param unit space is reserved in multiples of this many bytes */
+    SnapshotFile(Path directory, FileOperations files, int unit) {
         this.file = directory.resolve("snapshot");
         this.files = files;
+        this.slots = new ReservedFile(file, unit, files);
     }
 
     /** A state and the position of the last entry in it. */
@@ -35,10 +38,11 @@ final class SnapshotFile {
     }
 
     Optional<Snapshot> load(UUID disk) throws IOException {
-        if (!exists()) {
+        Optional<byte[]> stored = slots.read();
+        if (stored.isEmpty()) {
             return Optional.empty();
         }
-        byte[] content = files.read(file);
+        byte[] content = stored.get();
         if (content.length < HEADER + Integer.BYTES) {
             throw new LogDamaged(file, content.length, "the snapshot is truncated");
         }
@@ -55,11 +59,22 @@ final class SnapshotFile {
         Position position = new Position(bytes.getLong(), bytes.getLong());
         byte[] data = new byte[(int) bytes.getLong()];
         bytes.get(data);
+        length = HEADER + data.length + Integer.BYTES;
         return Optional.of(new Snapshot(position, data));
     }
 
     void save(Snapshot snapshot, UUID disk) throws IOException {
-        ByteBuffer content = ByteBuffer.allocate(HEADER + snapshot.data().length + Integer.BYTES)
+        length = HEADER + snapshot.data().length + Integer.BYTES;
+        slots.write(length, size -> encode(snapshot, disk, size));
+    }
+
+    /** Reserves space for snapshots of twice the last one's size, and returns whether all of it was available. */
+    boolean reserve() throws IOException {
+        return slots.reserve(length);
+    }
+
+    private static byte[] encode(Snapshot snapshot, UUID disk, int size) {
+        ByteBuffer content = ByteBuffer.allocate(size)
                 .putLong(MAGIC)
                 .putLong(disk.getMostSignificantBits())
                 .putLong(disk.getLeastSignificantBits())
@@ -68,20 +83,12 @@ final class SnapshotFile {
                 .putLong(snapshot.data().length)
                 .put(snapshot.data());
         CRC32C crc = new CRC32C();
-        crc.update(content.array(), 0, content.position());
-        content.putInt((int) crc.getValue()).flip();
-        Path temporary = directory.resolve("snapshot.tmp");
-        files.delete(temporary);
-        try (FileOperations.Output out = files.open(temporary, true)) {
-            out.write(content, 0);
-            out.force();
-        }
-        files.rename(temporary, file);
-        files.forceDirectory(directory);
+        crc.update(content.array(), 0, size - Integer.BYTES);
+        return content.putInt(size - Integer.BYTES, (int) crc.getValue()).array();
     }
 
-    /** Removes what a failed {@link #save} left, so that it takes no space. */
+    /** Removes what an earlier version left of an unfinished snapshot. */
     void discardUnfinished() throws IOException {
-        files.delete(directory.resolve("snapshot.tmp"));
+        files.delete(file.resolveSibling("snapshot.tmp"));
     }
 }

@@ -238,12 +238,31 @@ class DiskTroubleTest {
     }
 
     @Test
-    void oneFullDiskHoldsUpNobody() {
+    void fullDisksKeepAllNodesWorkingThroughRestartsAndSnapshots() {
+        startAll();
+        writeMany(5, "");
+        disks.values().forEach(disk -> disk.full(true));
+        int old = leader();
+
+        // The machine's snapshot holds every entry, so they are short. Each still takes a sector of the log.
+        writeMany(150, "");
+        cluster.stop(old);
+        writeMany(50, "");
+        cluster.start(old, disks.get(old));
+
+        check();
+        assertThat(cluster.members())
+                .hasSize(3)
+                .allMatch(member -> member.space.isEmpty() && member.failures.isEmpty());
+    }
+
+    @Test
+    void oneNodeThatOutgrowsItsReserveHoldsUpNobody() {
         startAll();
         writeMany(5, "");
         int old = leader();
         disks.get(old).full(true);
-        writeMany(40, "x".repeat(1000));
+        writeMany(3, "x".repeat(20_000));
         await().atMost(LONG).until(() -> cluster.member(old).space.contains(true));
         writeMany(5, "");
         assertThat(cluster.member(old).leads()).isFalse();
@@ -254,11 +273,11 @@ class DiskTroubleTest {
     }
 
     @Test
-    void withAllDisksFullNothingIsAcknowledgedUntilThereIsSpace() throws InterruptedException {
+    void whenAllOutgrowTheirReserveNothingIsAcknowledgedUntilThereIsSpace() throws InterruptedException {
         startAll();
         writeMany(5, "");
         disks.values().forEach(disk -> disk.full(true));
-        String padding = "x".repeat(1000);
+        String padding = "x".repeat(20_000);
         await().atMost(LONG).pollInterval(Duration.ofMillis(20)).until(() -> {
             tryWrite(padding);
             return cluster.members().stream()

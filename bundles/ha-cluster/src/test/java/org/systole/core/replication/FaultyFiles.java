@@ -59,6 +59,7 @@ final class FaultyFiles implements FileOperations {
         thawed.complete(null);
     }
 
+    /** While the disk is full, no file can be created or grow, whatever is deleted. */
     void full(boolean now) {
         full = now;
     }
@@ -117,6 +118,17 @@ final class FaultyFiles implements FileOperations {
         }
     }
 
+    /** A file from before this disk was watched is on disk as it is. */
+    private void adopt(Path file) throws IOException {
+        if (!now.containsKey(file) && Files.exists(file)) {
+            Inode inode = new Inode();
+            inode.content = REAL.read(file);
+            inode.forced = inode.content.clone();
+            now.put(file, inode);
+            durable.put(file, inode);
+        }
+    }
+
     private synchronized Inode inode(Path file) {
         return now.get(file);
     }
@@ -124,6 +136,10 @@ final class FaultyFiles implements FileOperations {
     @Override
     public synchronized Output open(Path file, boolean fresh) throws IOException {
         step();
+        adopt(file);
+        if (!now.containsKey(file)) {
+            room();
+        }
         Output real = REAL.open(file, fresh);
         if (!now.containsKey(file)) {
             Inode inode = new Inode();
@@ -186,6 +202,7 @@ final class FaultyFiles implements FileOperations {
     @Override
     public synchronized void rename(Path from, Path to) throws IOException {
         step();
+        adopt(from);
         REAL.rename(from, to);
         now.put(to, now.remove(from));
         unforcedNames.add(() -> durable.put(to, durable.remove(from)));
@@ -209,6 +226,9 @@ final class FaultyFiles implements FileOperations {
 
     @Override
     public long usableSpace(Path directory) throws IOException {
+        if (stepsLeft.get() < 0) {
+            throw new IOException("the power is cut");
+        }
         return full ? 0 : REAL.usableSpace(directory);
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Processes on file systems of two megabytes that are really full; mounted where only they see them. Needs root. */
+/** Processes on file systems of 16 megabytes that are really full; mounted where only they see them. Needs root. */
 @Tag("cluster")
 @Timeout(300)
 class FullDiskTest {
@@ -29,7 +29,7 @@ class FullDiskTest {
     final BenchLogsOnFailure logs = new BenchLogsOnFailure(() -> directory);
 
     @Test
-    void fullDisksAcknowledgeNothingAndRecover() throws Exception {
+    void fullDisksWorkUntilTheStateOutgrowsTheReserveAndThenRecover() throws Exception {
         try (SmallDisks disks = new SmallDisks(directory, 3);
                 ProcessBench bench = new ProcessBench(directory, 3, 40, false)) {
             bench.runWith(disks.prefix());
@@ -37,11 +37,20 @@ class FullDiskTest {
             history.startAll();
             history.write();
             history.settleAndCheck();
-            history.pad(2000);
+            IntStream.rangeClosed(1, 3).forEach(disks::fill);
+            for (int i = 0; i < 600; i++) { // a sector each, so that every segment is reused
+                history.write();
+            }
+            history.settleAndCheck();
+            assertThat(IntStream.rangeClosed(1, 3))
+                    .allMatch(node -> bench.faults(node).isEmpty());
+            IntStream.rangeClosed(1, 3).forEach(disks::free);
+
+            history.pad(4000);
 
             int first = history.leader();
             disks.fill(first);
-            for (int i = 0; i < 100 && !saysFull(bench, first); i++) {
+            for (int i = 0; i < 200 && !saysFull(bench, first); i++) {
                 history.write();
             }
             assertThat(saysFull(bench, first)).isTrue();
@@ -81,7 +90,7 @@ class FullDiskTest {
             StringBuilder script = new StringBuilder();
             for (int node = 1; node <= nodes; node++) {
                 Files.createDirectories(directory.resolve("n" + node));
-                script.append("mount -t tmpfs -o size=2m tmpfs ")
+                script.append("mount -t tmpfs -o size=16m tmpfs ")
                         .append(directory.resolve("n" + node))
                         .append(" && ");
             }
@@ -105,10 +114,10 @@ class FullDiskTest {
 
         void fill(int node) {
             try (OutputStream out = Files.newOutputStream(filler(node))) {
-                for (int written = 0; written < 4 << 20; written += 4096) {
+                for (int written = 0; written < 32 << 20; written += 4096) {
                     out.write(new byte[4096]);
                 }
-                throw new AssertionError("a small file system took four megabytes");
+                throw new AssertionError("a small file system took 32 megabytes");
             } catch (IOException e) {
                 assertThat(e).hasMessageContaining("No space left");
             }

@@ -222,11 +222,11 @@ class LogStoreTest {
         List<String> unnoticed = new ArrayList<>();
         int flips = 0;
         for (Path file : FileOperations.REAL.list(directory)) {
-            if (file.endsWith("spare")) {
+            if (file.getFileName().toString().contains("spare")) {
                 continue;
             }
             byte[] good = Files.readAllBytes(file);
-            for (int i = 0; i < 120; i++) {
+            for (int i = 0; i < 400; i++) {
                 int at = random.nextInt(good.length);
                 if (isBlank(good, at)) {
                     continue;
@@ -269,7 +269,7 @@ class LogStoreTest {
             }
         }
         List<Path> files = FileOperations.REAL.list(directory).stream()
-                .filter(file -> !file.endsWith("spare"))
+                .filter(file -> !file.getFileName().toString().contains("spare"))
                 .toList();
         assertThat(files).hasSizeGreaterThan(3);
         for (Path file : files) {
@@ -315,7 +315,7 @@ class LogStoreTest {
     }
 
     @Test
-    void aFullDiskIsNoFailureAndTheVoteStillHasSpace() throws IOException {
+    void outgrowingTheReserveIsNoFailureAndTheVoteStillHasSpace() throws IOException {
         FaultyFiles files = new FaultyFiles(new Random(1));
         try (LogStore store = open(files)) {
             store.promise(1, new byte[] {1});
@@ -328,7 +328,7 @@ class LogStoreTest {
             }
             assertThat(store.reserve(store.last() + 1, 1, 1000)).isFalse();
             store.commit(index);
-            assertThat(store.keepSnapshot(new Snapshot(new Position(1, index), new byte[5000])))
+            assertThat(store.keepSnapshot(new Snapshot(new Position(1, index), new byte[50_000])))
                     .isFalse();
             store.promise(2, new byte[] {2});
             files.full(false);
@@ -346,7 +346,7 @@ class LogStoreTest {
     }
 
     @Test
-    void aNodeThatStartsOnAFullDiskKeepsItsLogAndWaits() throws IOException {
+    void aNodeThatStartsOnAFullDiskContinuesItsLog() throws IOException {
         FaultyFiles files = new FaultyFiles(new Random(1));
         try (LogStore store = open(files)) {
             store.promise(1, new byte[] {1});
@@ -355,8 +355,6 @@ class LogStoreTest {
         files.full(true);
         try (LogStore store = open(files)) {
             assertThat(body(store, 1)).isEqualTo("kept");
-            assertThat(store.reserve(store.last() + 1, 1, 1)).isFalse();
-            files.full(false);
             assertThat(store.reserve(store.last() + 1, 1, 1)).isTrue();
             store.append(2, entries(1, "more"));
         }
