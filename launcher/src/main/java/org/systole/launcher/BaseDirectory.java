@@ -8,6 +8,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.systole.support.DiskSpace;
 
 /**
  * The node's directory, taken by this process: a lock keeps a second node out, a file tells the process id. The lock
@@ -34,7 +35,7 @@ final class BaseDirectory implements AutoCloseable {
         }
         try {
             for (String part : new String[] {"deploy/cluster", "run", "var/log", "var/cache"}) {
-                Files.createDirectories(base.resolve(part));
+                create(base.resolve(part));
             }
             return lock(base);
         } catch (AccessDeniedException e) {
@@ -45,6 +46,29 @@ final class BaseDirectory implements AutoCloseable {
                     Refusal.CANNOT_CREATE,
                     "cannot prepare " + base + ": " + e.getMessage()
                             + "; free disk space or repair the file system, and start the node again");
+        }
+    }
+
+    /** An operator may have removed the log files or the cache to make room. A node can start without them. */
+    private static void create(Path directory) throws IOException {
+        try {
+            Files.createDirectories(directory);
+        } catch (IOException e) {
+            if (directory.endsWith("run") || !DiskSpace.explains(e, directory)) {
+                throw e;
+            }
+        }
+    }
+
+    /** Overwrites the file, because truncating it to nothing would give its block away. Only the lock is essential. */
+    private static void write(FileChannel channel, Path base, String text) throws IOException {
+        try {
+            channel.write(StandardCharsets.US_ASCII.encode(text + "\n"), 0);
+            channel.truncate(text.length() + 1L);
+        } catch (IOException e) {
+            if (!DiskSpace.explains(e, base.resolve("run"))) {
+                throw e;
+            }
         }
     }
 
@@ -60,8 +84,7 @@ final class BaseDirectory implements AutoCloseable {
                     Refusal.BUSY,
                     "process " + pid + " is already running a node in " + base + "; stop it, or use another --base");
         }
-        channel.truncate(0);
-        channel.write(StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
+        write(channel, base, Long.toString(ProcessHandle.current().pid()));
         return new BaseDirectory(base, channel, lock);
     }
 
@@ -69,10 +92,10 @@ final class BaseDirectory implements AutoCloseable {
         return base.resolve(part);
     }
 
-    /** Lets go; the file with the process id stays, empty, because removing a locked file lets two in. */
+    /** Lets go; the file with the process id stays, blank, because removing a locked file lets two in. */
     @Override
     public void close() throws IOException {
-        channel.truncate(0);
+        write(channel, base, "");
         lock.release();
         channel.close();
     }

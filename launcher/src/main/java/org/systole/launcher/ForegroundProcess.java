@@ -53,8 +53,9 @@ final class ForegroundProcess implements NodeProcess {
                 options.home(),
                 options.base(),
                 ProcessHandle.current().pid());
+        Path cache = CacheDirectory.choose(options.base());
         Platform platform = Platform.start(
-                base.resolve("var/cache/osgi"),
+                cache.resolve("osgi"),
                 "",
                 Map.of(
                         Platform.HOME, options.home().toString(),
@@ -63,7 +64,7 @@ final class ForegroundProcess implements NodeProcess {
         ForegroundProcess node = new ForegroundProcess(options, base, platform);
         Runtime.getRuntime().addShutdownHook(new Thread(node::end, "systole-end"));
         try {
-            node.startNode();
+            node.startNode(cache);
         } catch (RuntimeException e) {
             // A shutdown that was requested meanwhile stops the framework, and decides the exit code.
             if (!node.stopping) {
@@ -75,12 +76,12 @@ final class ForegroundProcess implements NodeProcess {
         return node;
     }
 
-    private void startNode() throws Refusal {
+    private void startNode(Path cache) throws Refusal {
         platform.startBundles(Levels.of(options.home().resolve("bundle")));
         platform.onBundleStopped(this::exitBecauseOfPlugIn);
         Deployer started = new Deployer(
                 platform.context(),
-                PlugInDirectories.ofNode(options.base(), ShippedPlugIns.copy(options.home(), base)),
+                PlugInDirectories.ofNode(options.base(), ShippedPlugIns.copy(options.home(), cache)),
                 options.plugInLimit());
         deployer = Optional.of(started);
         started.start();
@@ -106,6 +107,7 @@ final class ForegroundProcess implements NodeProcess {
             code = own == null ? drainOnRequest() : own.code();
             deployer.ifPresent(Deployer::close);
             platform.close();
+            CacheDirectory.release(options.base());
             base.close();
             log.info("Systole has stopped. exit={}", code);
             Main.end(code);
@@ -163,7 +165,7 @@ final class ForegroundProcess implements NodeProcess {
 
     @Override
     public void exit(int requested, String why) {
-        int code = ExitCodes.of(requested, why);
+        int code = ExitCodes.of(requested, why, options.base());
         if (ending.compareAndSet(null, new Ending(code, why))) {
             if (code == 0) {
                 log.info("The node is exiting: {}", why);

@@ -11,6 +11,7 @@ import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.command.words.Subcommand;
 import org.systole.launcher.log.LineLogging;
 import org.systole.launcher.log.LineStream;
+import org.systole.support.DiskSpace;
 
 /** {@code java -cp lib/* org.systole.launcher.Main HOME [node options]}: one node in the foreground. */
 public final class Main {
@@ -31,7 +32,15 @@ public final class Main {
             return;
         }
         try {
-            Options options = Options.parse(Path.of(args[0]), words, System.getenv());
+            run(Options.parse(Path.of(args[0]), words, System.getenv()));
+        } catch (Refusal e) {
+            LineLogging.sink().write("systole node: " + e.getMessage());
+            end(e.code());
+        }
+    }
+
+    private static void run(Options options) throws InterruptedException {
+        try {
             BaseDirectory base = BaseDirectory.take(options.base());
             logTo(base);
             Thread.setDefaultUncaughtExceptionHandler(new FatalErrorHandler(Main::halt));
@@ -40,20 +49,23 @@ public final class Main {
             ForegroundProcess.start(options, base).await();
         } catch (Refusal e) {
             LineLogging.sink().write("systole node: " + e.getMessage());
-            end(ExitCodes.of(e.code(), e.getMessage()));
+            end(ExitCodes.of(e.code(), e.getMessage(), options.base()));
         } catch (RuntimeException | Error e) {
             // The framework's threads would keep the process alive.
             LoggerFactory.getLogger(Main.class).info("The start failed.", e);
             LineLogging.sink().write("systole node: the node cannot start: " + e);
-            end(ExitCodes.of(Refusal.SOFTWARE, e.toString()));
+            end(ExitCodes.of(Refusal.SOFTWARE, e.toString(), options.base()));
         }
     }
 
     private static void logTo(BaseDirectory base) throws Refusal {
+        Path file = base.resolve("var/log/systole.log");
         try {
-            LineLogging.sink().alsoTo(base.resolve("var/log/systole.log"), LOG_LIMIT_BYTES, LOGS_KEPT);
+            LineLogging.sink().alsoTo(file, LOG_LIMIT_BYTES, LOGS_KEPT);
         } catch (IOException e) {
-            throw new Refusal(Refusal.CANNOT_CREATE, "cannot write the log file: " + e);
+            if (!DiskSpace.explains(e, file) && !DiskSpace.lacksInodes(base.resolve("var"))) {
+                throw new Refusal(Refusal.CANNOT_CREATE, "cannot write the log file: " + e);
+            }
         }
         System.setOut(LineStream.printStream(LoggerFactory.getLogger("stdout")::info));
         System.setErr(LineStream.printStream(line -> ERRORS.warn("SY-1912 {}", line)));

@@ -14,8 +14,8 @@ final class ShippedPlugIns {
     private ShippedPlugIns() {}
 
     /** Copies them, and answers the directory they are in; what an earlier process left there goes. */
-    static Path copy(Path home, BaseDirectory base) throws Refusal {
-        Path own = base.resolve("var/cache/plugins");
+    static Path copy(Path home, Path cache) throws Refusal {
+        Path own = cache.resolve("plugins");
         try {
             Files.createDirectories(own);
             for (Path old : files(own)) {

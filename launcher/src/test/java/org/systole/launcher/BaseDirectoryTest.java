@@ -20,7 +20,7 @@ class BaseDirectoryTest {
             assertThat(base.resolve("run/systole.pid"))
                     .hasContent(String.valueOf(ProcessHandle.current().pid()));
         }
-        assertThat(base.resolve("run/systole.pid")).isEmptyFile();
+        assertThat(base.resolve("run/systole.pid")).content().isEqualTo("\n");
     }
 
     @Test

@@ -3,7 +3,9 @@ package org.systole.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ExitCodesTest {
     @Test
@@ -16,6 +18,11 @@ class ExitCodesTest {
         assertThat(Refusal.ofDistribution("a.jar cannot be installed", new IOException("no manifest")))
                 .hasMessageEndingWith("no manifest; reinstall the distribution")
                 .matches(refusal -> ExitCodes.of(refusal.code(), refusal.getMessage()) == 70);
+    }
+
+    @Test
+    void aFailureOnADiskWithSpaceKeepsItsCode(@TempDir Path base) {
+        assertThat(ExitCodes.of(70, "Unable to cache bundle", base)).isEqualTo(70);
     }
 
     @Test

@@ -21,13 +21,13 @@ class ShippedPlugInsTest {
         Files.writeString(shipped.resolve("agent.jar"), "old");
         Files.writeString(shipped.resolve("gone.jar"), "old");
         try (BaseDirectory base = BaseDirectory.take(node)) {
-            Path own = ShippedPlugIns.copy(home, base);
+            Path own = ShippedPlugIns.copy(home, base.resolve("var/cache"));
             Files.writeString(shipped.resolve("agent.jar"), "new");
             Files.delete(shipped.resolve("gone.jar"));
             assertThat(own.resolve("agent.jar")).hasContent("old");
             assertThat(own.resolve("gone.jar")).exists();
 
-            assertThat(ShippedPlugIns.copy(home, base).resolve("agent.jar"))
+            assertThat(ShippedPlugIns.copy(home, base.resolve("var/cache")).resolve("agent.jar"))
                     .as("after a restart")
                     .hasContent("new");
             assertThat(own.resolve("gone.jar")).doesNotExist();
@@ -37,7 +37,7 @@ class ShippedPlugInsTest {
     @Test
     void aDistributionWithoutThemIsRefused() throws Exception {
         try (BaseDirectory base = BaseDirectory.take(node)) {
-            assertThat(catchThrowableOfType(Refusal.class, () -> ShippedPlugIns.copy(home, base)))
+            assertThat(catchThrowableOfType(Refusal.class, () -> ShippedPlugIns.copy(home, base.resolve("var/cache"))))
                     .hasMessageContaining(home.toString());
         }
     }

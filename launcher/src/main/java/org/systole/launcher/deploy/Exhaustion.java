@@ -4,12 +4,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.systole.support.DiskSpace;
 
 /** Recognizes failures that end when disk space, file descriptors or threads are available again. */
 public final class Exhaustion {
-    /** Java reports ENOSPC, EDQUOT, EMFILE and ENFILE only as text. The node runs in the C locale. */
-    private static final Pattern MESSAGES = Pattern.compile("No space left on device|has no space for|[Qq]uota exceeded"
-            + "|Too many open files|unable to create native thread");
+    /** Java reports EMFILE and ENFILE only as text. The node runs in the C locale. */
+    private static final Pattern MESSAGES = Pattern.compile("Too many open files|unable to create native thread");
 
     /** A chain of causes can be circular. */
     private static final int MOST_CAUSES = 20;
@@ -26,6 +26,6 @@ public final class Exhaustion {
     }
 
     public static boolean explains(String failure) {
-        return MESSAGES.matcher(failure).find();
+        return DiskSpace.reportsNoSpace(failure) || MESSAGES.matcher(failure).find();
     }
 }

@@ -2,7 +2,6 @@ package org.systole.launcher.log;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +19,7 @@ import java.util.function.LongSupplier;
  */
 public final class LogSink {
     private static final int QUEUE_LIMIT = 20_000;
+    private static final int BACKLOG_CHARS = 1 << 20;
 
     /** How often it is looked whether something that was kept back is to be told. */
     private static final long LOOK_SECONDS = 1;
@@ -34,7 +34,7 @@ public final class LogSink {
     /** Of what is for the file alone. */
     private final Repeats details = new Repeats();
 
-    private volatile RotatingFile file;
+    private volatile LogBacklog file;
 
     /**
      * Text to write, or a mark that somebody waits for.
@@ -58,9 +58,14 @@ public final class LogSink {
         thread.start();
     }
 
-    /** Writes to this file as well from now on. */
+    /** Writes to this file as well from now on. If it cannot be opened now, later writes try again. */
     public void alsoTo(Path path, long limitBytes, int kept) throws IOException {
-        file = RotatingFile.open(path, limitBytes, kept);
+        RotatingFile target = new RotatingFile(path, limitBytes, kept);
+        try {
+            target.prepare();
+        } finally {
+            file = new LogBacklog(target::write, BACKLOG_CHARS, console::println);
+        }
     }
 
     /** Queues one entry, which may hold several lines; never waits. */
@@ -90,8 +95,13 @@ public final class LogSink {
     private void run() {
         try {
             while (true) {
-                boolean more = repeats.hasMore() || details.hasMore();
+                LogBacklog backlog = file;
+                boolean behind = backlog != null && !backlog.isEmpty();
+                boolean more = behind || repeats.hasMore() || details.hasMore();
                 Entry entry = more ? queue.poll(LOOK_SECONDS, TimeUnit.SECONDS) : queue.take();
+                if (behind) {
+                    backlog.flush();
+                }
                 tell(repeats.due(ticker.getAsLong()), false);
                 tell(details.due(ticker.getAsLong()), true);
                 if (entry == null) {
@@ -134,15 +144,9 @@ public final class LogSink {
         if (!detail) {
             console.println(text);
         }
-        RotatingFile target = file;
-        if (target == null) {
-            return;
-        }
-        try {
-            target.write((text + "\n").getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            file = null;
-            console.println("Cannot write the log file; logging to it is disabled: " + e.getMessage());
+        LogBacklog target = file;
+        if (target != null) {
+            target.write(text);
         }
     }
 }

@@ -1,8 +1,9 @@
 package org.systole.launcher.log;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,22 +17,21 @@ final class RotatingFile {
     private final Path path;
     private final long limitBytes;
     private final int kept;
-    private OutputStream out;
+    private FileChannel out;
     private long size;
 
-    private RotatingFile(Path path, long limitBytes, int kept) {
+    RotatingFile(Path path, long limitBytes, int kept) {
         this.path = path;
         this.limitBytes = limitBytes;
         this.kept = kept;
     }
 
-    static RotatingFile open(Path path, long limitBytes, int kept) throws IOException {
-        RotatingFile file = new RotatingFile(path, limitBytes, kept);
+    /** If this fails, each write tries to open the file. */
+    void prepare() throws IOException {
         if (Files.isRegularFile(path)) {
             trimZeros(path);
         }
-        file.open();
-        return file;
+        open();
     }
 
     /** After a power cut, the file may end in zeros, which make grep treat all of it as binary. */
@@ -58,21 +58,46 @@ final class RotatingFile {
     }
 
     private void open() throws IOException {
-        out = Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        size = Files.size(path);
+        if (Files.notExists(path.toAbsolutePath().getParent())) {
+            Files.createDirectories(path.toAbsolutePath().getParent());
+        }
+        out = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        size = out.size();
     }
 
+    /** Appends all the bytes, or none. */
     void write(byte[] bytes) throws IOException {
+        if (out == null) {
+            open();
+        }
         if (size > 0 && size + bytes.length > limitBytes) {
-            out.close();
+            close();
             for (int number = kept - 1; number >= 1; number--) {
                 moveIfThere(aside(number), aside(number + 1));
             }
             moveIfThere(path, aside(1));
             open();
         }
-        out.write(bytes);
+        ByteBuffer rest = ByteBuffer.wrap(bytes);
+        try {
+            while (rest.hasRemaining()) {
+                out.write(rest);
+            }
+        } catch (IOException e) {
+            // An operator may delete the file to make room, which takes effect only when it is closed.
+            try (FileChannel failed = out) {
+                out = null;
+                failed.truncate(Math.max(0, failed.size() - rest.position()));
+            }
+            throw e;
+        }
         size += bytes.length;
+    }
+
+    private void close() throws IOException {
+        FileChannel closing = out;
+        out = null;
+        closing.close();
     }
 
     private Path aside(int number) {
