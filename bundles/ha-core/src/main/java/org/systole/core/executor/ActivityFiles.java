@@ -3,7 +3,6 @@ package org.systole.core.executor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ActiveResource;
 import org.systole.support.AtomicFile;
+import org.systole.support.OverflowDirectory;
 
 /**
  * Stores a node's {@link ActiveResource}s in {@code run/active}, one file for each. They need not survive the machine,
@@ -25,10 +25,12 @@ public final class ActivityFiles {
     private static final Logger LOG = LoggerFactory.getLogger(ActivityFiles.class);
 
     private final Path directory;
+    private final List<Path> directories;
     private final String boot;
 
     public ActivityFiles(Path base, String boot) {
         this.directory = base.resolve("run/active");
+        this.directories = List.of(directory, OverflowDirectory.of(base).resolve("run/active"));
         this.boot = boot;
     }
 
@@ -43,11 +45,8 @@ public final class ActivityFiles {
      */
     public List<ActiveResource> read() {
         List<ActiveResource> records = new ArrayList<>();
-        if (!Files.isDirectory(directory)) {
-            return records;
-        }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.xml")) {
-            for (Path file : files) {
+        try {
+            for (Path file : OverflowFiles.list(directories, "*.xml")) {
                 read(file).ifPresent(records::add);
             }
         } catch (IOException e) {
@@ -76,14 +75,17 @@ public final class ActivityFiles {
 
     /** Stores or removes a record. A failure is only logged, so that a full disk does not prevent a failover. */
     public void write(ResourceId resource, Optional<ActiveResource> record) {
-        Path file = directory.resolve(token(boot) + "." + token(resource.value()) + ".xml");
+        String name = token(boot) + "." + token(resource.value()) + ".xml";
         try {
             if (record.isPresent()) {
-                Files.createDirectories(directory);
-                AtomicFile.writeOwnerOnly(
-                        file, directory.resolve("new"), record.get().encode(), AtomicFile.Durability.NONE);
+                byte[] content = record.get().encode();
+                OverflowFiles.write(
+                        directories,
+                        name,
+                        file -> AtomicFile.writeOwnerOnly(
+                                file, file.resolveSibling("new"), content, AtomicFile.Durability.NONE));
             } else {
-                Files.deleteIfExists(file);
+                OverflowFiles.delete(directories, name);
             }
         } catch (IOException e) {
             LOG.warn(

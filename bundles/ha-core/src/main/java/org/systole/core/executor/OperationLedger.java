@@ -1,10 +1,9 @@
 package org.systole.core.executor;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.support.OverflowDirectory;
 
 /**
  * Which operations an agent is inside of now, as one small file each: what stands there when the process begins is what
@@ -24,24 +24,32 @@ public final class OperationLedger {
 
     private static final int NAME_LIMIT = 120;
 
-    private final Optional<Path> directory;
+    /** A record goes to the first of these that has space. */
+    private final List<Path> directories;
+
     private final String process = UUID.randomUUID().toString();
     private final AtomicLong number = new AtomicLong();
     private final Set<String> underWayHere = ConcurrentHashMap.newKeySet();
 
-    private OperationLedger(Optional<Path> directory) {
-        this.directory = directory;
+    private OperationLedger(List<Path> directories) {
+        this.directories = directories;
     }
 
     /** A ledger in this directory, which is made when missing. */
     public static OperationLedger in(Path directory) throws IOException {
         Files.createDirectories(directory);
-        return new OperationLedger(Optional.of(directory));
+        return new OperationLedger(List.of(directory));
+    }
+
+    /** The ledger in a node's {@code run/operations}, which uses the overflow directory while the disk is full. */
+    public static OperationLedger ofNode(Path base) {
+        return new OperationLedger(List.of(
+                base.resolve("run/operations"), OverflowDirectory.of(base).resolve("run/operations")));
     }
 
     /** A ledger that remembers nothing: for one operation by hand, and for tests. */
     public static OperationLedger none() {
-        return new OperationLedger(Optional.empty());
+        return new OperationLedger(List.of());
     }
 
     /** One operation, under way until it is closed. */
@@ -73,18 +81,18 @@ public final class OperationLedger {
     public Line begin(String what, String resource) {
         Line line = new Line(process + "." + number.incrementAndGet() + "." + written(resource));
         underWayHere.add(line.mark);
-        directory.ifPresent(d -> {
-            try {
-                Files.writeString(d.resolve(line.mark), what + "\n");
-            } catch (IOException e) {
-                log.warn(
-                        "SY-1402 Cannot record {} in {}; if this process is killed during the operation, the next"
-                                + " one will not terminate its leftover processes: {}",
-                        what,
-                        d,
-                        e.toString());
+        try {
+            if (!directories.isEmpty()) {
+                OverflowFiles.write(directories, line.mark, file -> Files.writeString(file, what + "\n"));
             }
-        });
+        } catch (IOException e) {
+            log.warn(
+                    "SY-1402 Cannot record {} in {}; if this process is killed during the operation, the next"
+                            + " one will not terminate its leftover processes: {}",
+                    what,
+                    directories.get(0),
+                    e.toString());
+        }
         return line;
     }
 
@@ -108,21 +116,15 @@ public final class OperationLedger {
     /** What stands in the ledger: the mark of each operation, and what it was. */
     public SortedMap<String, String> underWay() throws IOException {
         SortedMap<String, String> all = new TreeMap<>();
-        if (directory.isPresent()) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory.get())) {
-                for (Path file : files) {
-                    all.put(
-                            file.getFileName().toString(),
-                            Files.readString(file).strip());
-                }
-            }
+        for (Path file : OverflowFiles.list(directories, "*")) {
+            all.put(file.getFileName().toString(), Files.readString(file).strip());
         }
         return all;
     }
 
     /** Strikes an operation out. */
     public void forget(String mark) {
-        directory.ifPresent(d -> {
+        directories.forEach(d -> {
             try {
                 Files.deleteIfExists(d.resolve(mark));
             } catch (IOException e) {

@@ -153,7 +153,16 @@ final class JGroupsLink implements ClusterLink {
         services.onRequest(Dispatch.KEYS, (from, report) -> keys.answer(report));
         services.reportProblems(ProblemCode.SETTINGS, keys::problems);
         services.reportProblems(ProblemCode.NETWORK, this::networkProblems);
+        services.reportProblems(ProblemCode.DISK, this::reserveProblems);
         services.reportProblems(this::clusterProblems);
+    }
+
+    private List<String> reserveProblems() {
+        return node.hasCompleteReserve()
+                ? List.of()
+                : List.of(
+                        "the Raft log in var/raft cannot reserve all the space that it needs on a full disk; free some"
+                                + " space, or the node leaves the cluster when the log outgrows its reserve");
     }
 
     private List<String> networkProblems() {

@@ -166,9 +166,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     }
 
     private SnapshotCache statusServices() {
-        services.reportProblems(
-                ProblemCode.DISK, () -> DiskSpaceCheck.problem(settings.base().resolve("var/raft")).stream()
-                        .toList());
+        services.add(new DiskSpaceCheck(settings.base()));
         services.add(new ForecastMonitor(this::now, () -> snapshot().status(), System::nanoTime));
         services.add(
                 new ProblemAlerts(this::now, () -> polledSnapshot().status().health(), plugIns.alerts()::announce));

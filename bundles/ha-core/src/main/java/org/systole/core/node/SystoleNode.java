@@ -114,8 +114,8 @@ public final class SystoleNode implements ClusterAccess, Drainable {
             }
             RunningPacemaker.refuse(ProcessTable.local());
             TakenPort.refuse(settings.transport());
-            NodeNames.write(settings.base(), List.copyOf(settings.nodes()));
-            OperationLedger ledger = OperationLedger.in(settings.base().resolve("run/operations"));
+            NodeNames.writeAtStart(settings.base(), List.copyOf(settings.nodes()));
+            OperationLedger ledger = OperationLedger.ofNode(settings.base());
             new LeftoverPrograms(ledger, ProcessTable.local(), LEFTOVERS_LIMIT).end();
             RunningNode running = new RunningNode(
                     settings,

@@ -122,6 +122,9 @@ public final class DeclaredSecrets implements AutoCloseable {
         try {
             stored.write(names);
         } catch (IOException e) {
+            if (stored.lacksSpace(e)) {
+                thread.schedule(() -> store(stored), 1, TimeUnit.MINUTES);
+            }
             log.warn(
                     "SY-2034 Cannot write var/secret-names ({}). While the node is stopped, a report may contain"
                             + " parameters that plug-ins declare secret.",

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
+import org.systole.support.DiskSpace;
 
 /**
  * {@code var/secret-names}, with one name on each line. It lets a node that is starting or stopped mask them too. The
@@ -34,6 +35,10 @@ public final class SecretNamesFile {
         } catch (IOException e) {
             return List.of();
         }
+    }
+
+    boolean lacksSpace(IOException failure) {
+        return DiskSpace.explains(failure, file);
     }
 
     void write(Collection<String> names) throws IOException {

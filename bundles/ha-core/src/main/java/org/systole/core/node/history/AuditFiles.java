@@ -47,6 +47,9 @@ public final class AuditFiles {
     /** The newest number of each node; read from the files when it is asked for. */
     private SortedMap<NodeId, Long> newest;
 
+    /** Own changes that could not be written yet, oldest first. */
+    private final Deque<Change> unwritten = new ArrayDeque<>();
+
     /** @param base the node's directory */
     public AuditFiles(Path base, NodeId self) {
         this.directory = base.resolve("var").resolve("audit");
@@ -109,6 +112,24 @@ public final class AuditFiles {
 
     /** Writes down what was asked for at this node. */
     synchronized void add(Change change) throws IOException {
+        unwritten.add(change);
+        if (unwritten.size() > RECENT) {
+            unwritten.remove();
+        }
+        catchUp();
+    }
+
+    /** Writes the own changes that an earlier attempt could not, and returns whether there were any. */
+    synchronized boolean catchUp() throws IOException {
+        boolean any = !unwritten.isEmpty();
+        while (!unwritten.isEmpty()) {
+            writeOwn(unwritten.element());
+            unwritten.remove();
+        }
+        return any;
+    }
+
+    private void writeOwn(Change change) throws IOException {
         long next = Math.max(positions().getOrDefault(self, 0L) + 1, change.at().toEpochMilli());
         write(
                 self,

@@ -89,6 +89,13 @@ public final class AuditRounds implements NodeServices.Service, AuditTrail, Auto
 
     /** One after the other, in turn. */
     private void askOne() {
+        try {
+            if (files.catchUp()) {
+                tellAll();
+            }
+        } catch (IOException e) {
+            trouble(e);
+        }
         TreeSet<NodeId> all = new TreeSet<>(present);
         if (!all.isEmpty()) {
             NodeId next = all.higher(last);

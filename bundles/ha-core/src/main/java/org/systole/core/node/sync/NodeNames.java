@@ -2,11 +2,16 @@ package org.systole.core.node.sync;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
+import org.systole.support.DiskSpace;
 
 /**
  * The names of the nodes where pcs looks for them: in the form of {@code corosync.conf}, in a file that {@code systole
@@ -19,7 +24,23 @@ public final class NodeNames {
 
     static final String FILE = "corosync.conf";
 
+    private static final Logger log = LoggerFactory.getLogger(NodeNames.class);
+
     private NodeNames() {}
+
+    /** Only pcs needs the file, so a full disk does not keep the node from starting. */
+    public static void writeAtStart(Path base, List<NodeId> nodes) throws IOException {
+        try {
+            write(base, nodes);
+        } catch (IOException e) {
+            if (!DiskSpace.explains(e, base)) {
+                throw e;
+            }
+            log.warn(
+                    "SY-1241 {} cannot be updated, because the disk is full; pcs may not know all nodes",
+                    base.resolve(FILE));
+        }
+    }
 
     public static void write(Path base, List<NodeId> nodes) throws IOException {
         StringBuilder text = new StringBuilder("# Written by systole node from ha.cf, for pcs to know the nodes.\n"
@@ -34,6 +55,9 @@ public final class NodeNames {
                     .append("\n    }\n");
         }
         byte[] content = text.append("}\n").append(LOGGING).toString().getBytes(StandardCharsets.UTF_8);
-        AtomicFile.write(base.resolve(FILE), base.resolve("." + FILE + ".new"), content, Durability.NONE);
+        Path file = base.resolve(FILE);
+        if (!Files.isRegularFile(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
+            AtomicFile.write(file, base.resolve("." + FILE + ".new"), content, Durability.NONE);
+        }
     }
 }

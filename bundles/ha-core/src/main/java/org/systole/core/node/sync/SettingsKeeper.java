@@ -31,6 +31,7 @@ import org.systole.core.thread.ExecutorShutdown;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.DaemonThreads;
+import org.systole.support.DiskSpace;
 import org.systole.support.InputLimit;
 
 /**
@@ -41,6 +42,7 @@ public final class SettingsKeeper implements NodeServices.Service, AutoCloseable
     private static final Logger log = LoggerFactory.getLogger(SettingsKeeper.class);
 
     private static final long CALM_MILLIS = 1000;
+    private static final long RETRY_SECONDS = 5;
 
     private final NodeId self;
     private final Path base;
@@ -128,13 +130,27 @@ public final class SettingsKeeper implements NodeServices.Service, AutoCloseable
             NodeNames.write(base, List.copyOf(nodes));
             problem = Optional.empty();
         } catch (IOException e) {
+            Optional<String> before = problem;
             problem = Optional.of(file + " cannot be updated (" + e
                     + "); correct it manually before this node is restarted: its nodes are " + nodes
                     + roll.pace()
                             .map(pace -> ", keepalive " + pace.keepaliveMillis() + "ms, deadtime "
                                     + pace.deadtimeMillis() + "ms")
                             .orElse(""));
-            log.warn("SY-1216 {}", problem.get());
+            if (!problem.equals(before)) {
+                log.warn("SY-1216 {}", problem.get());
+            }
+            if (DiskSpace.explains(e, base)) {
+                thread.schedule(() -> retry(roll), RETRY_SECONDS, TimeUnit.SECONDS);
+            }
+        }
+    }
+
+    /** A newer state has its own attempts. */
+    private void retry(Roll failed) {
+        Wanted now = newest;
+        if (now.roll() == failed) {
+            keep(now.nodes(), now.roll());
         }
     }
 

@@ -1,6 +1,7 @@
 package org.systole.core.node.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,6 +42,21 @@ class AuditFilesTest {
 
     private static List<String> whats(AuditFiles files) throws IOException {
         return files.all().stream().map(k -> k.node() + " " + k.change().what()).toList();
+    }
+
+    @Test
+    void ownChangesThatCannotBeWrittenAreWrittenLater() throws IOException {
+        one.add(change(1, "a"));
+        Path file = base.resolve("node1/var/audit/node1");
+        Path aside = Files.move(file, base.resolve("aside"));
+        Files.createSymbolicLink(file, Path.of("/dev/full"));
+        assertThatThrownBy(() -> one.add(change(2, "b"))).isInstanceOf(IOException.class);
+
+        Files.delete(file);
+        Files.move(aside, file);
+
+        assertThat(one.catchUp()).isTrue();
+        assertThat(whats(one)).containsExactly("node1 a", "node1 b");
     }
 
     @Test
