@@ -7,11 +7,16 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.systole.support.DiskSpace;
+import org.systole.support.OverflowDirectory;
 
 /** Frames over one connection, one thread at each end. */
 public final class Conversation {
     private static final int BUFFER = 16 << 10;
+
+    private static final String SOCKET = "run/control.sock";
 
     private final DataInputStream in;
     private final DataOutputStream out;
@@ -23,7 +28,17 @@ public final class Conversation {
 
     /** The socket of the node with that directory. */
     public static Path socketIn(Path base) {
-        return base.resolve("run").resolve("control.sock");
+        Path overflow = OverflowDirectory.of(base).resolve(SOCKET);
+        return Files.exists(overflow) ? overflow : base.resolve(SOCKET);
+    }
+
+    /** Where a starting node creates its socket, which needs an inode. Removes one that would mislead clients. */
+    public static Path chooseSocket(Path base) {
+        Path overflow = OverflowDirectory.of(base).resolve(SOCKET);
+        if (DiskSpace.lacksInodes(base.resolve("run"))) {
+            return overflow;
+        }
+        return Files.exists(overflow) && !overflow.toFile().delete() ? overflow : base.resolve(SOCKET);
     }
 
     public void send(Frame frame) throws IOException {
