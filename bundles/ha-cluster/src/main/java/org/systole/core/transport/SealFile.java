@@ -1,7 +1,6 @@
 package org.systole.core.transport;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -9,14 +8,13 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.systole.support.AtomicFile;
-import org.systole.support.AtomicFile.Durability;
+import org.systole.support.ReservedFile;
 
 /**
  * Epochs in {@code var/seal-epochs}, one {@code SENDER EPOCH} per line. An own epoch is at least the wall clock's
  * milliseconds, so that a node that lost its disk is still newer than its former lives. Losing this file costs the
- * protection against messages recorded before this process started, nothing else; so it is written without ceremony,
- * and a file that cannot be written is reported once.
+ * protection against messages recorded before this process started, nothing else; so
+ * a file that cannot be written is reported once.
  */
 final class SealFile implements SealMemory {
     private static final Logger log = LoggerFactory.getLogger(SealFile.class);
@@ -25,10 +23,15 @@ final class SealFile implements SealMemory {
     /** Equals the own epoch while the node sends in format 2. An earlier release advances only that epoch. */
     private static final String CURRENT_FORMAT = "wire-format-2";
 
+    private static final int RESERVED_BYTES = 4096;
+
+    /** The instance of a closed channel may still be writing when the next one reads. */
+    private static final Object FILE_LOCK = new Object();
+
     private final Path file;
+    private final ReservedFile stored;
     private final Map<String, Long> epochs = new TreeMap<>();
     private final Executor writer;
-    private final Object writing = new Object();
     private final boolean firstStart;
     private boolean reported;
 
@@ -39,8 +42,11 @@ final class SealFile implements SealMemory {
     /** The executor writes what is learned from the network, so that a hanging disk does not stop reception. */
     SealFile(Path file, Executor writer) {
         this.file = file;
+        this.stored = new ReservedFile(file, RESERVED_BYTES);
         this.writer = writer;
-        load();
+        synchronized (FILE_LOCK) {
+            load();
+        }
         firstStart = !epochs.containsKey(OWN);
     }
 
@@ -85,19 +91,18 @@ final class SealFile implements SealMemory {
         writer.execute(this::write);
     }
 
-    private synchronized byte[] content() {
+    private synchronized String content() {
         StringBuilder text = new StringBuilder();
         epochs.forEach(
                 (key, value) -> text.append(key).append(' ').append(value).append('\n'));
-        return text.toString().getBytes(StandardCharsets.UTF_8);
+        return text.toString();
     }
 
     private void write() {
-        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        synchronized (writing) {
+        synchronized (FILE_LOCK) {
             try {
                 Files.createDirectories(file.toAbsolutePath().getParent());
-                AtomicFile.write(file, temporary, content(), Durability.NONE);
+                stored.writeText(content());
             } catch (IOException e) {
                 report("cannot be written", e);
             }
@@ -105,11 +110,8 @@ final class SealFile implements SealMemory {
     }
 
     private void load() {
-        if (!Files.exists(file)) {
-            return;
-        }
         try {
-            for (String line : Files.readAllLines(file, StandardCharsets.UTF_8)) {
+            for (String line : stored.readText().orElse("").lines().toList()) {
                 String[] words = line.split(" ");
                 if (words.length == 2 && words[1].matches("-?[0-9]{1,18}")) {
                     epochs.put(words[0], Long.parseLong(words[1]));
