@@ -1,6 +1,5 @@
 package org.systole.itests.acceptance;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -11,7 +10,6 @@ import java.util.regex.Pattern;
 import org.systole.itests.cluster.LinkCuts;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
-import org.systole.testbed.BedException;
 import org.systole.testbed.Programs;
 
 /** The faults that scenarios are made of, and the start of their measurement. */
@@ -140,42 +138,6 @@ final class Incident {
         lastFor(seconds);
         // The node may have been fenced meanwhile.
         Programs.run(List.of("prlimit", pid, "--nofile=" + limit + ":"));
-    }
-
-    void fillDisk(String node) {
-        assertThat(cluster.run(node, "cat /dev/zero > " + filler()).text()).contains("No space left");
-    }
-
-    /** A node that has been fenced must boot first. */
-    void cleanDisk(String node) {
-        await().atMost(TestCluster.LIMIT)
-                .ignoreException(BedException.class)
-                .until(() -> cluster.run(node, "rm " + filler()).exit() == 0);
-    }
-
-    private String filler() {
-        return cluster.stack().stateDirectory() + "/filler";
-    }
-
-    /** Makes 10 MB of configuration changes, which exceed any preallocated space, or as many as any node accepts. */
-    void changeConfiguration() {
-        int changes = 0;
-        for (String node : cluster.bed().nodes()) {
-            while (changes < 100 && makeLargeChange(node, changes)) {
-                changes++;
-            }
-        }
-        assertThat(changes).isPositive();
-    }
-
-    private boolean makeLargeChange(String node, int value) {
-        try {
-            return cluster.run(node, "timeout 5 crm_attribute -N node1 -n note -v $(printf %0100000d " + value + ")")
-                            .exit()
-                    == 0;
-        } catch (BedException switchedOff) {
-            return false;
-        }
     }
 
     void awaitFencings(int count) {

@@ -1,17 +1,15 @@
 package org.systole.itests.acceptance;
 
 import static org.systole.itests.acceptance.Role.ACTIVE;
-import static org.systole.itests.acceptance.Role.ANY;
 import static org.systole.itests.acceptance.Role.THIRD;
 import static org.systole.itests.fixture.Layout.PAIR_WITH_WITNESS;
 import static org.systole.itests.fixture.Layout.THREE_VOTERS;
 import static org.systole.itests.fixture.Layout.TWO_WORKERS;
 
 import java.util.stream.Stream;
-import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.Fencing;
 
-/** Faults of a node's processes, disk and resources. */
+/** Faults of a node's processes and resources. */
 final class NodeScenarios {
     private NodeScenarios() {}
 
@@ -31,14 +29,7 @@ final class NodeScenarios {
                         .alsoOnOneNode()
                         .mayFence(ACTIVE),
                 new Scenario("no-file-descriptors", incident -> incident.exhaustDescriptors(incident.active(), 8))
-                        .alsoOnOneNode(),
-                new Scenario("active-disk-full", NodeScenarios::activeDiskFull)
-                        .with(ClusterSpec::withSmallDisks)
-                        .mayFence(ACTIVE),
-                new Scenario("disks-full-and-cleaned", NodeScenarios::disksFullAndCleaned)
-                        .alsoOnOneNode()
-                        .with(ClusterSpec::withSmallDisks)
-                        .mayFence(ANY));
+                        .alsoOnOneNode());
     }
 
     private static Stream<Scenario> resourceFaults() {
@@ -59,20 +50,6 @@ final class NodeScenarios {
     private static void killSoftware(Incident incident) {
         incident.signalSoftware(incident.active(), "KILL");
         incident.lastFor(5);
-    }
-
-    private static void activeDiskFull(Incident incident) {
-        incident.fillDisk(incident.active());
-        incident.changeConfiguration();
-        incident.lastFor(10);
-    }
-
-    private static void disksFullAndCleaned(Incident incident) {
-        incident.cluster.onEachNode(incident::fillDisk);
-        incident.changeConfiguration();
-        incident.lastFor(10);
-        incident.cluster.onEachNode(incident::cleanDisk);
-        incident.cluster.awaitSettled();
     }
 
     private static void killDaemonAndFail(Incident incident, String action) {

@@ -150,7 +150,7 @@ final class StoredDirectories {
         shell(
                 bed,
                 "for n in $(seq 40); do crm_attribute -N node1 -n filler -v $(printf %0120000d $n) || exit 1;" + " ls "
-                        + BASE + "/var/raft | grep -q snapshot && exit 0; done; echo no snapshot; exit 1");
+                        + BASE + "/var/raft | grep -qx snapshot && exit 0; done; echo no snapshot; exit 1");
         shell(bed, "crm_attribute -N node1 -n filler -D");
     }
 

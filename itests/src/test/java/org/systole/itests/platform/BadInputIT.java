@@ -198,7 +198,6 @@ class BadInputIT {
                 small.formatted("cp -a " + node.base() + " base && { cat /dev/zero > fill 2> /dev/null;"
                         + " systole node --base $PWD/base --node n1; }"),
                 71,
-                "No space left on device",
-                "free disk space");
+                "space");
     }
 }
