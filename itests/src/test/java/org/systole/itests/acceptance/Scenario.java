@@ -37,7 +37,7 @@ final class Scenario {
     }
 
     static Stream<Scenario> all() {
-        return Stream.of(PowerScenarios.all(), NodeScenarios.all(), NetworkScenarios.all())
+        return Stream.of(PowerScenarios.all(), NodeScenarios.all(), DiskScenarios.all(), NetworkScenarios.all())
                 .flatMap(Function.identity());
     }
 
