@@ -99,7 +99,8 @@ final class DiskSpaceCheck implements NodeServices.Service {
         if (lacksInodes) {
             return Space.NO_INODES;
         }
-        return Files.isDirectory(raft) && DiskSpace.usableBytes(raft) < MINIMUM_MIB << 20 ? Space.LOW : Space.ENOUGH;
+        boolean low = Files.isDirectory(raft) && DiskSpace.usableBytes(raft) < (MINIMUM_MIB << 20);
+        return low ? Space.LOW : Space.ENOUGH;
     }
 
     static Optional<String> describe(Path directory, Space space, boolean copyOnWrite) {

@@ -123,7 +123,7 @@ public final class DeclaredSecrets implements AutoCloseable {
             stored.write(names);
         } catch (IOException e) {
             if (stored.lacksSpace(e)) {
-                thread.schedule(() -> store(stored), 1, TimeUnit.MINUTES);
+                var unused = thread.schedule(() -> store(stored), 1, TimeUnit.MINUTES);
             }
             log.warn(
                     "SY-2034 Cannot write var/secret-names ({}). While the node is stopped, a report may contain"
