@@ -37,7 +37,12 @@ final class Scenario {
     }
 
     static Stream<Scenario> all() {
-        return Stream.of(PowerScenarios.all(), NodeScenarios.all(), NetworkScenarios.all(), PassingFaultScenarios.all())
+        return Stream.of(
+                        PowerScenarios.all(),
+                        NodeScenarios.all(),
+                        DiskScenarios.all(),
+                        NetworkScenarios.all(),
+                        PassingFaultScenarios.all())
                 .flatMap(Function.identity());
     }
 
