@@ -14,7 +14,8 @@ public final class ScriptComparison {
     /**
      * Runs operations and describes each as {@code OPERATION=EXIT_CODE[STATE]}.
      *
-     * @param operations {@code probe}, {@code start}, {@code monitor} and {@code stop}, separated by spaces
+     * @param operations {@code probe}, {@code start}, {@code monitor} and {@code stop}, separated by spaces;
+     *     {@code monitor10} and {@code monitor20} have that check level
      * @param state what the kernel shows; asked after each operation
      */
     public static String trace(AgentCalls calls, String operations, Callable<String> state) throws Exception {
@@ -25,6 +26,8 @@ public final class ScriptComparison {
                         case "probe" -> calls.probe();
                         case "start" -> calls.start();
                         case "monitor" -> calls.monitor();
+                        case "monitor10" -> calls.monitor(10);
+                        case "monitor20" -> calls.monitor(20);
                         case "stop" -> calls.stop();
                         default -> throw new IllegalArgumentException("unknown operation " + operation);
                     };

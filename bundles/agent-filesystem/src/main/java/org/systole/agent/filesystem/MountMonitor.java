@@ -19,8 +19,8 @@ final class MountMonitor {
 
     private static final String LUSTRE = "lustre";
 
-    /** How file systems show that they let nobody write any more. */
-    private static final List<String> FROZEN = List.of("ro", "emergency_ro", "shutdown");
+    /** How file systems show that an error has ended all writing. Others only show {@code ro}. */
+    private static final List<String> FROZEN = List.of("emergency_ro", "shutdown");
 
     private final Call call;
     private final Probes probes;
@@ -105,18 +105,36 @@ final class MountMonitor {
         if (trouble.isEmpty() && call.settings().request().checkLevel() >= WRITE_LEVEL) {
             trouble = call.steps().take("write and read back", () -> probes.write(call, mount));
         }
-        return trouble.isPresent()
-                ? call.steps().failed(call.settings().device() + " on " + mount.point() + " " + trouble.get())
-                : paths(source, mount);
+        String subject = call.settings().device() + " on " + mount.point() + " ";
+        Result result = trouble.isPresent() ? call.steps().failed(subject + trouble.get()) : paths(source, mount);
+        boolean warns = source.isExclusive()
+                && mount.readOnly()
+                && mustBeWritable(mount)
+                && !call.settings().request().probe();
+        return warns && result.status() == Status.OK
+                ? call.steps()
+                        .end(
+                                Status.DEGRADED,
+                                subject + "is read-only; if that is intended, set options=ro or check_read_only=false")
+                : result;
     }
 
-    private Optional<String> readOnly(Mount mount) {
+    private boolean mustBeWritable(Mount mount) {
         // A Lustre server shows each of its targets as read-only.
         boolean meant = call.settings().options().contains("ro")
                 || ONLY_READ.contains(mount.fsType())
                 || mount.fsType().equals(LUSTRE)
                 || call.settings().fsType().equals(LUSTRE);
-        return !meant && mount.superOptions().stream().anyMatch(FROZEN::contains)
+        return !meant && call.settings().checksReadOnly();
+    }
+
+    /** After an error, the kernel marks only the superblock as read-only. A remount marks the mount too. */
+    private Optional<String> readOnly(Mount mount) {
+        boolean afterError = mount.superOptions().stream().anyMatch(FROZEN::contains)
+                || (mount.superOptions().contains("ro")
+                        && !mount.options().contains("ro")
+                        && !call.records().wasReadOnly(call.settings()));
+        return afterError && mustBeWritable(mount)
                 ? Optional.of("has become read-only, as after a disk error; check the kernel log and the file system")
                 : Optional.empty();
     }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,7 @@ record MountRecords(Path directory) {
         values.setProperty("parameter.directory", settings.directory());
         values.setProperty("parameter.subvolume", settings.subvolume());
         values.setProperty("exclusive", Boolean.toString(source.isExclusive()));
+        values.setProperty("read-only", Boolean.toString(mount.readOnly()));
         values.setProperty("id", Integer.toString(mount.id()));
         values.setProperty("device", mount.device());
         values.setProperty("root", mount.root());
@@ -78,10 +80,20 @@ record MountRecords(Path directory) {
 
     /** The record, if it was made with the same parameters, as far as they are given. */
     Optional<Recorded> recall(Settings settings) {
+        return read(settings, MountRecords::parse);
+    }
+
+    /** Whether the mount was already read-only when it was recorded. */
+    boolean wasReadOnly(Settings settings) {
+        return read(settings, values -> Boolean.parseBoolean(values.getProperty("read-only")))
+                .orElse(false);
+    }
+
+    private <T> Optional<T> read(Settings settings, Function<Properties, T> parser) {
         Properties values = new Properties();
         try (InputStream in = Files.newInputStream(file(settings))) {
             values.load(in);
-            return matches(settings, values) ? Optional.of(parse(values)) : Optional.empty();
+            return matches(settings, values) ? Optional.of(parser.apply(values)) : Optional.empty();
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException | IllegalArgumentException e) {

@@ -56,6 +56,8 @@ record Settings(Request request) {
                         "false",
                         "true: allow a local file system, or its UUID, on several nodes; only if each has its own disk"),
                 Parameter.optional(
+                        "check_read_only", "true", "false: the monitor accepts a file system that is read-only"),
+                Parameter.optional(
                         "term_signals", "TERM", "signals that are sent first to processes that use the file system"),
                 Parameter.optional("kill_signals", "KILL", "signals for the processes that remain after term_signals"),
                 Parameter.optional(
@@ -120,7 +122,7 @@ record Settings(Request request) {
         if (!PATHS.contains(lower("san_paths"))) {
             return wrong("san_paths", "is invalid; use off, auto, powerpath, multipath or sysfs");
         }
-        for (String name : List.of("fast_stop", "force_unmount", "force_clones")) {
+        for (String name : List.of("fast_stop", "force_unmount", "force_clones", "check_read_only")) {
             boolean safe = name.equals("force_unmount") && lower(name).matches("safe|move");
             if (!lower(name).isEmpty() && !YES.contains(lower(name)) && !NO.contains(lower(name)) && !safe) {
                 return wrong(name, "is neither true nor false");
@@ -179,6 +181,10 @@ record Settings(Request request) {
 
     boolean isLoop() {
         return options().stream().anyMatch(option -> option.equals("loop") || option.startsWith("loop="));
+    }
+
+    boolean checksReadOnly() {
+        return !NO.contains(lower("check_read_only"));
     }
 
     boolean mayKill() {

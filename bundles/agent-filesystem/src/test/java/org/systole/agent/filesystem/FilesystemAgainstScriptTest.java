@@ -26,38 +26,56 @@ import org.systole.testkit.ScriptComparison;
  * {@code $D} is a directory with the subdirectories m and other.
  */
 @Tag("slow")
-@NeedsRoot(programs = {FilesystemAgainstScriptTest.SCRIPT, "mkfs.ext4", "mkfs.btrfs", "btrfs", "fuser", "nsenter"})
+@NeedsRoot(
+        programs = {
+            FilesystemAgainstScriptTest.SCRIPT,
+            "mkfs.ext4",
+            "mkfs.btrfs",
+            "btrfs",
+            "fuser",
+            "nsenter",
+            "mount.nfs"
+        })
 class FilesystemAgainstScriptTest {
     static final String SCRIPT = "/usr/lib/ocf/resource.d/heartbeat/Filesystem";
     private static final String CYCLE = "probe start start monitor stop stop";
 
+    /** Replaces the NFS client by a helper that mounts a tmpfs under the share's name, with the option that follows. */
+    private static final String NFS_STAND_IN =
+            """
+            nfs() {
+                printf '#!/bin/sh\\nexec mount -t tmpfs -o %s "$1" "$2"\\n' $1 > $D/helper
+                chmod +x $D/helper
+                mount --bind $D/helper /sbin/mount.nfs
+                (cat /proc/filesystems; printf 'nodev\\tnfs\\n') > $D/types
+                mount --bind $D/types /proc/filesystems
+            }
+            nfs""";
+
     /** The intended differences, as the traces of the built-in agent. */
-    private static final Map<String, String> DIFFERENCES = Map.of(
+    private static final Map<String, String> DIFFERENCES = Map.ofEntries(
             // The script takes any mount at the directory for its own, and unmounts it.
-            "another disk is there",
-            "probe=7[B m] start=1[B m] stop=0[B m]",
+            Map.entry("another disk is there", "probe=7[B m] start=1[B m] stop=0[B m]"),
             // The script reports "not running" while the node can write to the disk.
-            "mounted elsewhere",
-            "probe=1[A other] start=1[A other] stop=0[]",
+            Map.entry("mounted elsewhere", "probe=1[A other] start=1[A other] stop=0[]"),
             // The script reports "running" while several nodes may have the disk mounted.
-            "mounted clone",
-            "probe=6[A m] stop=0[]",
+            Map.entry("mounted clone", "probe=6[A m] stop=0[]"),
             // The script unmounts the other subvolumes of the disk too.
-            "subvolume",
-            "start=0[T:a other, T:b m] monitor=0[T:a other, T:b m] stop=0[T:a other]",
-            "subvolume by id",
-            "start=0[T:a other, T:b m] stop=0[T:a other]",
-            "top level",
-            "start=0[T:a other, T m] stop=0[T:a other]",
+            Map.entry("subvolume", "start=0[T:a other, T:b m] monitor=0[T:a other, T:b m] stop=0[T:a other]"),
+            Map.entry("subvolume by id", "start=0[T:a other, T:b m] stop=0[T:a other]"),
+            Map.entry("top level", "start=0[T:a other, T m] stop=0[T:a other]"),
             // The script does not notice that another file system hides the resource.
-            "mounted over",
-            "probe=1[A m, over m] stop=0[]",
+            Map.entry("mounted over", "probe=1[A m, over m] stop=0[]"),
             // The script makes the origin read-only too. So the origin must never be a file system of the machine.
-            "read-only bind",
-            "start=0[B other, B m ro] monitor=0[B other, B m ro] stop=0[B other]",
+            Map.entry("read-only bind", "start=0[B other, B m ro] monitor=0[B other, B m ro] stop=0[B other]"),
+            // Both keep it running. The built-in agent warns that the disk cannot be written to.
+            Map.entry("read-only disk", "start=0[loop m ro] monitor=190[loop m ro] stop=0[]"),
+            Map.entry(
+                    "write-protected",
+                    "start=0[t other ro, loop m ro] monitor10=190[t other ro, loop m ro] stop=0[t other ro]"),
+            Map.entry("remounted read-only", "probe=0[A m ro] monitor=190[A m ro] stop=0[]"),
             // The script wants a block device or the option loop.
-            "image without loop",
-            "start=0[loop m] stop=0[]");
+            Map.entry("image without loop", "start=0[loop m] stop=0[]"));
 
     @TempDir
     Path dir;
@@ -88,6 +106,22 @@ class FilesystemAgainstScriptTest {
             read-only bind | device=$D/other fstype=none options=bind,ro | mount $B $D/other | start monitor stop
             loop | device=$D/image options=loop | mkfs.ext4 -q $D/image 8m | start monitor stop
             image without loop | device=$D/image | mkfs.ext4 -q $D/image 8m | start stop
+            read-only option | options=ro | | start monitor monitor10 stop
+            read-only disk | device=$D/image options=loop | mkfs.ext4 -q $D/image 8m; \
+                tune2fs -O read-only $D/image | start monitor stop
+            write-protected | device=$D/other/image options=loop | touch $D/other/image; \
+                mount -t tmpfs t $D/other; mkfs.ext4 -q $D/other/image 8m; mount -o remount,ro $D/other | \
+                start monitor10 stop
+            short read-only option | options=defaults,ro | | start monitor stop
+            remounted read-only | | mount $A $D/m; mount -o remount,ro $D/m | probe monitor stop
+            unchecked read-only | check_read_only=false | mount -o ro $A $D/m | monitor stop
+            bind of read-only | device=$D/other fstype=none options=bind | mount -o ro $B $D/other | start monitor stop
+            overlay | device=overlay fstype=overlay options=lowerdir=$D/other:$D/low | mkdir $D/low | start monitor stop
+            deep checks | | | start monitor10 monitor20 stop
+            deep checks of tmpfs | device=scratch fstype=tmpfs | | start monitor10 monitor20 stop
+            newer parameters | force_unmount=move term_signals=HUP kill_signals=KILL signal_delay=1 | | start stop
+            network share | device=server:/export fstype=nfs | $NFS rw |
+            read-only export | device=server:/export/ fstype=nfs | $NFS ro | start monitor monitor10 stop
             mounted already | | mount $A $D/m | probe start stop
             mount inside | | mount $A $D/m; mount -t tmpfs in $D/m/lost+found | probe stop
             mounted over | | mount $A $D/m; mount -t tmpfs over $D/m | probe stop
@@ -128,7 +162,7 @@ class FilesystemAgainstScriptTest {
                     "B", disk.make("b"),
                     "T", given.settings().contains("$T") ? btrfs(disk, node) : "unused",
                     "D", disk.dir.toString());
-            node.shell(expand(given.state(), names));
+            node.shell(expand(given.state().replace("$NFS", NFS_STAND_IN), names));
             AgentCalls calls = ScriptComparison.configured(
                     new AgentCalls(agent.apply(node), Map.of()),
                     expand("device=$A directory=$D/m fstype=ext4 " + given.settings(), names));

@@ -238,6 +238,11 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
     void seesADiskThatBecameReadOnly() throws Exception {
         calls().start();
         disk.must("mount", "-o", "remount,ro", disk.point.toString());
+        assertThat(calls().monitor().status()).as("after an operator's remount").isEqualTo(Status.DEGRADED);
+
+        // This leaves only the superblock read-only, as an error does.
+        disk.must("mount", "-o", "remount,bind,rw", disk.point.toString());
+        assertThat(calls().with("check_read_only", "false").monitor().reason()).isEmpty();
 
         assertThat(calls().monitor().status()).isEqualTo(Status.GENERIC_ERROR);
         assertThat(calls().monitor().reason()).contains("read-only");

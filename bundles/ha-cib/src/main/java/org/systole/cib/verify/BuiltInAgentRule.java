@@ -29,6 +29,7 @@ final class BuiltInAgentRule implements Rule {
             "force_unmount",
             "san_paths",
             "force_clones",
+            "check_read_only",
             "term_signals",
             "kill_signals",
             "signal_delay",
