@@ -36,14 +36,14 @@ record Address(InetAddress number) {
         return isVersion6() ? "-6" : "-4";
     }
 
-    /** Whether it names the subnet itself, or everybody in it; with 31 bits or more it never does (RFC 3021). */
-    boolean isEdge(int prefix) {
+    /** Whether it is the usual broadcast address of its subnet. With 31 bits or more there is none (RFC 3021). */
+    boolean isLast(int prefix) {
         if (isVersion6() || prefix >= 31) {
             return false;
         }
         int host = -1 >>> prefix;
         int bits = ByteBuffer.wrap(number.getAddress()).getInt() & host;
-        return bits == 0 || bits == host;
+        return bits == host;
     }
 
     /** The address that many after this one; empty beyond the last. */

@@ -3,9 +3,11 @@ package org.systole.agent.ipaddr;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.systole.agent.ipaddr.Iproute.Look;
 import org.systole.agent.ipaddr.Neighbours.Heard;
 import org.systole.api.agent.Checked;
+import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.Steps;
 import org.systole.api.process.Command;
@@ -15,6 +17,11 @@ import org.systole.api.process.Deadline;
 /** Takes an address: chooses its place, asks whether it is free, adds it, tells the neighbours. */
 final class AddressStart {
     private static final Duration CLEANUP_LIMIT = Duration.ofSeconds(2);
+
+    /** How long a start waits for a device or subnet, which a restart of the network removes for a few seconds. */
+    private static final Duration DEVICE_LIMIT = Duration.ofSeconds(5);
+
+    private static final Duration DEVICE_POLL = Duration.ofMillis(250);
 
     private final Settings settings;
     private final CommandRunner commands;
@@ -32,15 +39,58 @@ final class AddressStart {
 
     /** Duplicate address detection begins at once on the expected device, unless that is empty. */
     Result start(String expectedDevice) throws InterruptedException {
+        Iproute ip = new Iproute(commands, deadline);
+        Checked<Look> look;
         try (EarlyQuestion question = EarlyQuestion.of(settings, expectedDevice, commands)) {
-            return start(question);
+            look = steps.take("list devices and routes", () -> look(ip));
+            if (look.isRefused() || !(lacksPlace(look.value()) || mustEnableDevice(look.value()))) {
+                return start(look, question, ip);
+            }
+        }
+        Checked<Look> prepared = steps.take("wait for the device", () -> prepareDevice(ip));
+        try (EarlyQuestion question = EarlyQuestion.of(settings, "", commands)) {
+            return start(prepared, question, ip);
         }
     }
 
-    private Result start(EarlyQuestion question) throws InterruptedException {
-        Iproute ip = new Iproute(commands, deadline);
-        Checked<Look> look = steps.take(
-                "list devices and routes", () -> ip.look(settings.address(), SourceRoutes.destinations(settings)));
+    private Checked<Look> look(Iproute ip) throws InterruptedException {
+        return ip.look(settings.address(), SourceRoutes.destinations(settings));
+    }
+
+    private boolean lacksPlace(Look look) {
+        return Holding.of(settings, look.links()).isEmpty() && Place.isMissing(settings, look.links(), look.towards());
+    }
+
+    /** A device that is down stays so if another node can take the address. */
+    private boolean mustEnableDevice(Look look) {
+        return settings.nodeWithCarrier().isEmpty()
+                && Link.named(settings.device(look.links()), look.links())
+                        .filter(link -> !link.isUp())
+                        .isPresent();
+    }
+
+    private Checked<Look> prepareDevice(Iproute ip) throws InterruptedException {
+        boolean byHand = settings.request().meta().containsKey(Request.ONCE);
+        Deadline limit = deadline.within(DEVICE_LIMIT).within(deadline.left().dividedBy(3));
+        if (!byHand) {
+            limit.await(DEVICE_POLL, () -> {
+                Checked<Look> current = look(ip);
+                return current.isRefused() || !lacksPlace(current.value());
+            });
+        }
+        Checked<Look> look = look(ip);
+        if (look.isRefused() || !mustEnableDevice(look.value())) {
+            return look;
+        }
+        String device = settings.device(look.value().links());
+        Checked<Boolean> enabled =
+                ip.change("cannot bring up device " + device, Command.of("ip", "link", "set", "dev", device, "up"));
+        return enabled.isRefused()
+                ? Checked.refused(enabled.refusal().status(), enabled.refusal().reason())
+                : look(ip);
+    }
+
+    private Result start(Checked<Look> look, EarlyQuestion question, Iproute ip) throws InterruptedException {
         if (look.isRefused()) {
             return steps.refused(look);
         }
@@ -50,15 +100,18 @@ final class AddressStart {
             return steps.refused(sources);
         }
         if (!holdings.isEmpty()) {
-            return alreadyHere(holdings.get(0), settings.device(look.value().links()), sources.value(), ip);
+            return alreadyHere(holdings.get(0), look.value().links(), sources.value(), ip);
         }
         Checked<Place> place =
                 Place.choose(settings, look.value().links(), look.value().towards());
-        return place.isRefused() ? steps.refused(place) : take(place.value(), sources.value(), question, ip);
+        return place.isRefused()
+                ? steps.refused(place)
+                : take(place.value(), look.value().links(), sources.value(), question, ip);
     }
 
-    private Result alreadyHere(Holding holding, String nic, List<Command> sources, Iproute ip)
+    private Result alreadyHere(Holding holding, List<Link> links, List<Command> sources, Iproute ip)
             throws InterruptedException {
+        String nic = settings.device(links);
         if (!nic.isEmpty() && !holding.device().equals(nic)) {
             return steps.failed("address " + settings.address() + " is already on " + holding.device() + ", not on nic="
                     + settings.nic() + "; stop the resource to remove it there");
@@ -68,7 +121,7 @@ final class AddressStart {
         if (preferred.isRefused()) {
             return steps.refused(preferred);
         }
-        announce(holding.device(), settings.announcements());
+        announceOrDefer(holding.device(), links);
         return steps.ok();
     }
 
@@ -84,9 +137,13 @@ final class AddressStart {
         return Checked.of(true);
     }
 
-    private Result take(Place place, List<Command> sources, EarlyQuestion question, Iproute ip)
+    private Result take(Place place, List<Link> links, List<Command> sources, EarlyQuestion question, Iproute ip)
             throws InterruptedException {
-        if (settings.asksNetwork()) {
+        Optional<String> deadLink = Place.deadLink(settings, place.device(), links);
+        if (deadLink.isPresent()) {
+            return steps.failed(deadLink.get());
+        }
+        if (settings.asksNetwork() && Link.hasCarrier(place.device(), links)) {
             Heard heard = steps.take("check for a duplicate address", () -> question.answer(place.device()));
             if (!heard.owner().isEmpty() && isProxy(place, heard.owner())) {
                 steps.note(heard.owner() + " also answers for unused addresses, so its answer is no conflict");
@@ -108,7 +165,7 @@ final class AddressStart {
             new AddressStop(settings, commands, announcer, deadline, steps).stop(); // nothing stays half started
             return steps.refused(preferred);
         }
-        announce(place.device(), settings.announcements());
+        announceOrDefer(place.device(), links);
         return steps.ok();
     }
 
@@ -153,6 +210,15 @@ final class AddressStart {
 
     private String spelled(Place place) {
         return settings.address() + "/" + place.prefix();
+    }
+
+    private void announceOrDefer(String device, List<Link> links) throws InterruptedException {
+        if (Link.hasCarrier(device, links)) {
+            announce(device, settings.announcements());
+        } else {
+            announcer.defer(settings.address());
+            steps.note(device + " has no carrier; a monitor checks and announces the address when it has one");
+        }
     }
 
     /** Tells the neighbours this many times that the address is on the device. */

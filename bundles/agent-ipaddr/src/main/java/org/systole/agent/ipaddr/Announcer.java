@@ -2,6 +2,7 @@ package org.systole.agent.ipaddr;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ final class Announcer implements AutoCloseable {
     private static final Duration END_LIMIT = Duration.ofSeconds(2);
 
     private final Map<Address, Announcement> running = new ConcurrentHashMap<>();
+    private final Set<Address> deferred = ConcurrentHashMap.newKeySet();
 
     /** A thread, and a latch that opens when it has sent its last packet. */
     private record Announcement(Thread thread, CountDownLatch ended) {}
@@ -25,6 +27,16 @@ final class Announcer implements AutoCloseable {
     /** Work that tells the neighbours; answers why it could not, or an empty string. */
     interface Telling {
         String tell() throws InterruptedException;
+    }
+
+    /** Remembers that the address must be announced when its device has a carrier again. */
+    void defer(Address address) {
+        deferred.add(address);
+    }
+
+    /** Whether an announcement was deferred. It is then the caller's to make. */
+    boolean takeDeferred(Address address) {
+        return deferred.remove(address);
     }
 
     /** Begins to announce; announcements of the same address that still go on are ended. */
@@ -57,6 +69,7 @@ final class Announcer implements AutoCloseable {
 
     /** Ends the announcements of the address, if there are any, and waits until nothing more is sent. */
     void end(Address address) throws InterruptedException {
+        deferred.remove(address);
         Announcement announcement = running.remove(address);
         if (announcement != null) {
             announcement.thread().interrupt();

@@ -1,48 +1,24 @@
 package org.systole.agent.ipaddr;
 
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.systole.api.linux.KernelFile;
 import org.systole.api.linux.RecentFile;
 
-/** Sees without a program whether an address is on this node, and whether its device has a carrier. */
+/** Sees without a program whether an address is on this node. */
 final class Glance {
     private static final String LOCAL = "/32 host LOCAL";
 
     private final RecentFile version4;
     private final RecentFile version6;
-    private final Path devices;
 
     Glance() {
-        this(Path.of("/proc/net/fib_trie"), Path.of("/proc/net/if_inet6"), Path.of("/sys/class/net"));
+        this(Path.of("/proc/net/fib_trie"), Path.of("/proc/net/if_inet6"));
     }
 
-    Glance(Path version4, Path version6, Path devices) {
+    Glance(Path version4, Path version6) {
         this.version4 = new RecentFile(version4);
         this.version6 = new RecentFile(version6);
-        this.devices = devices;
-    }
-
-    BooleanSupplier at(Address address) {
-        Optional<Path> carrier = device(address).map(name -> devices.resolve(name + "/carrier"));
-        return () -> isHere(address)
-                && !carrier.flatMap(KernelFile::text)
-                        .filter(text -> text.startsWith("0"))
-                        .isPresent();
-    }
-
-    private static Optional<String> device(Address address) {
-        try {
-            return Optional.ofNullable(NetworkInterface.getByInetAddress(address.number()))
-                    .map(NetworkInterface::getName);
-        } catch (SocketException e) {
-            return Optional.empty(); // then only the address itself is looked at
-        }
     }
 
     boolean isHere(Address address) {

@@ -43,6 +43,7 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
     private final Ticker ticker;
     private final Records records;
     private final Announcer announcer = new Announcer();
+    private final ConflictWatch conflicts;
     private final Glance glance = new Glance();
 
     /** The device that each address would have been added to when a monitor last found it absent. Only a hint. */
@@ -57,6 +58,7 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
     IpaddrAgent(CommandRunner commands, Ticker ticker, Path records) {
         this.commands = commands;
         this.ticker = ticker;
+        this.conflicts = new ConflictWatch(ticker);
         this.records = new Records(records);
     }
 
@@ -64,6 +66,7 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
     @Deactivate
     public void close() {
         announcer.close();
+        conflicts.close();
     }
 
     @Override
@@ -94,7 +97,7 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
             return () -> true;
         }
         Address address = settings.address();
-        return settings.checksLink() ? glance.at(address) : () -> glance.isHere(address);
+        return () -> glance.isHere(address);
     }
 
     private Result withoutNamespace(Request request, Settings settings) {
@@ -165,6 +168,7 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
     }
 
     private Result stop(Settings settings, Deadline deadline, Steps steps) throws InterruptedException {
+        conflicts.forget(settings.address());
         Result result = new AddressStop(settings, commands(settings), announcer, deadline, steps).stop();
         if (result.status() != Status.OK) {
             return result;
@@ -206,13 +210,40 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
                     settings.address(), place.isRefused() ? "" : place.value().device());
             return steps.end(Status.NOT_RUNNING, "address " + settings.address() + " is not on this node");
         }
-        records.keep(settings.request(), settings.address().toString());
-        Optional<String> trouble = trouble(settings, holdings.get(0), look.value());
-        if (trouble.isEmpty() && !settings.request().probe()) {
-            new AddressStart(settings, commands(settings), announcer, deadline, steps)
-                    .announce(holdings.get(0).device(), settings.refreshAnnouncements());
+        if (!settings.request().meta().containsKey(Request.ONCE)) {
+            records.keep(settings.request(), settings.address().toString());
         }
-        return trouble.map(steps::failed).orElseGet(steps::ok);
+        Holding holding = holdings.get(0);
+        Optional<String> trouble = trouble(settings, holding, look.value());
+        if (trouble.isPresent()) {
+            return steps.failed(trouble.get());
+        }
+        if (!Link.hasCarrier(holding.device(), look.value().links())) {
+            announcer.defer(settings.address());
+            conflicts.forget(settings.address());
+            return steps.ok();
+        }
+        return settings.request().probe() ? steps.ok() : refresh(settings, holding, deadline, steps);
+    }
+
+    /** The part of a recurring monitor that concerns the other hosts on the link. */
+    private Result refresh(Settings settings, Holding holding, Deadline deadline, Steps steps)
+            throws InterruptedException {
+        int count =
+                announcer.takeDeferred(settings.address()) ? settings.announcements() : settings.refreshAnnouncements();
+        new AddressStart(settings, commands(settings), announcer, deadline, steps).announce(holding.device(), count);
+        if (!settings.asksNetwork() || settings.isOnLoopback()) {
+            return steps.ok();
+        }
+        Place place = new Place(holding.device(), holding.address().prefix());
+        return conflicts
+                .otherHost(settings, place, new Neighbours(commands(settings)), deadline)
+                .map(host -> steps.end(
+                        Status.DEGRADED,
+                        host + " also answers for address " + settings.address() + " on " + place.device()
+                                + ", so it would not start after a failure; if the network itself answers, set"
+                                + " nodad=true, or else find that host"))
+                .orElseGet(steps::ok);
     }
 
     private static Optional<String> trouble(Settings settings, Holding holding, Look look) {
@@ -224,19 +255,19 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
             return Optional.of("address " + settings.address()
                     + " is unusable: the kernel detected another host with the same address");
         }
-        return Place.usable(settings, holding.device(), look.links())
+        return Place.deadLink(settings, holding.device(), look.links())
                 .or(() -> SourceRoutes.missing(settings, look.ours()))
                 .map(why -> "address " + settings.address() + " is on this node, but " + why);
     }
 
     /** The device is not looked at: it may be missing on this node and there on the others. */
     private Result validate(Settings settings, Deadline deadline, Steps steps) throws InterruptedException {
-        Optional<Integer> edge = settings.prefix().filter(settings.address()::isEdge);
+        Optional<Integer> edge = settings.prefix().filter(settings::isBroadcast);
         if (edge.isPresent()) {
             return new Result(
                     Status.INVALID_PARAMETER,
                     "ip=" + settings.address() + " of " + settings.request().resource()
-                            + " is the first or last address of its subnet, which no host can have (/" + edge.get()
+                            + " is the broadcast address of its subnet, which no host can have (/" + edge.get()
                             + "); correct ip or cidr_netmask");
         }
         Checked<Look> look = new Iproute(commands, deadline).look(settings.address(), List.of());

@@ -3,6 +3,7 @@ package org.systole.agent.ipaddr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -54,6 +55,14 @@ record Link(String name, List<String> alternativeNames, List<String> flags, List
                         strings(entry.get("flags")),
                         assigned.getOrDefault(text(entry, "ifname"), List.of())))
                 .toList();
+    }
+
+    static Optional<Link> named(String name, List<Link> links) {
+        return links.stream().filter(link -> link.name().equals(name)).findFirst();
+    }
+
+    static boolean hasCarrier(String name, List<Link> links) {
+        return named(name, links).filter(link -> link.hasCarrier()).isPresent();
     }
 
     private static List<Map<?, ?>> named(Object entries) {

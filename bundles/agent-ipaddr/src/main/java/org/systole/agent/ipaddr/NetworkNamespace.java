@@ -35,7 +35,7 @@ record NetworkNamespace(String name) {
                 .filter(pid -> processes.link(pid, "ns/net").filter(seen::add).isPresent())
                 .filter(pid -> {
                     Path net = Path.of("/proc", pid.toString(), "net");
-                    return new Glance(net.resolve("fib_trie"), net.resolve("if_inet6"), net).isHere(address);
+                    return new Glance(net.resolve("fib_trie"), net.resolve("if_inet6")).isHere(address);
                 })
                 .findFirst();
     }

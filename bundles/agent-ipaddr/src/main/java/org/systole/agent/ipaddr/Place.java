@@ -14,10 +14,7 @@ record Place(String device, int prefix) {
      */
     static Checked<Place> choose(Settings settings, List<Link> links, List<Route> routes) {
         String nic = settings.device(links);
-        Optional<Route> subnet = routes.stream()
-                .filter(route -> route.gateway().isEmpty() && route.prefix() > 0)
-                .filter(route -> nic.isEmpty() || route.device().equals(nic))
-                .findFirst();
+        Optional<Route> subnet = subnet(nic, routes);
         if (settings.nic().isEmpty() && subnet.isEmpty()) {
             return Checked.refused(
                     Status.NOT_INSTALLED,
@@ -34,46 +31,43 @@ record Place(String device, int prefix) {
         }
         int prefix = settings.prefix()
                 .orElse(subnet.map(Route::prefix).orElse(settings.address().bits()));
-        if (settings.address().isEdge(prefix)) {
+        if (settings.isBroadcast(prefix)) {
             return Checked.refused(
                     Status.INVALID_PARAMETER,
                     "ip=" + settings.address() + " of " + settings.request().resource() + " is the "
-                            + "first or last address of its subnet, which no host can have (/" + prefix + " on "
+                            + "broadcast address of its subnet, which no host can have (/" + prefix + " on "
                             + device + "); correct ip or cidr_netmask");
         }
-        return usable(settings, device, links).isEmpty()
-                ? Checked.of(new Place(device, prefix))
-                : Checked.refused(
-                        links.stream().anyMatch(link -> link.name().equals(device))
-                                ? Status.GENERIC_ERROR
-                                : Status.NOT_INSTALLED,
-                        (settings.nic().isEmpty()
-                                        ? ""
-                                        : "nic=" + settings.nic() + " of "
-                                                + settings.request().resource() + ": ")
-                                + usable(settings, device, links).get());
+        if (Link.named(device, links).isEmpty()) {
+            return Checked.refused(
+                    Status.NOT_INSTALLED,
+                    "nic=" + settings.nic() + " of " + settings.request().resource() + ": there is no device " + device
+                            + " on this node, which has "
+                            + links.stream().map(Link::name).collect(Collectors.joining(", "))
+                            + "; correct nic, or create the device");
+        }
+        return Checked.of(new Place(device, prefix));
     }
 
-    /** Why nothing can be reached through the device; empty when it can. */
-    static Optional<String> usable(Settings settings, String device, List<Link> links) {
-        Optional<Link> link = links.stream()
-                .filter(candidate -> candidate.name().equals(device))
+    /** Whether the device that {@code nic} names is missing, or without that parameter, the subnet. */
+    static boolean isMissing(Settings settings, List<Link> links, List<Route> routes) {
+        return settings.nic().isEmpty()
+                ? subnet("", routes).isEmpty()
+                : Link.named(settings.device(links), links).isEmpty();
+    }
+
+    private static Optional<Route> subnet(String nic, List<Route> routes) {
+        return routes.stream()
+                .filter(route -> route.gateway().isEmpty() && route.prefix() > 0)
+                .filter(route -> nic.isEmpty() || route.device().equals(nic))
                 .findFirst();
-        if (link.isEmpty()) {
-            return Optional.of("there is no device " + device + " on this node, which has "
-                    + links.stream().map(Link::name).collect(Collectors.joining(", "))
-                    + "; correct nic, or create the device");
-        }
-        if (!settings.checksLink()) {
-            return Optional.empty();
-        }
-        if (!link.get().isUp()) {
-            return Optional.of("device " + device + " is down; bring it up: ip link set " + device + " up");
-        }
-        return link.get().hasCarrier()
-                ? Optional.empty()
-                : Optional.of("device " + device
-                        + " has no carrier; check its cable and switch, or set check_link_status=false");
+    }
+
+    /** Why the address must leave this device for another node; empty if it may stay. */
+    static Optional<String> deadLink(Settings settings, String device, List<Link> links) {
+        return Link.named(device, links).filter(link -> !link.hasCarrier()).flatMap(link -> settings.nodeWithCarrier()
+                .map(node -> "device " + device + (link.isUp() ? " has no carrier" : " is down") + ", while " + node
+                        + " has a link; check its cable and switch port, or set check_link_status=false"));
     }
 
     private static String shown(List<Link> links) {

@@ -52,7 +52,7 @@ record Settings(Request request) {
                     "arp_bg",
                     "true",
                     "whether the announcements continue in the background after the start has returned"),
-            Parameter.optional("nodad", "false", "true: skip duplicate address detection, which takes 0.2 seconds"),
+            Parameter.optional("nodad", "false", "true: never check whether another host answers for the address"),
             Parameter.optional(
                     "noprefixroute", "false", "true: do not create a route to the subnet when the address is added"),
             Parameter.optional(
@@ -80,7 +80,10 @@ record Settings(Request request) {
                     "false",
                     "true: each instance of a globally unique clone adds its number to the address"),
             Parameter.optional("flush_routes", "false", "true: flush the route cache after the stop"),
-            Parameter.optional("check_link_status", "true", "false: accept a device that is down or has no carrier"),
+            Parameter.optional(
+                    "check_link_status",
+                    "true",
+                    "false: keep the address on a node whose link is dead, even if another node has a carrier"),
             Parameter.optional("proto", "", "has no effect; the address gets no protocol mark"),
             Parameter.optional("network_namespace", "", "the network namespace to use, as listed by ip netns"));
 
@@ -255,8 +258,14 @@ record Settings(Request request) {
                 .orElse(nic());
     }
 
-    boolean checksLink() {
-        return !is(NO, "check_link_status");
+    /** The node to which the cluster would move the address from a dead link. It evaluates check_link_status. */
+    Optional<String> nodeWithCarrier() {
+        return Optional.ofNullable(request.meta().get(Request.CARRIER_ON));
+    }
+
+    /** Whether the address would also be the broadcast address of a subnet with this prefix. */
+    boolean isBroadcast(int prefix) {
+        return List.of("", "+").contains(value("broadcast")) && address().isLast(prefix);
     }
 
     /** The prefix length that is asked for; empty when it is not, or makes no sense. */

@@ -33,8 +33,7 @@ class GlanceTest {
     private Glance glance(String routes, String version6) throws IOException {
         return new Glance(
                 Files.writeString(directory.resolve("fib_trie"), routes),
-                Files.writeString(directory.resolve("if_inet6"), version6),
-                directory);
+                Files.writeString(directory.resolve("if_inet6"), version6));
     }
 
     private static Address address(String text) {
@@ -58,25 +57,11 @@ class GlanceTest {
     @Test
     void seesAnAddressGo() throws IOException {
         Glance glance = glance(ROUTES, "");
-        BooleanSupplier sign = glance.at(address("10.77.0.102"));
+        BooleanSupplier sign = () -> glance.isHere(address("10.77.0.102"));
         assertThat(sign.getAsBoolean()).isTrue();
 
         glance(ROUTES.replace("host LOCAL", "link BROADCAST"), "");
 
         await().atMost(Duration.ofSeconds(30)).until(() -> !sign.getAsBoolean());
-    }
-
-    @Test
-    void seesTheCarrierGo() throws IOException {
-        Path carrier = directory.resolve("lo/carrier");
-        Files.createDirectories(carrier.getParent());
-        Files.writeString(carrier, "1\n");
-        Glance glance = glance("|-- 127.0.0.1\n  /32 host LOCAL\n", "");
-        BooleanSupplier sign = glance.at(address("127.0.0.1"));
-        assertThat(sign.getAsBoolean()).isTrue();
-
-        Files.writeString(carrier, "0\n");
-
-        assertThat(sign.getAsBoolean()).isFalse();
     }
 }

@@ -96,7 +96,7 @@ class IpaddrAgentNetworkTest implements ResourceAgentContract {
 
     @Test
     void refusesAnAddressInNoSubnet() throws Exception {
-        Result result = calls("10.50.0.9").start();
+        Result result = calls("10.50.0.9").withMeta("once", "true").start();
 
         assertThat(result.status()).isEqualTo(Status.NOT_INSTALLED);
         assertThat(result.reason()).contains("10.50.0.9", "not in any subnet", "10.99.0.1/24 on eth0", "set nic");
@@ -259,22 +259,25 @@ class IpaddrAgentNetworkTest implements ResourceAgentContract {
     }
 
     @Test
-    void failsWhenTheCableIsPulled() throws Exception {
-        assertThat(calls().start().reason()).isEmpty();
+    void failsWithoutACarrierOnlyIfAnotherNodeHasOne() throws Exception {
+        AgentCalls outdone = calls().withMeta("carrier_on", "node2");
+        assertThat(outdone.start().reason()).isEmpty();
+        assertThat(outdone.monitor().reason()).isEmpty();
         hosts.must("ip", "-n", hosts.peer, "link", "set", "eth0", "down");
 
-        assertThat(calls().monitor().status()).isEqualTo(Status.GENERIC_ERROR);
-        assertThat(calls().monitor().reason()).contains("no carrier");
+        assertThat(calls().monitor().status()).isEqualTo(Status.OK);
+        assertThat(outdone.monitor().status()).isEqualTo(Status.GENERIC_ERROR);
+        assertThat(outdone.monitor().reason()).contains("no carrier", "node2", "check_link_status=false");
         assertThat(calls().stop().reason()).isEmpty();
-        assertThat(calls().with("nic", "eth0").start().reason()).contains("no carrier");
+        assertThat(outdone.with("nic", "eth0").start().reason()).contains("no carrier");
         hosts.must("ip", "-n", hosts.node, "link", "set", "eth0", "down");
-        assertThat(calls().with("nic", "eth0").start().reason()).contains("is down");
+        assertThat(outdone.with("nic", "eth0").start().reason()).contains("is down");
         assertThat(runs()).isFalse();
     }
 
     @Test
     void namesADeviceThatIsNotThere() throws Exception {
-        Result result = calls().with("nic", "eth7").start();
+        Result result = calls().with("nic", "eth7").withMeta("once", "true").start();
 
         assertThat(result.status()).isEqualTo(Status.NOT_INSTALLED);
         assertThat(result.reason())

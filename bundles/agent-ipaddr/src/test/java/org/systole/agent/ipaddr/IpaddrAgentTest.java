@@ -99,8 +99,8 @@ class IpaddrAgentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"192.0.2.0, 24", "192.0.2.255, 24", "192.0.2.4, 30", "192.0.2.7, 30"})
-    void refusesAnAddressThatNamesTheSubnetOrEverybodyInIt(String ip, String prefix) throws Exception {
+    @CsvSource({"192.0.2.255, 24", "192.0.2.7, 30"})
+    void refusesTheBroadcastAddress(String ip, String prefix) throws Exception {
         AgentCalls calls = calls(0, QuestionTest.PLACE, "").with("ip", ip).with("cidr_netmask", prefix);
 
         Result result = calls.start();
@@ -145,10 +145,10 @@ class IpaddrAgentTest {
 
     @Test
     void takesBothAddressesOfALinkBetweenTwo() {
-        assertThat(Address.of("192.0.2.0").orElseThrow().isEdge(31)).isFalse();
-        assertThat(Address.of("192.0.2.1").orElseThrow().isEdge(32)).isFalse();
-        assertThat(Address.of("192.0.2.1").orElseThrow().isEdge(1)).isFalse();
-        assertThat(Address.of("fd00::").orElseThrow().isEdge(64)).isFalse();
+        assertThat(Address.of("192.0.2.0").orElseThrow().isLast(31)).isFalse();
+        assertThat(Address.of("192.0.2.1").orElseThrow().isLast(32)).isFalse();
+        assertThat(Address.of("192.0.2.1").orElseThrow().isLast(1)).isFalse();
+        assertThat(Address.of("fd00::").orElseThrow().isLast(64)).isFalse();
     }
 
     @ParameterizedTest

@@ -179,7 +179,7 @@ class QuestionTest {
                 Ticker.system(),
                 RECORDS);
 
-        Result result = new AgentCalls(agent, Map.of("ip", "192.0.2.9", "nic", "eth7")).start();
+        Result result = new AgentCalls(agent, Map.of("ip", "192.0.2.9", "nic", "eth7"), Duration.ofSeconds(3)).start();
 
         assertThat(result.reason()).contains("no device eth7");
         assertThat(ended.await(20, TimeUnit.SECONDS)).isTrue();

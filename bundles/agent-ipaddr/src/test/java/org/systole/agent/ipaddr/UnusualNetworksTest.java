@@ -1,14 +1,19 @@
 package org.systole.agent.ipaddr;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.api.agent.ResourceAgent.Result;
+import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.api.process.CommandRunner;
 import org.systole.api.process.Ticker;
 import org.systole.testkit.AgentCalls;
 import org.systole.testkit.NeedsRoot;
@@ -18,12 +23,15 @@ import org.systole.testkit.NeedsRoot;
 class UnusualNetworksTest {
     private static final String IP = "10.99.0.100";
 
+    @TempDir
+    Path records;
+
     private final TwoHosts hosts = new TwoHosts();
     private IpaddrAgent agent;
     private AgentCalls calls;
 
     @BeforeEach
-    void createHosts(@TempDir Path records) throws InterruptedException {
+    void createHosts() throws InterruptedException {
         hosts.make();
         agent = new IpaddrAgent(hosts.commands(), Ticker.system(), records);
         calls = new AgentCalls(agent, Map.of("ip", IP, "arp_count", "0"));
@@ -53,11 +61,60 @@ class UnusualNetworksTest {
     }
 
     @Test
-    void theLinkCheckCanBeDisabled() throws Exception {
+    void anAddressIsAnnouncedWhenTheCarrierReturns() throws Exception {
+        AgentCalls announcing = calls.with("arp_count", "1").with("arp_bg", "false");
         hosts.must("ip", "-n", hosts.peer, "link", "set", "eth0", "down");
+        assertThat(announcing.start().reason()).isEmpty();
+        hosts.must("ip", "-n", hosts.peer, "link", "set", "eth0", "up");
+        hosts.misleadPeer(IP);
 
-        assertThat(calls.start().reason()).contains("no carrier", "check_link_status=false");
-        assertWorks(calls.with("check_link_status", "false"));
+        await().atMost(TwoHosts.LONG).untilAsserted(() -> {
+            assertThat(announcing.monitor().reason()).isEmpty();
+            assertThat(hosts.on(hosts.peer, "neighbour", "show", IP)).contains(hosts.mac(hosts.node));
+        });
+    }
+
+    @Test
+    void anAddressIsCheckedWhenTheCarrierReturns() throws Exception {
+        assertThat(calls.start().reason()).isEmpty();
+        assertThat(calls.monitor().reason()).isEmpty();
+        hosts.must("ip", "-n", hosts.peer, "link", "set", "eth0", "down");
+        assertThat(calls.monitor().reason()).isEmpty();
+
+        hosts.must("ip", "-n", hosts.peer, "address", "add", IP + "/24", "dev", "eth0");
+        hosts.must("ip", "-n", hosts.peer, "link", "set", "eth0", "up");
+
+        await().atMost(TwoHosts.LONG).until(() -> calls.monitor().status() == Status.DEGRADED);
+    }
+
+    @Test
+    void aStartWaitsForItsDevice() throws Exception {
+        AtomicInteger looks = new AtomicInteger();
+        CommandRunner late = (command, limit) -> {
+            if (command.words().contains("-batch") && looks.incrementAndGet() == 3) {
+                hosts.must("ip", "-n", hosts.node, "link", "add", "eth2", "type", "veth", "peer", "eth3");
+            }
+            return hosts.commands().run(command, limit);
+        };
+        AgentCalls waiting = new AgentCalls(new IpaddrAgent(late, Ticker.system(), records), calls.parameters());
+
+        assertThat(waiting.with("nic", "eth2").start().reason()).isEmpty();
+        assertThat(hosts.on(hosts.node, "-o", "address", "show", "up")).containsPattern("eth2 +inet " + IP);
+    }
+
+    @Test
+    void aNetworkThatAnswersOnlyForThisAddressIsReportedBeforeAFailure() throws Exception {
+        hosts.must("ip", "-n", hosts.peer, "route", "add", "local", IP, "dev", "lo");
+        assertThat(calls.withMeta("moved_from", "node2").start().reason()).isEmpty();
+
+        Result warning =
+                await().atMost(TwoHosts.LONG).until(calls::monitor, result -> result.status() == Status.DEGRADED);
+
+        assertThat(warning.reason()).containsIgnoringCase(hosts.mac(hosts.peer)).contains("nodad=true");
+        assertThat(calls.probe().status()).isEqualTo(Status.OK);
+        assertThat(calls.with("nodad", "true").monitor().status()).isEqualTo(Status.OK);
+        hosts.must("ip", "-n", hosts.peer, "route", "del", "local", IP, "dev", "lo");
+        await().atMost(TwoHosts.LONG).until(() -> calls.monitor().status() == Status.OK);
     }
 
     @Test

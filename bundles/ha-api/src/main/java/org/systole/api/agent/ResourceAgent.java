@@ -109,6 +109,12 @@ public interface ResourceAgent {
         /** In {@link #meta} of the start of an IP address: the node that has just released it in a planned move. */
         public static final String MOVED_FROM = "moved_from";
 
+        /**
+         * In {@link #meta} of the start or recurring monitor of an IP address whose link is dead on this node: another
+         * node that has a carrier and may run the resource. An agent that also finds no carrier should then fail.
+         */
+        public static final String CARRIER_ON = "carrier_on";
+
         public Request {
             Objects.requireNonNull(operation);
             Objects.requireNonNull(resource);

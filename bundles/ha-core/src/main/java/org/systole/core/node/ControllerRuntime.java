@@ -53,6 +53,7 @@ final class ControllerRuntime {
     private final LogTrouble logTrouble;
     private final PlanFiles planFiles;
     private final SignsOfLife signs;
+    private final LinkMonitor links;
     private final NodeEdge edge;
     private final NodeLoop loop;
     private final StallWatchdog watchdog;
@@ -86,6 +87,8 @@ final class ControllerRuntime {
                 services.add(new LocalFencing(settings, plugIns, this::now, dispatch, this::publishCapabilities));
         this.capabilities = new NodeCapabilities(settings, plugIns, driverTraits(), timings(), fencing);
         this.signs = new SignsOfLife(plugIns.ledger(), resource -> ControllerRuntime.this.edge.look(resource));
+        this.links = new LinkMonitor(
+                settings.self(), this::now, resource -> ControllerRuntime.this.edge.runMonitors(resource));
         ActivityFiles activity =
                 new ActivityFiles(settings.base(), link.incarnation().boot());
         this.edge = new NodeEdge(edgeParts(dispatch, fencing, activity));
@@ -108,7 +111,7 @@ final class ControllerRuntime {
         SeedSearch seedSearch = services.add(new SeedSearch(settings, this::now, dispatch, this::tell));
         return new NodeEdge.Parts(
                 dispatch,
-                plugIns.operations(settings.self(), signs, () -> now.state(), dispatch),
+                plugIns.operations(settings.self(), signs, () -> now.state(), dispatch, links),
                 activity,
                 plugIns.fencing(),
                 new TakeoverExecutor(plugIns.fencing(), link, this::now),
@@ -149,7 +152,7 @@ final class ControllerRuntime {
         repeat(Duration.ofMillis(500), watchdog::check);
         publishCapabilities();
         membership.listen(view -> {
-            tell(new Event.ServiceNetwork(ServiceNetworkCheck.isUp(now.state())));
+            tell(new Event.ServiceNetwork(links.canServe()));
             tell(new Event.ViewChanged(view));
         });
         link.onOutsider(outsider -> tell(new Event.OutsiderHeard(outsider)));
@@ -218,6 +221,10 @@ final class ControllerRuntime {
 
     OwnChanges ownChanges() {
         return ownChanges;
+    }
+
+    LinkMonitor links() {
+        return links;
     }
 
     PlanFiles planFiles() {

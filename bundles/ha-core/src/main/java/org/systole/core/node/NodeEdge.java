@@ -175,6 +175,11 @@ final class NodeEdge implements Effect.Visitor<Void> {
         return null;
     }
 
+    /** Runs the recurring monitors of all instances of a primitive now. */
+    void runMonitors(ResourceId primitive) {
+        monitors.hurry(key -> LinkFailover.primitiveOf(key.resource()).equals(primitive));
+    }
+
     /** Something of the resource seems to have gone: its monitors are to look now. */
     void look(ResourceId resource) {
         log.info(

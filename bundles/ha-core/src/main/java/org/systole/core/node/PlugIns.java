@@ -78,9 +78,10 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
     }
 
     /** Connects the agents to the cluster. */
-    LocalOperations operations(NodeId self, SignsOfLife signs, Supplier<ClusterState> state, Dispatch dispatch) {
+    LocalOperations operations(
+            NodeId self, SignsOfLife signs, Supplier<ClusterState> state, Dispatch dispatch, LinkMonitor links) {
         runner.guardWith(new ClaimGuard(self, state, dispatch::submit));
-        return new LocalOperations(self, runner, fencing, signs, state);
+        return new LocalOperations(self, runner, fencing, signs, state, links::nodeWithCarrier);
     }
 
     /** What is under way of operations on resources. */

@@ -132,6 +132,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.changeCheck = changeCheck();
         this.requests = leaderRequests();
         this.agentAttributes = services.add(new AgentAttributes(this::now, requests::submit));
+        services.add(runtime.links().polling(requests::submit));
         this.hosting = services.add(new Hosting(settings, this::now, requests::submit, link::voterAddresses));
         this.outliving = services.add(new Outliving(self, settings.nodes(), this::now, dispatch, link));
         this.reports =

@@ -23,7 +23,7 @@ public final class CallMeta {
     /** Agents decide by these whether they are cloned, promotable or migrating, so only the cluster sets them. */
     private static final Pattern RESERVED = Pattern.compile("clone(_max|_node_max)?|(promoted|master)(_node)?_max"
             + "|promotable|globally_unique|notify(_.*)?|migrate_(source|target)|" + Request.ONCE + "|"
-            + Request.MOVED_FROM);
+            + Request.MOVED_FROM + "|" + Request.CARRIER_ON);
 
     private CallMeta() {}
 

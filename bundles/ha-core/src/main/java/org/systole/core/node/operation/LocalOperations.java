@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.ResourceAgent.Operation;
@@ -45,19 +46,23 @@ public final class LocalOperations {
     private final FencingWorker fencing;
     private final Supplier<ClusterState> state;
     private final SignsOfLife signs;
+    private final BiFunction<ResourceId, Operation, Optional<NodeId>> nodeWithCarrier;
     private final Set<ResourceId> watchedDevices = ConcurrentHashMap.newKeySet();
     private final AtomicInteger actionLimit = new AtomicInteger();
 
     /**
      * @param signs told of what monitors find running
      * @param state asked for secrets and fence devices when an agent or a device is called
+     * @param nodeWithCarrier gives {@link ResourceAgent.Request#CARRIER_ON} for a start or a recurring monitor
      */
     public LocalOperations(
             NodeId self,
             OperationRunner runner,
             FencingWorker fencing,
             SignsOfLife signs,
-            Supplier<ClusterState> state) {
+            Supplier<ClusterState> state,
+            BiFunction<ResourceId, Operation, Optional<NodeId>> nodeWithCarrier) {
+        this.nodeWithCarrier = nodeWithCarrier;
         this.signs = signs;
         this.state = state;
         this.self = self;
@@ -195,6 +200,11 @@ public final class LocalOperations {
         if (kind == Operation.START) {
             AddressStarts.movedFrom(state.get(), self, call.resource())
                     .ifPresent(source -> meta.put(ResourceAgent.Request.MOVED_FROM, source.value()));
+        }
+        if (kind == Operation.START || (kind == Operation.MONITOR && !call.probe())) {
+            nodeWithCarrier
+                    .apply(call.resource(), kind)
+                    .ifPresent(node -> meta.put(ResourceAgent.Request.CARRIER_ON, node.value()));
         }
         return new ResourceAgent.Request(
                 kind,

@@ -18,6 +18,7 @@ import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.Rules;
 import org.systole.cib.view.Score;
 import org.systole.cib.view.TargetRole;
+import org.systole.cib.view.Text;
 import org.systole.core.state.NodeRecord;
 
 /**
@@ -43,7 +44,15 @@ public final class AllowedNodes {
                 .collect(Collectors.groupingBy(Colocation::dependent));
     }
 
-    boolean allows(Primitive primitive, NodeRecord node) {
+    /** Whether the node is neither in standby nor in maintenance. */
+    public boolean takesResources(NodeRecord node) {
+        SortedMap<String, String> attributes = attributes(node);
+        return !Text.truth(attributes.getOrDefault("standby", ""), false)
+                && !Text.truth(attributes.getOrDefault("maintenance", ""), false);
+    }
+
+    /** Whether the configuration lets the resource run on the node. */
+    public boolean allows(Primitive primitive, NodeRecord node) {
         return primitive.targetRole() != TargetRole.STOPPED && allowsIfEnabled(primitive, node);
     }
 
