@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.view.ClusterOptions;
+import org.systole.cib.view.Configuration;
 import org.systole.cib.view.RuleZone;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.SnapshotInput;
@@ -41,9 +42,12 @@ public final class CibEdits {
     }
 
     static ClusterOptions options(Element cib) {
+        return view(cib).options();
+    }
+
+    static Configuration view(Element cib) {
         return ClusterSnapshot.of(new SnapshotInput(cib, true, Instant.now(), RuleZone.of(ZoneId.systemDefault())))
-                .configuration()
-                .options();
+                .configuration();
     }
 
     static boolean isInMaintenance(Element cib) {

@@ -2,7 +2,9 @@ package org.systole.cli.migrate;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +43,14 @@ record CrmMonStatus(Element xml) {
                                         .replace("Slave", "Unpromoted")
                                 + " on " + node.attribute("name", "")))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** One node for each resource that is active. */
+    SortedMap<String, String> activeNodes() {
+        SortedMap<String, String> nodes = new TreeMap<>();
+        services().forEach(resource -> resource.children("node")
+                .forEach(node -> nodes.putIfAbsent(resource.id(), node.attribute("name", ""))));
+        return nodes;
     }
 
     List<String> managed() {

@@ -59,6 +59,8 @@ final class MigrationCheck {
                 });
         checkAgents(cib);
         if (verdict.exit() == 0) {
+            new AddressCheck(shell, systole.tool("systole"), changes::add, notes::add)
+                    .run(CibEdits.view(cib), pacemaker.status());
             systole.plan(CibEdits.withFenceDevicesStopped(cib))
                     .forEach(action -> changes.add("Systole would do: " + action));
         } else {
