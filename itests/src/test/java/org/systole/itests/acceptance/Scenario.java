@@ -37,7 +37,11 @@ final class Scenario {
     }
 
     static Stream<Scenario> all() {
-        return Stream.of(PowerScenarios.all(), NodeScenarios.all(), NetworkScenarios.all())
+        return Stream.of(
+                        PowerScenarios.all(),
+                        NodeScenarios.all(),
+                        NetworkScenarios.all(),
+                        ServiceNetworkScenarios.all())
                 .flatMap(Function.identity());
     }
 
