@@ -42,6 +42,7 @@ final class Scenario {
                         NodeScenarios.all(),
                         DiskScenarios.all(),
                         NetworkScenarios.all(),
+                        ServiceNetworkScenarios.all(),
                         PassingFaultScenarios.all())
                 .flatMap(Function.identity());
     }

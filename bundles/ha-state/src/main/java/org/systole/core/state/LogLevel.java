@@ -184,6 +184,9 @@ public final class LogLevel {
     /** It is recorded that the last voter of two has restarted without a failure. */
     public static final int CLEAN_RESTARTS = 6;
 
+    /** A node publishes the address resources for which it has no working link. */
+    public static final int DEAD_LINKS = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 
