@@ -42,6 +42,7 @@ final class ClusterOptionRows {
             migration-limit | integer | -1 | ActionLimitsInPlansTest#migrationLimitCapsTheMigrationsOfANodeAndOrderedGuestsStillMove | How many live migrations a node takes part in at once; -1 for no limit.
             enable-acl | boolean | false | RightsTest#everyVerbIsJudged | Whether access control lists are enforced. They are enforced if any set specifies `true` or an invalid value, regardless of its rule and score.
             acknowledged-problems | text |  | AcknowledgeCommandTest#anAcknowledgedProblemIsShownButNotCounted | The problems that do not count against the status. `systole acknowledge` writes it.
+            plugin-crashes | text |  | PluginResumeTest#resumingForgetsOnlyTheNamedCrashes | The calls into plug-ins during which a node has crashed. The cluster writes it, and `systole plugin resume` removes entries.
             cluster-name | text |  | ClusterOptionEffectsTest#rulesSeeTheClusterName | The name of the cluster. It appears in the status and the metrics, and as the node attribute `#cluster-name` in rules.
             pe-input-series-max | integer | 4000 | PlanKeeperTest#onlyTheNewestPlansAreKept | How many scheduler inputs are kept; -1 for all.
             pe-warn-series-max | integer | 4000 | PlanKeeperTest#onlyTheNewestPlansAreKept | How many scheduler inputs are kept for plans that fence a node; -1 for all.

@@ -22,6 +22,7 @@ public final class JGroupsMembership implements Membership {
     private final NodeId self;
     private final List<Consumer<View>> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<SortedSet<NodeId>>> doubters = new CopyOnWriteArrayList<>();
+    private final List<Consumer<NodeId>> exitListeners = new CopyOnWriteArrayList<>();
     private View view;
     private volatile boolean left;
 
@@ -36,6 +37,7 @@ public final class JGroupsMembership implements Membership {
         install(new TreeMap<>(java.util.Map.of(self, incarnation)));
         left = false;
         channel.onDoubt(this::doubt);
+        channel.onExit(node -> exitListeners.forEach(listener -> listener.accept(node)));
         channel.onView(next -> {
             SortedMap<NodeId, Incarnation> members = new TreeMap<>();
             next.getMembers().forEach(address -> MemberAddress.of(address)
@@ -83,6 +85,11 @@ public final class JGroupsMembership implements Membership {
     @Override
     public void onDoubt(Consumer<SortedSet<NodeId>> listener) {
         doubters.add(listener);
+    }
+
+    @Override
+    public void onExit(Consumer<NodeId> listener) {
+        exitListeners.add(listener);
     }
 
     /** @return whether that is news */

@@ -23,6 +23,12 @@ public interface Membership {
      */
     default void onDoubt(Consumer<SortedSet<NodeId>> listener) {}
 
+    /**
+     * Notifies the listener when the connection to a member was closed, as by the exit of its process and not by a
+     * power cut. This is not authenticated. The listener must not block.
+     */
+    default void onExit(Consumer<NodeId> listener) {}
+
     /** Whether the local node has left the view itself. The absence of the others then says nothing about them. */
     default boolean hasLeft() {
         return false;

@@ -286,6 +286,14 @@ public final class ClusterChannel implements AutoCloseable {
         design.onDoubt(members -> listener.accept(new TreeSet<>(names(members))));
     }
 
+    /** Notifies one listener of members whose process has probably exited, before the view loses them. */
+    public void onExit(Consumer<NodeId> listener) {
+        ConnectionWatch watch = channel.getProtocolStack().findProtocol(ConnectionWatch.class);
+        if (watch != null) {
+            watch.onClosed(members -> names(members).forEach(listener));
+        }
+    }
+
     /** Tells of every message sent with {@link #send}. */
     public void onMessage(BiConsumer<Address, byte[]> listener) {
         messageListeners.add(listener);

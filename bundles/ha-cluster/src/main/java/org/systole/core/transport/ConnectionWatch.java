@@ -4,9 +4,11 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
@@ -30,6 +32,7 @@ final class ConnectionWatch extends FD_SOCK2 {
     private final Predicate<Address> acceptsHandshake;
     private ExitWatchServer server;
     private ExitWatchClient client;
+    private volatile Consumer<List<Address>> closed = members -> {};
     private volatile Optional<String> problem = Optional.empty();
 
     ConnectionWatch(Predicate<Address> relayed, Predicate<Address> acceptsHandshake) {
@@ -79,6 +82,19 @@ final class ConnectionWatch extends FD_SOCK2 {
         return getPhysicalAddresses(member).stream()
                 .findFirst()
                 .map(address -> new InetSocketAddress(address.getIpAddress(), address.getPort()));
+    }
+
+    /** The listener gets the members whose connection some member has seen closed. It must not block. */
+    void onClosed(Consumer<List<Address>> listener) {
+        closed = listener;
+    }
+
+    @Override
+    protected void suspect(Collection<Address> suspects) {
+        if (suspects != null) {
+            closed.accept(List.copyOf(suspects));
+        }
+        super.suspect(suspects);
     }
 
     private void exited(Address member) {

@@ -90,6 +90,11 @@ final class CombinedMembership implements Membership {
     }
 
     @Override
+    public void onExit(Consumer<NodeId> listener) {
+        members.onExit(listener);
+    }
+
+    @Override
     public boolean hasLeft() {
         return members.hasLeft();
     }

@@ -169,6 +169,9 @@ public final class LogLevel {
     /** The default head start of one of two nodes follows {@code deadtime}. Both nodes must compute the same one. */
     public static final int HEAD_START_FOLLOWS_DEADTIME = 6;
 
+    /** Nodes report their calls into site plug-ins, and suspend those during which a node has crashed. */
+    public static final int PLUGIN_CRASHES = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 
