@@ -2,7 +2,6 @@ package org.systole.notify.email;
 
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
-import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
 import org.systole.api.notify.Notifier.Delivery;
+import org.systole.support.NetworkFailures;
 
 /**
  * What a failure means: SMTP says with 4xx that it may pass and with 5xx that it will not. A wrong certificate, and a
@@ -27,7 +27,7 @@ final class Verdict {
         String reason = settings.where() + " did not accept the message: " + told(chain, settings);
         Optional<Integer> code =
                 chain.stream().flatMap(each -> code(each).stream()).findFirst();
-        boolean certificate = chain.stream().anyMatch(CertificateException.class::isInstance);
+        boolean certificate = chain.stream().anyMatch(NetworkFailures::isUntrustedCertificate);
         if (certificate) {
             return new Delivery.Refused(
                     reason + "; put the server's CA certificate in smtp_ca_file, and use the host name in the server's"

@@ -1,6 +1,5 @@
 package org.systole.notify.webhook;
 
-import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Redirect;
 import java.net.http.HttpRequest;
@@ -20,12 +19,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLHandshakeException;
 import org.osgi.service.component.annotations.Component;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.Notifier;
 import org.systole.support.Json;
+import org.systole.support.NetworkFailures;
 
 /**
  * Posts each event as JSON to the URL that is the recipient. A site's own notifier of this type comes before it.
@@ -122,12 +121,12 @@ public final class WebhookNotifier implements Notifier {
     }
 
     private static Delivery verdict(Throwable failure, Target target) {
-        if (failure instanceof SSLHandshakeException) {
+        if (NetworkFailures.isUntrustedCertificate(failure)) {
             return new Delivery.Refused(
                     target + " has an untrusted certificate; put its CA certificate in ca_file, and use the host"
                             + " name in the server's certificate");
         }
-        if (failure instanceof IOException) {
+        if (NetworkFailures.isTemporary(failure)) {
             return new Delivery.TryAgain(
                     target + " cannot be reached: " + failure.getClass().getSimpleName());
         }

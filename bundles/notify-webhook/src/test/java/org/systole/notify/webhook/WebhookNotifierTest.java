@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -170,6 +173,29 @@ class WebhookNotifierTest {
             assertThat(send(sealed.url("/x"), event("a"), "ca_file", pem.toString()))
                     .isEqualTo(new Delivery.Delivered());
             assertThat(sealed.posts()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aConnectionThatIsClosedDuringTheHandshakeIsRetried() throws IOException, InterruptedException {
+        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
+            Thread proxy = new Thread(() -> closeAfterClientHello(server));
+            proxy.setDaemon(true);
+            proxy.start();
+
+            assertThat(send("https://127.0.0.1:" + server.getLocalPort() + "/", event("t")))
+                    .isInstanceOf(Delivery.TryAgain.class);
+        }
+    }
+
+    private static void closeAfterClientHello(ServerSocket server) {
+        while (!server.isClosed()) {
+            try (Socket client = server.accept()) {
+                client.shutdownOutput();
+                client.getInputStream().readAllBytes();
+            } catch (IOException e) {
+                return;
+            }
         }
     }
 
