@@ -193,6 +193,10 @@ if [ "$name" = systole ]; then
         if grep -qsE '\[(always|madvise)]' /sys/kernel/mm/transparent_hugepage/enabled; then
             pages=-XX:+UseTransparentHugePages
         fi
+        # Java runs this before it exits for lack of heap. The line names the calls into plug-ins (CallJournal).
+        # shellcheck disable=SC2016
+        no_heap='cd "${SYSTOLE_BASE:-/var/lib/systole}" && echo "$(date "+%F %T") ERROR $(head -n 1 run/plugin-calls)"'
+        no_heap="$no_heap | tee -a var/log/systole.log"
         # The heap in large pages and one compiler thread: a node's start takes a twentieth less work. Higher
         # thresholds keep the compiler from code that only the start needs. With a dynamic number of threads, the
         # compiler would read the free memory from the kernel after each method.
@@ -201,7 +205,7 @@ if [ "$name" = systole ]; then
             -XX:-UseDynamicNumberOfCompilerThreads -XX:+ExitOnOutOfMemoryError $ipv4 -Djava.awt.headless=true \
             -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true -Dsun.net.httpserver.maxReqTime=60 \
             -Dsun.net.httpserver.timerMillis=10000 -Dsun.net.httpserver.maxReqHeaderSize=65536 \
-            --add-opens=java.base/sun.nio.ch=ALL-UNNAMED \
+            --add-opens=java.base/sun.nio.ch=ALL-UNNAMED "-XX:OnOutOfMemoryError=$no_heap" \
             $SYSTOLE_JAVA_OPTS -cp "$platform" org.systole.launcher.Main "$home" "$@"
         ;;
     agent | configure | join | migrate)

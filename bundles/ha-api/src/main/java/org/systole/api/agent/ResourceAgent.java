@@ -19,6 +19,10 @@ import org.systole.api.model.ResourceId;
  * once for one resource, but at once for different resources. Every operation must be idempotent: starting what runs
  * and stopping what is stopped are successes. Removing the bundle while a call is under way is safe: the core waits
  * for the call, and resources that run are left alone.
+ *
+ * <p>The context class loader of a call is that of the plug-in. Anything that it throws fails the operation, and it is
+ * interrupted at its timeout. If the process ends during a start, promotion or monitor, that operation of the resource
+ * may be suspended on all nodes.
  */
 @ConsumerType
 public interface ResourceAgent {

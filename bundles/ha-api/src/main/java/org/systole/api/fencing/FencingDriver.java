@@ -19,6 +19,9 @@ import org.systole.api.agent.ResourceAgent.Step;
  * service keeps no state between calls. The core calls it from threads of its own, for one device at most
  * {@code pcmk_action_limit} times at once (by default once). It repeats a request after a failure: be idempotent. Log
  * in, act, read back, log out; leave nothing open.
+ *
+ * <p>The context class loader of a call is that of the plug-in. A command that throws, or that is interrupted at its
+ * time limit, has an unknown outcome. If the process ends during a check of a device, its checks are suspended.
  */
 @ConsumerType
 public interface FencingDriver {

@@ -11,8 +11,13 @@ import org.systole.api.agent.ResourceAgent.Parameter;
  * Passes cluster events on to people or programs.
  *
  * <p>Register one OSGi service per type, with the service property {@link #TYPE}. Each event is delivered by one node
- * of the cluster; the core calls from one thread per notifier, in order, and repeats an event that failed for an
- * hour with growing pauses. A slow or failing notifier never delays the cluster.
+ * of the cluster; the core makes one call at a time for each recipient, in order, and repeats an event that failed for
+ * an hour with growing pauses. A call is interrupted a second after its timeout, and later calls do not wait for one
+ * that ignores the interrupt.
+ *
+ * <p>The context class loader of a call is that of the plug-in. If it throws an I/O failure, also as a cause, the
+ * event is retried; anything else that it throws loses the event. If the process ends during a call, the alert is
+ * suspended on all nodes.
  */
 @ConsumerType
 public interface Notifier {

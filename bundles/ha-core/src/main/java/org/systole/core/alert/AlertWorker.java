@@ -50,6 +50,9 @@ public final class AlertWorker implements AutoCloseable {
     /** How long a test message may take, including its wait behind others. */
     public static final Duration TEST_LIMIT = Duration.ofSeconds(40);
 
+    /** An event that has waited this long, in addition to its digest, is a problem. */
+    static final Duration OVERDUE = Duration.ofMinutes(1);
+
     /** A single shorter pause is ordinary rate limiting, and is not logged. */
     private static final int NOTABLE_PAUSE_SECONDS = 10;
 
@@ -121,10 +124,14 @@ public final class AlertWorker implements AutoCloseable {
         return checks.faults();
     }
 
-    /** The recipients to which deliveries fail. */
+    /** The recipients to which deliveries fail or are overdue. */
     public List<Problem> problems() {
+        return problems(System.nanoTime());
+    }
+
+    List<Problem> problems(long now) {
         return couriers.values().stream()
-                .flatMap(courier -> courier.problem().stream())
+                .flatMap(courier -> courier.problem(now).stream())
                 .toList();
     }
 
@@ -248,11 +255,14 @@ public final class AlertWorker implements AutoCloseable {
         private void sendNext() {
             woken.set(false);
             alarm.cancel(false);
-            Duration digest = destination.isAgent()
+            outbox.next(coordinating.getAsBoolean(), digest(), System.nanoTime())
+                    .ifPresentOrElse(this::send, retries::endRetries);
+        }
+
+        private Duration digest() {
+            return destination.isAgent()
                     ? Duration.ZERO
                     : destination.recipient().digest();
-            outbox.next(coordinating.getAsBoolean(), digest, System.nanoTime())
-                    .ifPresentOrElse(this::send, retries::endRetries);
         }
 
         private void send(Outbox.Message message) {
@@ -317,26 +327,50 @@ public final class AlertWorker implements AutoCloseable {
         }
 
         /** Only the coordinator sends to notifiers regularly, so only it can tell whether one still loses events. */
-        Optional<Problem> problem() {
-            return retries.problem(System.nanoTime())
-                    .filter(cause -> destination.isEnabled()
-                            && (destination.isAgent() || retries.isRetrying() || coordinating.getAsBoolean()))
+        Optional<Problem> problem(long now) {
+            return retries.problem(now)
+                    .filter(cause -> destination.isAgent() || retries.isRetrying() || coordinating.getAsBoolean())
+                    .or(() -> overdue(now))
+                    .filter(cause -> destination.isEnabled())
                     .map(cause -> ProblemCode.ALERT_FAILING.of(alert(), "alert " + alert() + " " + cause));
         }
 
-        /** One attempt, after the message that is being sent. */
-        CompletableFuture<Attempt> test(ClusterEvent event) {
+        private Optional<String> overdue(long now) {
+            long due = now - OVERDUE.plus(digest()).toNanos();
+            return outbox.queuedBefore(coordinating.getAsBoolean(), due) == 0
+                    ? Optional.empty()
+                    : Optional.of("is overdue: an event has waited for more than a minute for "
+                            + destination.alert().path());
+        }
+
+        /** One attempt, after the message that is being sent. If it succeeds, a failing real event is tried again. */
+        CompletableFuture<Told> test(TestAlert test) {
             Attempt late =
                     Attempt.local(new Delivery.TryAgain("timed out waiting for the notifier, which is still busy"));
-            return CompletableFuture.supplyAsync(() -> attemptUnlessPaused(event), thread)
-                    .thenApply(attempt -> {
-                        if (attempt.delivery() instanceof Delivery.Delivered) {
-                            retries.reset();
-                            wake();
-                        }
-                        return attempt;
-                    })
-                    .completeOnTimeout(late, TEST_LIMIT.toSeconds(), TimeUnit.SECONDS);
+            return CompletableFuture.supplyAsync(() -> attemptWithQueue(test), thread)
+                    .completeOnTimeout(test.result(destination, late), TEST_LIMIT.toSeconds(), TimeUnit.SECONDS)
+                    .thenApply(told -> test.withQueue(
+                            told,
+                            outbox.queuedBefore(coordinating.getAsBoolean(), System.nanoTime()),
+                            retries.retryReason()
+                                    .or(() -> overdue(System.nanoTime()).map(any -> "they are overdue"))));
+        }
+
+        private Told attemptWithQueue(TestAlert test) {
+            Attempt attempt = attemptUnlessPaused(test.event(destination));
+            Told told = test.result(destination, attempt);
+            if (attempt.delivery() instanceof Delivery.Delivered) {
+                Optional<String> lost = retries.takeLoss(System.nanoTime());
+                if (retries.isRetrying()) {
+                    retries.endPause();
+                    sendNext();
+                }
+                return retries.takeLoss(System.nanoTime())
+                        .or(() -> lost)
+                        .map(reason -> test.withLoss(told, reason))
+                        .orElse(told);
+            }
+            return told;
         }
 
         private Attempt attemptUnlessPaused(ClusterEvent event) {
@@ -372,7 +406,7 @@ public final class AlertWorker implements AutoCloseable {
         List<CompletableFuture<Told>> all = destinations(configuration, test.time()).stream()
                 .filter(test::isFor)
                 .map(d -> really && d.isEnabled()
-                        ? courier(d).test(test.event(d)).thenApply(attempt -> test.result(d, attempt))
+                        ? courier(d).test(test)
                         : CompletableFuture.completedFuture(d.isEnabled() ? test.dryRun(d) : test.disabled(d)))
                 .toList();
         return all.stream().map(CompletableFuture::join).toList();
@@ -402,7 +436,7 @@ public final class AlertWorker implements AutoCloseable {
         String type = destination.alert().notifierType();
         Alert.Recipient recipient = destination.recipient();
         Request request = new Request(event, recipient.value(), recipient.parameters(), recipient.timeout());
-        Optional<Delivery> local = notifiers.deliver(type, request);
+        Optional<Delivery> local = notifiers.deliver(destination.name(), type, request);
         if (local.isPresent()) {
             return Attempt.local(local.get());
         }

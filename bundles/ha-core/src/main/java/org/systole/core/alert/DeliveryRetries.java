@@ -35,6 +35,22 @@ final class DeliveryRetries {
         return isRetrying() ? Math.max(0, TimeUnit.SECONDS.toNanos(pauseSeconds) - (now - lastFailure)) : 0;
     }
 
+    synchronized Optional<String> retryReason() {
+        return isRetrying() ? Optional.of(retried) : Optional.empty();
+    }
+
+    /** Makes the next retry due now. */
+    synchronized void endPause() {
+        lastFailure -= TimeUnit.SECONDS.toNanos(pauseSeconds);
+    }
+
+    /** Why an event was lost recently. The loss is not reported again. */
+    synchronized Optional<String> takeLoss(long now) {
+        String reason = now - lostAt < LIMIT.toNanos() ? lost : "";
+        lost = "";
+        return Optional.of(reason).filter(text -> !text.isEmpty());
+    }
+
     /** The message is settled, or another node sends it. */
     synchronized void endRetries() {
         pauseSeconds = 0;

@@ -3,7 +3,6 @@ package org.systole.core.alert;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -13,12 +12,18 @@ import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.Notifier;
 import org.systole.api.notify.Notifier.Delivery;
 import org.systole.api.notify.Notifier.Request;
+import org.systole.core.registry.CallResult;
 import org.systole.core.registry.Offers;
-import org.systole.core.registry.Offers.Lease;
+import org.systole.support.NetworkFailures;
 
 /** Calls the notifiers that are deployed on this node, and turns their failures into results. */
 public final class LocalNotifiers {
     private static final Logger log = LoggerFactory.getLogger(LocalNotifiers.class);
+
+    private static final Duration METADATA_LIMIT = Duration.ofSeconds(5);
+
+    /** Lets a notifier report its own timeout, which says more than the interrupt. */
+    private static final Duration MARGIN = Duration.ofSeconds(1);
 
     private final Offers<Notifier> notifiers;
 
@@ -33,41 +38,55 @@ public final class LocalNotifiers {
     /** The parameters of a notifier; none if it is not deployed. */
     public List<Parameter> parameters(String type) {
         return notifiers
-                .lease(type, Duration.ofSeconds(2))
-                .map(lease -> {
-                    try (lease) {
-                        return lease.service().parameters();
-                    }
-                })
+                .call(type, "metadata", METADATA_LIMIT, notifier -> List.copyOf(notifier.parameters()))
+                .flatMap(CallResult::value)
                 .orElse(List.of());
     }
 
-    /** Makes one attempt, with the notifier's defaults for missing parameters; empty if the type is not deployed. */
-    public Optional<Delivery> deliver(String type, Request request) {
-        return notifiers.lease(type, request.timeout()).map(lease -> call(lease, type, request));
+    /**
+     * Makes one attempt, with the notifier's defaults for missing parameters; empty if the type is not deployed.
+     *
+     * @param destination the id of the alert, optionally followed by a space and that of the recipient
+     */
+    public Optional<Delivery> deliver(String destination, String type, Request request) {
+        String alert = destination.split(" ", 2)[0];
+        return notifiers
+                .call(type, "deliver", alert, request.timeout().plus(MARGIN), notifier -> deliver(notifier, request))
+                .map(result -> switch (result.end()) {
+                    case RETURNED -> result.value().orElseThrow();
+                    case THREW -> failed(type, request, result);
+                    case SUSPENDED -> new Delivery.TryAgain(result.reason());
+                    case TIMED_OUT, CANCELLED, NOT_STARTED -> new Delivery.TryAgain(
+                            "the notifier '" + type + "': " + result.reason());
+                });
     }
 
-    private static Delivery call(Lease<Notifier> lease, String type, Request request) {
-        try (lease) {
-            Map<String, String> parameters = new TreeMap<>();
-            for (Parameter p : lease.service().parameters()) {
-                if (!p.defaultValue().isEmpty()) {
-                    parameters.put(p.name(), p.defaultValue());
-                }
+    private static Delivery deliver(Notifier notifier, Request request) throws InterruptedException {
+        Map<String, String> parameters = new TreeMap<>();
+        for (Parameter p : notifier.parameters()) {
+            if (!p.defaultValue().isEmpty()) {
+                parameters.put(p.name(), p.defaultValue());
             }
-            parameters.putAll(request.parameters());
-            Request complete = new Request(request.event(), request.recipient(), parameters, request.timeout());
-            return Objects.requireNonNull(lease.service().deliver(complete), "deliver returned null");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new Delivery.Refused("the node is stopping");
-        } catch (IncompatibleClassChangeError e) {
+        }
+        parameters.putAll(request.parameters());
+        return notifier.deliver(new Request(request.event(), request.recipient(), parameters, request.timeout()));
+    }
+
+    /** A bug loses only this event. Retrying it would hold up all later ones. */
+    private static Delivery failed(String type, Request request, CallResult<Delivery> result) {
+        Throwable failure = result.failure().orElseThrow();
+        if (failure instanceof IncompatibleClassChangeError) {
             return new Delivery.Refused("the notifier is too old to support events of kind "
                     + request.event().kind().key());
-        } catch (RuntimeException | LinkageError e) {
-            log.error("SY-1604 Notifier {} failed; this is a bug in the notifier.", type, e);
-            return new Delivery.Refused(
-                    "the notifier failed with " + e.getClass().getName());
         }
+        String reason = "the notifier '" + type + "' " + result.reason();
+        if (failure instanceof InterruptedException
+                || failure instanceof OutOfMemoryError
+                || NetworkFailures.isTemporary(failure)) {
+            log.debug("Notifier {} failed; the event is retried.", type, failure);
+            return new Delivery.TryAgain(reason);
+        }
+        log.error("SY-1604 Notifier {} failed; this is a bug in the notifier.", type, failure);
+        return new Delivery.Refused(reason);
     }
 }

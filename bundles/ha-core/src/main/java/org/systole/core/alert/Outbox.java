@@ -94,6 +94,13 @@ final class Outbox {
                 .map(first -> new Message(collected, digest.toNanos() - (now - first.since())));
     }
 
+    /** How many of the events that this node has to send were queued before that time of {@link System#nanoTime}. */
+    synchronized long queuedBefore(boolean coordinating, long time) {
+        return items.stream()
+                .filter(item -> (coordinating || item.mark().isEmpty()) && item.since() - time < 0)
+                .count();
+    }
+
     /** Delivered, refused or given up: no node is to send it again. */
     synchronized void settle(Message message) {
         for (Item item : message.items()) {

@@ -2,6 +2,7 @@ package org.systole.core.alert;
 
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.Notifier.Delivery;
 import org.systole.core.alert.RemoteNotifiers.Attempt;
@@ -55,6 +56,21 @@ record TestAlert(Instant time, String whom, String sender) {
         return attempt.delivery() instanceof Delivery.TryAgain again
                 ? told(destination, false, "not delivered" + by + " (a real alert would be retried): " + again.reason())
                 : told(destination, true, "delivered" + by);
+    }
+
+    /** The test fails while real events do, because a notifier may treat them differently. */
+    Told withQueue(Told told, long waiting, Optional<String> obstacle) {
+        if (waiting == 0 || obstacle.isEmpty()) {
+            return told;
+        }
+        String events = waiting == 1 ? "1 real event is" : waiting + " real events are";
+        return new Told(
+                told.alert(), told.recipient(), false, told.outcome() + "; " + events + " waiting: " + obstacle.get());
+    }
+
+    Told withLoss(Told told, String reason) {
+        return new Told(
+                told.alert(), told.recipient(), false, told.outcome() + ", but a real event was lost: " + reason);
     }
 
     private static Told told(Destination destination, boolean success, String outcome) {

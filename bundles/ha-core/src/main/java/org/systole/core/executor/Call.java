@@ -6,6 +6,7 @@ import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.core.registry.Offers;
+import org.systole.core.registry.PluginCall;
 
 /**
  * One submitted operation on its way; guarded by the lock of the {@link OperationRunner}, but for what never changes.
@@ -36,8 +37,8 @@ final class Call {
     long begunNanos;
     /** The time inside the agent until it was given up. */
     Duration took = Duration.ZERO;
-    /** The thread inside the agent. */
-    Thread thread;
+    /** The call into the agent, from the moment that its turn has come. */
+    PluginCall<?> guarded;
     /** Whether nobody waits for its end any more. */
     boolean givenUp;
 
@@ -58,6 +59,18 @@ final class Call {
     /** Such a monitor sets the scores of several nodes. Half of them would move the promoted role. */
     boolean setsPromotionScores() {
         return request.operation() == Operation.MONITOR && request.meta().containsKey("promotable");
+    }
+
+    /** The name of the operation in statistics and reports. */
+    String operationName() {
+        return request.probe() ? "probe" : request.operation().key();
+    }
+
+    /** The resource, without the number of a clone instance. */
+    String subject() {
+        String id = request.resource().value();
+        int instance = id.indexOf(':');
+        return instance < 0 ? id : id.substring(0, instance);
     }
 
     void cancelTimer() {

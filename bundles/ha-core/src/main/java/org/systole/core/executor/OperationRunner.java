@@ -26,8 +26,10 @@ import org.systole.api.process.GivenUp;
 import org.systole.api.process.OperationMark;
 import org.systole.api.process.Ticker;
 import org.systole.core.host.Processors;
+import org.systole.core.registry.CallResult;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.Offers.Lease;
+import org.systole.core.registry.PluginCall;
 import org.systole.core.thread.EssentialThread;
 
 /**
@@ -45,6 +47,11 @@ public final class OperationRunner implements AutoCloseable {
 
     /** What it says goes into the log that every node keeps. */
     private static final int TOLD_LIMIT = 1500;
+
+    /** A deferred operation is planned again at once, so this limits the rate of a suspended one. */
+    private static final Duration SUSPENDED_PAUSE = Duration.ofSeconds(2);
+
+    private static final Duration LIVENESS_LIMIT = Duration.ofSeconds(5);
 
     private static final Logger log = LoggerFactory.getLogger(OperationRunner.class);
 
@@ -156,6 +163,7 @@ public final class OperationRunner implements AutoCloseable {
                 call.cancelTimer();
             } else if (call.looksOnly() && running.contains(call) && !call.setsPromotionScores()) {
                 giveUp(call);
+                call.guarded.cancel();
             }
         }
         beginWhatCan();
@@ -248,7 +256,10 @@ public final class OperationRunner implements AutoCloseable {
         running.add(call);
         call.begunNanos = ticker.nanos();
         call.timer = timers.after(call.request.timeout(), () -> timeOut(call));
-        workers.execute(() -> work(call, lease.get()));
+        PluginCall<Said> guarded =
+                lease.get().prepare(call.operationName(), call.subject(), agent -> ask(call, lease.get(), agent));
+        call.guarded = guarded;
+        workers.execute(() -> work(call, lease.get(), guarded));
     }
 
     private void timeOut(Call call) {
@@ -257,6 +268,7 @@ public final class OperationRunner implements AutoCloseable {
                 return;
             }
             giveUp(call);
+            call.guarded.timeOut(call.request.timeout());
             call.took = since(call);
             call.timer = timers.after(TELLING, () -> endTimedOut(call, ""));
         }
@@ -279,18 +291,14 @@ public final class OperationRunner implements AutoCloseable {
         call.cancelTimer();
         running.remove(call);
         lines.leftBehind(call);
-        if (call.thread != null) {
-            call.thread.interrupt();
-        }
     }
 
-    private void work(Call call, Lease<ResourceAgent> lease) {
-        Said said = Said.failed("the call was cancelled before it started");
+    private void work(Call call, Lease<ResourceAgent> lease, PluginCall<Said> guarded) {
+        CallResult<Said> result;
         try (lease) {
-            if (enter(call)) {
-                said = deferredIfExhausted(call, ask(call, lease.service()));
-            }
+            result = guarded.run();
         }
+        Said said = deferredIfExhausted(call, result.value().orElseGet(() -> withoutResult(call, result)));
         boolean late = leave(call);
         if (late) {
             log.info(
@@ -299,6 +307,8 @@ public final class OperationRunner implements AutoCloseable {
                     said.result().status(),
                     said.result().reason());
             endTimedOut(call, said.result().reason());
+        } else if (result.end() == CallResult.End.SUSPENDED && said.end() == End.DEFERRED && !call.looksOnly()) {
+            timers.after(SUSPENDED_PAUSE, () -> end(call, Duration.ZERO, End.DEFERRED, result.reason()));
         } else {
             call.outcome.complete(
                     new Outcome(said.end(), said.result(), since(call), said.restartOnly(), said.signOfLife()));
@@ -308,6 +318,7 @@ public final class OperationRunner implements AutoCloseable {
 
     private static Said deferredIfExhausted(Call call, Said said) {
         if (call.request.operation() != Operation.MONITOR
+                || said.end() == End.DEFERRED
                 || call.request.probe()
                 || SignsOfLife.isRunning(said.result().status())
                 || !ProcessExhaustion.explains(said.result().reason())) {
@@ -317,18 +328,9 @@ public final class OperationRunner implements AutoCloseable {
         return new Said(End.DEFERRED, said.result());
     }
 
-    private boolean enter(Call call) {
-        synchronized (lock) {
-            call.thread = call.givenUp ? null : Thread.currentThread();
-            return !call.givenUp;
-        }
-    }
-
-    /** From here on this thread is not interrupted for this call any more. Answers whether nobody waits for it. */
+    /** Returns whether the call was abandoned. */
     private boolean leave(Call call) {
         synchronized (lock) {
-            call.thread = null;
-            Thread.interrupted();
             call.cancelTimer();
             running.remove(call);
             lines.ended(call);
@@ -348,8 +350,7 @@ public final class OperationRunner implements AutoCloseable {
         }
     }
 
-    /** Whatever an agent throws ends here: it must not harm the node. */
-    private Said ask(Call call, ResourceAgent service) {
+    private Said ask(Call call, Lease<ResourceAgent> lease, ResourceAgent service) throws Exception {
         try (OperationLedger.Line line =
                 ledger.begin(call.toString(), call.request.resource().value())) {
             Metadata metadata = service.metadata();
@@ -357,23 +358,46 @@ public final class OperationRunner implements AutoCloseable {
             Result result = OperationMark.during(
                     line.mark(), () -> guard.run(service, request, () -> call.own.run(service, metadata, request)));
             log.trace("{}: {}", call, result.steps());
-            return new Said(End.DONE, result, metadata.restartOnly(), signOfLife(service, request, result));
+            return new Said(
+                    End.DONE,
+                    result,
+                    metadata.restartOnly(),
+                    signOfLife(service, request, result).map(sign -> guarded(sign, lease, call.subject())));
         } catch (GivenUp e) {
             return Said.failed(e.evidence());
-        } catch (InterruptedException e) {
-            return Said.failed("");
         } catch (OperationGuard.DeferredException e) {
             log.info("The {} is deferred: {}", call, e.getMessage());
             return new Said(End.DEFERRED, Result.failed(e.getMessage()));
         } catch (AgentGone e) {
             return new Said(End.AGENT_MISSING, new Result(Status.NOT_INSTALLED, e.getMessage()));
-        } catch (Exception | Error e) {
-            log.error("SY-1404 Agent {} failed in {}.", call.agent, call, e);
-            String cause =
-                    e instanceof OutOfMemoryError ? ProcessExhaustion.OUT_OF_THREADS : "which is a bug in the agent";
-            return Said.failed("agent " + call.agent + " failed with "
-                    + e.getClass().getName() + ", " + cause + "; see this node's log file");
         }
+    }
+
+    /** A suspended probe fails, so that the resource can still be stopped. */
+    private static Said withoutResult(Call call, CallResult<Said> result) {
+        if (result.end() == CallResult.End.SUSPENDED && !call.request.probe()) {
+            return new Said(End.DEFERRED, Result.failed(result.reason()));
+        }
+        Throwable failure = result.failure().orElse(null);
+        if (failure == null || failure instanceof InterruptedException) {
+            return Said.failed(failure == null ? result.reason() : "");
+        }
+        log.error("SY-1404 Agent {} failed in {}.", call.agent, call, failure);
+        String cause =
+                failure instanceof OutOfMemoryError ? ProcessExhaustion.OUT_OF_THREADS : "which is a bug in the agent";
+        return Said.failed("agent " + call.agent + " " + result.reason() + ", " + cause + "; see this node's log file");
+    }
+
+    /** The returned check throws an {@link IllegalStateException} if the agent's check fails or hangs. */
+    private static BooleanSupplier guarded(BooleanSupplier sign, Lease<ResourceAgent> lease, String subject) {
+        return () -> {
+            CallResult<Boolean> result = lease.prepareCallback("liveness", subject, sign::getAsBoolean)
+                    .runWithin(LIVENESS_LIMIT);
+            return result.end() == CallResult.End.SUSPENDED
+                    || result.value()
+                            .orElseThrow(() -> new IllegalStateException(
+                                    result.reason(), result.failure().orElse(null)));
+        };
     }
 
     private static Optional<BooleanSupplier> signOfLife(ResourceAgent service, Request request, Result result)

@@ -162,16 +162,17 @@ public final class SignsOfLife implements AutoCloseable {
 
     private void look() {
         kernel.listen(this::heard);
-        List<ResourceId> lost;
+        long begun = ticker.nanos();
         synchronized (this) {
-            long begun = ticker.nanos();
             if (!toSearch.isEmpty() && begun - nextSearch >= 0) {
                 long before = spent.getAsLong();
                 search();
                 nextSearch = begun + pause(before, SEARCH).toNanos();
             }
-            long before = spent.getAsLong();
-            lost = lost(begun);
+        }
+        long before = spent.getAsLong();
+        List<ResourceId> lost = lost(begun);
+        synchronized (this) {
             looking = false;
             lookLater(pause(before, LOOK));
         }
@@ -187,11 +188,12 @@ public final class SignsOfLife implements AutoCloseable {
     }
 
     private void lookAfter(KernelEvents.Kind kind) {
-        List<ResourceId> lost;
         synchronized (this) {
             events.remove(kind);
-            long before = spent.getAsLong();
-            lost = lost(ticker.nanos());
+        }
+        long before = spent.getAsLong();
+        List<ResourceId> lost = lost(ticker.nanos());
+        synchronized (this) {
             nextEvent = ticker.nanos() + pause(before, Duration.ZERO).toNanos();
         }
         lost.forEach(gone);
@@ -199,18 +201,25 @@ public final class SignsOfLife implements AutoCloseable {
 
     /** Those that have lost something; they are watched again when a monitor has found them running. */
     private List<ResourceId> lost(long now) {
-        List<ResourceId> lost = new ArrayList<>();
-        watched.forEach((resource, signs) -> {
-            boolean mayTell = !told.containsKey(resource) || now - told.get(resource) >= APART.toNanos();
-            if (mayTell && !signs.all.isEmpty() && hasLost(resource, signs)) {
-                lost.add(resource);
-            }
-        });
-        lost.forEach(resource -> {
-            watched.remove(resource);
-            toSearch.remove(resource);
-            told.put(resource, now);
-        });
+        Map<ResourceId, List<Sign>> due = new HashMap<>();
+        synchronized (this) {
+            watched.forEach((resource, signs) -> {
+                boolean mayTell = !told.containsKey(resource) || now - told.get(resource) >= APART.toNanos();
+                if (mayTell && !signs.all.isEmpty()) {
+                    due.put(resource, List.copyOf(signs.all));
+                }
+            });
+        }
+        // Without the lock: an agent's check that hangs must not block monitors or the controller.
+        List<ResourceId> lost = new ArrayList<>(due.keySet());
+        lost.removeIf(resource -> !hasLost(resource, due.get(resource)));
+        synchronized (this) {
+            lost.removeIf(resource -> watched.remove(resource) == null);
+            lost.forEach(resource -> {
+                toSearch.remove(resource);
+                told.put(resource, now);
+            });
+        }
         return lost;
     }
 
@@ -227,12 +236,14 @@ public final class SignsOfLife implements AutoCloseable {
         toSearch.clear();
     }
 
-    private static boolean hasLost(ResourceId resource, Signs signs) {
+    private boolean hasLost(ResourceId resource, List<Sign> signs) {
         try {
-            return signs.all.stream().anyMatch(Sign::hasGone);
-        } catch (RuntimeException | LinkageError e) {
+            return signs.stream().anyMatch(Sign::hasGone);
+        } catch (RuntimeException e) {
             log.warn("SY-1406 The liveness check of {} failed; relying on its recurring monitor.", resource, e);
-            signs.all.removeIf(sign -> sign.ofAgent);
+            synchronized (this) {
+                Optional.ofNullable(watched.get(resource)).ifPresent(all -> all.all.removeIf(sign -> sign.ofAgent));
+            }
             return false;
         }
     }

@@ -2,19 +2,15 @@ package org.systole.core.fencing;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -31,8 +27,10 @@ import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingParameters;
 import org.systole.core.fencing.config.FencingParameters.Problem;
 import org.systole.core.fencing.config.RebootMethod;
+import org.systole.core.registry.CallResult;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.Offers.Lease;
+import org.systole.core.registry.PluginCall;
 import org.systole.core.thread.EssentialThread;
 
 /**
@@ -41,7 +39,7 @@ import org.systole.core.thread.EssentialThread;
  */
 final class DeviceCalls implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
-    private static final Duration METADATA = Duration.ofSeconds(15);
+    private static final Duration METADATA = Duration.ofSeconds(30);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
     private static final String STATUS_TIMEOUT = "pcmk_status_timeout";
 
@@ -49,8 +47,8 @@ final class DeviceCalls implements AutoCloseable {
 
     private final Offers<FencingDriver> drivers;
     private final Map<String, Turns> turns = new ConcurrentHashMap<>();
-    private final Map<String, Future<Outcome>> looks = new ConcurrentHashMap<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool(r -> daemon(r, "systole-fencing-driver"));
+    private final Map<String, PluginCall<Outcome>> looks = new ConcurrentHashMap<>();
+    private final Set<PluginCall<Outcome>> inProgress = ConcurrentHashMap.newKeySet();
 
     DeviceCalls(Offers<FencingDriver> drivers) {
         this.drivers = drivers;
@@ -102,7 +100,7 @@ final class DeviceCalls implements AutoCloseable {
      * @param unwanted what is said where it was no longer wanted before it began
      */
     Outcome command(Call call, BooleanSupplier wanted, String unwanted) {
-        Optional.ofNullable(looks.get(call.device().id())).ifPresent(look -> look.cancel(true));
+        Optional.ofNullable(looks.get(call.device().id())).ifPresent(PluginCall::cancel);
         Semaphore free = turns(call.device());
         try {
             while (wanted.getAsBoolean()) {
@@ -124,7 +122,8 @@ final class DeviceCalls implements AutoCloseable {
     /**
      * Asks a device something that changes nothing.
      *
-     * @return empty if a node is fenced with it meanwhile, which tells more than a look would
+     * @return empty if a node is fenced with it meanwhile, which tells more than a look would, or if its checks are
+     *     suspended: a failure could prevent fencing with it
      */
     Optional<Outcome> look(Call call) {
         Semaphore free = turns(call.device());
@@ -139,7 +138,7 @@ final class DeviceCalls implements AutoCloseable {
                 free.release();
             }
         } catch (CancellationException e) {
-            log.debug("The device check of {} was cancelled: the device is needed to fence a node.", call.device());
+            log.debug("The device check of {} was not completed: {}", call.device(), e.getMessage());
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -148,78 +147,76 @@ final class DeviceCalls implements AutoCloseable {
     }
 
     boolean hasMailboxes(String type) {
-        return MailboxPoller.driver(drivers, type).isPresent();
+        return drivers.provides(type, MailboxDriver.class);
     }
 
     /** Without a driver to ask, nothing shows that the device cuts power. */
     RebootMethod rebootMethod(Device device, boolean onlyPlug) {
-        Optional<Lease<FencingDriver>> lease = drivers.lease(device.type(), METADATA);
-        if (lease.isEmpty()) {
-            return RebootMethod.OFF_ONLY;
-        }
-        try (Lease<FencingDriver> held = lease.get()) {
-            FencingDriver driver = held.service();
-            return RebootMethod.of(device, driver.metadata().traits(), driver instanceof RebootingDriver, onlyPlug);
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            reportBug(e);
-            return RebootMethod.OFF_ONLY;
-        }
+        return drivers.call(
+                        device.type(),
+                        "metadata",
+                        METADATA,
+                        driver -> RebootMethod.of(
+                                device, driver.metadata().traits(), driver instanceof RebootingDriver, onlyPlug))
+                .flatMap(result -> {
+                    result.failure().ifPresent(DeviceCalls::reportBug);
+                    return result.value();
+                })
+                .orElse(RebootMethod.OFF_ONLY);
     }
 
     /** Empty if the driver is missing or fails. Each call to its devices then fails, and says why. */
     Optional<FencingDriver.Metadata> metadata(String type) {
-        Optional<Lease<FencingDriver>> lease = drivers.lease(type, METADATA);
-        if (lease.isEmpty()) {
-            return Optional.empty();
-        }
-        try (Lease<FencingDriver> held = lease.get()) {
-            return Optional.of(held.service().metadata());
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            // The fault of a plug-in would end the caller's timer, or an essential thread and with it the process.
-            log.trace("The fencing driver {} cannot provide its metadata.", type, e);
-            return Optional.empty();
-        }
+        return drivers.call(type, "metadata", METADATA, FencingDriver::metadata).flatMap(CallResult::value);
     }
 
     /** For decisions in which unknown traits must not count as none. */
     Set<FencingDriver.Trait> traits(Device device) throws DriverUnavailableException {
-        try (Lease<FencingDriver> held = drivers.lease(device.type(), METADATA)
+        CallResult<FencingDriver.Metadata> result = drivers.call(
+                        device.type(), "metadata", METADATA, FencingDriver::metadata)
                 .orElseThrow(
-                        () -> new DriverUnavailableException(noDriver(device).reason()))) {
-            return held.service().metadata().traits();
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            throw new DriverUnavailableException(reportBug(e));
-        }
+                        () -> new DriverUnavailableException(noDriver(device).reason()));
+        return result.value()
+                .orElseThrow(() -> new DriverUnavailableException(explain(result)))
+                .traits();
     }
 
+    /**
+     * A request with the time that the driver needs for it.
+     *
+     * @param unknown the device's parameters that the driver does not know
+     */
+    private record Prepared(List<Problem> unknown, Request request, Duration limit) {}
+
     private Outcome drive(Call call, BooleanSupplier wanted) {
+        Optional<CallResult<Prepared>> result =
+                drivers.call(call.device().type(), "metadata", METADATA, driver -> prepare(call, driver));
+        if (result.isEmpty()) {
+            return noDriver(call.device());
+        }
+        return result.get()
+                .value()
+                .map(prepared -> prepared.unknown().isEmpty()
+                        ? drive(call, prepared.request(), prepared.limit(), wanted)
+                        : new Outcome.Failed(notAsked(prepared.unknown()), List.of()))
+                .orElseGet(() -> new Outcome.Failed("not started: " + explain(result.get()), List.of()));
+    }
+
+    private static Prepared prepare(Call call, FencingDriver driver) {
         Device device = call.device();
-        Optional<Lease<FencingDriver>> lease = drivers.lease(device.type(), call.timeout());
-        if (lease.isEmpty()) {
-            return noDriver(device);
+        FencingDriver.Metadata said = driver.metadata();
+        List<Problem> unknown = FencingParameters.unknown(device.type(), said, device.parameters());
+        Map<String, String> told = FencingParameters.told(said, device.parameters());
+        told.putAll(call.about());
+        if (!(driver instanceof MailboxDriver)) {
+            told.keySet().removeAll(List.of(MailboxDriver.ARMED, MailboxDriver.REBOOT));
         }
-        Request request;
-        Duration limit;
-        try (Lease<FencingDriver> held = lease.get()) {
-            FencingDriver.Metadata said = held.service().metadata();
-            List<Problem> unknown = FencingParameters.unknown(device.type(), said, device.parameters());
-            if (!unknown.isEmpty()) {
-                return new Outcome.Failed(notAsked(unknown), List.of());
-            }
-            Map<String, String> told = FencingParameters.told(said, device.parameters());
-            told.putAll(call.about());
-            if (!(held.service() instanceof MailboxDriver)) {
-                told.keySet().removeAll(List.of(MailboxDriver.ARMED, MailboxDriver.REBOOT));
-            }
-            // Drivers get one spelling of the duration.
-            told.remove(STATUS_TIMEOUT);
-            device.options().timeout(Kind.STATUS).ifPresent(t -> told.put(STATUS_TIMEOUT, t.toMillis() + "ms"));
-            request = new Request(call.kind(), call.plugs(), told, call.timeout());
-            limit = held.service().timeLimit(request);
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            return new Outcome.Failed("not started: " + reportBug(e), List.of());
-        }
-        return drive(call, request, limit, wanted);
+        // Drivers get one spelling of the duration.
+        told.remove(STATUS_TIMEOUT);
+        device.options().timeout(Kind.STATUS).ifPresent(t -> told.put(STATUS_TIMEOUT, t.toMillis() + "ms"));
+        Request request = new Request(call.kind(), call.plugs(), told, call.timeout());
+        Duration limit = unknown.isEmpty() ? driver.timeLimit(request) : Duration.ZERO;
+        return new Prepared(unknown, request, Duration.ofNanos(limit.toNanos())); // a bad limit fails in the guard
     }
 
     /** Takes a lease of its own, because the time limit is known only after the driver was asked. */
@@ -235,12 +232,37 @@ final class DeviceCalls implements AutoCloseable {
                 return new Outcome.Failed("not started: the driver for " + device + " was replaced", List.of());
             }
             Action action = call.ownReboot() ? ((RebootingDriver) held.service())::reboot : held.service()::fence;
-            Future<Outcome> answer = threads.submit(() -> withRetries(action, request, tries, wanted));
-            if (request.kind() != Kind.OFF && request.kind() != Kind.ON) {
-                looks.put(device.id(), answer);
+            PluginCall<Outcome> guarded = held.prepare(
+                    request.kind().name().toLowerCase(Locale.ROOT),
+                    device.id(),
+                    driver -> withRetries(action, request, tries, wanted));
+            boolean look = request.kind() != Kind.OFF && request.kind() != Kind.ON;
+            if (look) {
+                looks.put(device.id(), guarded);
             }
-            return within(answer, limit, wanted);
+            inProgress.add(guarded);
+            try {
+                return outcome(guarded.await(limit, wanted), look);
+            } finally {
+                inProgress.remove(guarded);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Outcome.Unknown("the node is stopping", List.of());
         }
+    }
+
+    /** Only a call that never started has certainly failed. */
+    private static Outcome outcome(CallResult<Outcome> result, boolean look) {
+        if (look && (result.end() == CallResult.End.CANCELLED || result.end() == CallResult.End.SUSPENDED)) {
+            throw new CancellationException(result.reason());
+        }
+        return switch (result.end()) {
+            case RETURNED -> result.value().orElseThrow();
+            case THREW -> new Outcome.Unknown(explain(result), List.of());
+            case TIMED_OUT, CANCELLED -> new Outcome.Unknown(result.reason(), List.of());
+            case SUSPENDED, NOT_STARTED -> new Outcome.Failed("not started: " + result.reason(), List.of());
+        };
     }
 
     private static Outcome.Failed noDriver(Device device) {
@@ -290,28 +312,10 @@ final class DeviceCalls implements AutoCloseable {
                 : outcome;
     }
 
-    private static Outcome within(Future<Outcome> answer, Duration timeout, BooleanSupplier wanted) {
-        long until = System.nanoTime() + timeout.toNanos();
-        try {
-            while (System.nanoTime() < until) {
-                try {
-                    return answer.get(POLL.toMillis(), TimeUnit.MILLISECONDS);
-                } catch (TimeoutException e) {
-                    if (!wanted.getAsBoolean()) {
-                        answer.cancel(true);
-                        return new Outcome.Unknown("cancelled: no longer needed", List.of());
-                    }
-                }
-            }
-            answer.cancel(true);
-            return new Outcome.Unknown("no response within " + timeout.toMillis() + " ms", List.of());
-        } catch (ExecutionException e) {
-            return new Outcome.Unknown(reportBug(e.getCause()), List.of());
-        } catch (InterruptedException e) {
-            answer.cancel(true);
-            Thread.currentThread().interrupt();
-            return new Outcome.Unknown("the node is stopping", List.of());
-        }
+    private static String explain(CallResult<?> result) {
+        return result.failure()
+                .map(DeviceCalls::reportBug)
+                .orElseGet(() -> "the driver did not provide its metadata: " + result.reason());
     }
 
     /** Logs a driver's exception, and returns the text for the outcome. */
@@ -329,6 +333,6 @@ final class DeviceCalls implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        inProgress.forEach(PluginCall::cancel);
     }
 }

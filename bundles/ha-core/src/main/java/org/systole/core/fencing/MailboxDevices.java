@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -16,12 +15,15 @@ import org.systole.api.fencing.MailboxDriver;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.registry.CallResult;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.ClusterState;
 
 /** Finds the mailboxes that the configuration gives this node. */
 record MailboxDevices(List<MailboxPoller.Address> addresses, List<String> problems) {
     static final MailboxDevices NONE = new MailboxDevices(List.of(), List.of());
+
+    private static final Duration LIMIT = Duration.ofSeconds(10);
 
     static MailboxDevices of(NodeId self, ClusterState state, Offers<FencingDriver> drivers) {
         if (!state.fencingEnabled() || state.node(self).witness()) {
@@ -30,20 +32,33 @@ record MailboxDevices(List<MailboxPoller.Address> addresses, List<String> proble
         List<MailboxPoller.Address> addresses = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (Device device : FencingDevices.on(self, state).all()) {
-            Optional<MailboxDriver> driver = MailboxPoller.driver(drivers, device.type());
-            if (driver.isEmpty() || !(device.anyNode() || device.names(self))) {
-                continue;
-            }
-            try {
-                for (String disk : driver.get().disks(device.parameters())) {
-                    addresses.add(new MailboxPoller.Address(
-                            device, disk, device.plugsOf(self).get(0), timeout(device, state)));
-                }
-            } catch (RuntimeException | LinkageError e) {
-                problems.add("cannot watch fence device " + device.id() + ": " + e.getMessage());
+            if (drivers.provides(device.type(), MailboxDriver.class) && (device.anyNode() || device.names(self))) {
+                drivers.lease(device.type(), LIMIT)
+                        .map(lease -> disks(lease, device))
+                        .ifPresent(result -> {
+                            result.value()
+                                    .orElse(List.of())
+                                    .forEach(disk -> addresses.add(new MailboxPoller.Address(
+                                            device, disk, device.plugsOf(self).get(0), timeout(device, state))));
+                            if (result.value().isEmpty()) {
+                                problems.add("cannot watch fence device " + device.id() + ": "
+                                        + result.failure()
+                                                .map(Throwable::getMessage)
+                                                .orElse(result.reason()));
+                            }
+                        });
             }
         }
         return new MailboxDevices(addresses, problems);
+    }
+
+    /** On this thread, so that a lack of threads does not end the watch. */
+    private static CallResult<List<String>> disks(Offers.Lease<FencingDriver> lease, Device device) {
+        try (lease) {
+            return lease.prepare(
+                            "metadata", "", driver -> List.copyOf(((MailboxDriver) driver).disks(device.parameters())))
+                    .runWithin(LIMIT);
+        }
     }
 
     private static Duration timeout(Device device, ClusterState state) {

@@ -11,11 +11,14 @@ import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.MailboxDriver;
 import org.systole.api.fencing.MailboxDriver.Reading;
 import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.registry.CallResult;
 import org.systole.core.registry.Offers;
+import org.systole.core.registry.PluginCall;
 
 /** Polls one mailbox of this node, one read at a time, so that a disk that hangs holds up only one thread. */
 final class MailboxPoller {
     private static final long SLOW_MILLIS = 3000;
+    private static final String NO_DRIVER = "the driver is not deployed";
 
     private final Address address;
     private volatile boolean busy;
@@ -36,15 +39,6 @@ final class MailboxPoller {
         this.address = address;
     }
 
-    /** The lease is not held during a poll: a disk that hangs must not delay an update of the driver. */
-    static Optional<MailboxDriver> driver(Offers<FencingDriver> drivers, String type) {
-        return drivers.lease(type, Duration.ZERO).flatMap(lease -> {
-            try (lease) {
-                return lease.service() instanceof MailboxDriver driver ? Optional.of(driver) : Optional.empty();
-            }
-        });
-    }
-
     /** Starts a read unless one is in progress. */
     void poll(
             Offers<FencingDriver> drivers, Executor threads, Supplier<Set<String>> armed, long now, Listener listener) {
@@ -63,16 +57,52 @@ final class MailboxPoller {
 
     private void read(Offers<FencingDriver> drivers, Supplier<Set<String>> armed, Listener listener) {
         try {
-            Reading reading = driver(drivers, address.device().type())
-                    .orElseThrow(() -> new IOException("the driver is not deployed"))
-                    .poll(address.device().parameters(), address.disk(), address.plug(), armed.get());
-            id = Optional.of(reading.id());
-            messageWait = reading.messageWait();
-            failure = listener.read(reading, beganAt);
-        } catch (IOException | InterruptedException | RuntimeException | LinkageError e) {
-            failure = Optional.of(e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString());
+            Set<String> ids = armed.get();
+            Optional<CallResult<Poll>> result = prepare(drivers, ids).map(PluginCall::run);
+            Poll poll = result.flatMap(CallResult::value)
+                    .orElseGet(() -> Poll.failed(
+                            result.map(r -> "the driver " + r.reason()).orElse(NO_DRIVER)));
+            poll.reading().ifPresent(reading -> {
+                id = Optional.of(reading.id());
+                messageWait = reading.messageWait();
+            });
+            failure = poll.reading().isPresent()
+                    ? listener.read(poll.reading().get(), beganAt)
+                    : Optional.of(poll.failure());
+        } catch (RuntimeException e) {
+            failure = Optional.of(e.toString());
         } finally {
             busy = false;
+        }
+    }
+
+    private record Poll(Optional<Reading> reading, String failure) {
+        static Poll failed(String reason) {
+            return new Poll(Optional.empty(), reason);
+        }
+    }
+
+    /**
+     * The lease is not held during a poll: a disk that hangs must not delay an update of the driver. A poll has no
+     * deadline, because interrupting it would block until the disk responds.
+     */
+    private Optional<PluginCall<Poll>> prepare(Offers<FencingDriver> drivers, Set<String> armed) {
+        return drivers.lease(address.device().type(), Duration.ZERO).map(lease -> {
+            try (lease) {
+                return lease.prepare("poll", address.device().id(), driver -> poll(driver, armed));
+            }
+        });
+    }
+
+    private Poll poll(FencingDriver driver, Set<String> armed) throws InterruptedException {
+        if (!(driver instanceof MailboxDriver mailboxes)) {
+            return Poll.failed(NO_DRIVER);
+        }
+        try {
+            Reading reading = mailboxes.poll(address.device().parameters(), address.disk(), address.plug(), armed);
+            return new Poll(Optional.of(reading), "");
+        } catch (IOException e) {
+            return Poll.failed(String.valueOf(e.getMessage()));
         }
     }
 

@@ -23,6 +23,7 @@ import org.systole.core.node.plugin.UpdateTrial;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.registry.AgentDocument;
+import org.systole.core.registry.CallResult;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.PluginCallStatistics;
 import org.systole.core.secret.DeclaredSecrets;
@@ -31,7 +32,7 @@ import org.systole.core.state.ClusterState;
 /** The plug-ins of this node and what calls them. */
 public final class PlugIns implements NodeServices.Service, AutoCloseable {
     private static final String DRIVER = "stonith:";
-    private static final Duration DESCRIPTION_LIMIT = Duration.ofSeconds(15);
+    private static final Duration DESCRIPTION_LIMIT = Duration.ofSeconds(30);
 
     private final Offers<ResourceAgent> agents;
     private final Offers<FencingDriver> drivers;
@@ -71,7 +72,11 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
     }
 
     PluginCallStatistics callStatistics() {
-        return new PluginCallStatistics(List.of(agents, drivers, notifiers));
+        return new PluginCallStatistics(registries());
+    }
+
+    List<Offers<?>> registries() {
+        return List.of(agents, drivers, notifiers);
     }
 
     DeclaredSecrets secrets() {
@@ -125,16 +130,8 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
             String type = agent.substring(DRIVER.length());
             return fencing.metadata(type).map(said -> AgentDocument.of(type, said));
         }
-        Optional<Offers.Lease<ResourceAgent>> found = agents.lease(agent, DESCRIPTION_LIMIT);
-        if (found.isEmpty()) {
-            return Optional.empty();
-        }
-        try (Offers.Lease<ResourceAgent> lease = found.get()) {
-            return Optional.of(AgentDocument.of(agent, lease.service()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
+        return agents.call(agent, "metadata", DESCRIPTION_LIMIT, service -> AgentDocument.of(agent, service))
+                .flatMap(CallResult::value);
     }
 
     /** Whether the agent of that type is a program on disk, and not a plug-in that does the work itself. */

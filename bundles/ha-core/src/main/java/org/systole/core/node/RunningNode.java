@@ -30,6 +30,8 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.node.alert.AlertRounds;
 import org.systole.core.node.alert.NetworkNews;
 import org.systole.core.node.alert.ProblemAlerts;
+import org.systole.core.node.crash.PluginFaults;
+import org.systole.core.node.crash.PluginSupervisor;
 import org.systole.core.node.file.LocalSharedFiles;
 import org.systole.core.node.file.SharedFileTransfer;
 import org.systole.core.node.health.ForecastMonitor;
@@ -93,6 +95,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final ReportRounds reports;
     private final SharedFileTransfer sharedFiles;
     private final SnapshotCache snapshots;
+    private final PluginSupervisor supervisor;
+    private volatile Supplier<List<NodePlugins.Plugin>> pluginFiles = List::of;
     private volatile Optional<PluginService> bundles = Optional.empty();
 
     /**
@@ -131,6 +135,9 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.audit = services.add(new AuditRounds(new AuditFiles(settings.base(), self), dispatch));
         this.changeCheck = changeCheck();
         this.requests = leaderRequests();
+        this.supervisor = services.add(new PluginSupervisor(
+                settings.base(), link, this::now, plugIns.registries(), () -> pluginFiles.get(), requests::submit));
+        services.add(new PluginFaults(self, plugIns.registries(), () -> pluginFiles.get()));
         this.agentAttributes = services.add(new AgentAttributes(this::now, requests::submit));
         this.hosting = services.add(new Hosting(settings, this::now, requests::submit, link::voterAddresses));
         this.outliving = services.add(new Outliving(self, settings.nodes(), this::now, dispatch, link));
@@ -187,6 +194,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     /** Publishes the launcher's plug-ins, and follows those of the cluster. Call it before {@link #start}. */
     void manage(NodePlugins launcher) {
+        pluginFiles = launcher::list;
         launcher.checkUpdatesWith(plugIns.updateTrial(settings.self(), () -> now().state()), () -> now().quorate());
         bundles = Optional.of(services.add(new PluginService(settings.base(), launcher, this::now, dispatch)));
     }
@@ -333,6 +341,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     /** Begins to hand over what runs here and to leave. */
     CompletionStage<String> drain() {
+        supervisor.checkForExit();
         runtime.tell(new Event.DrainSelf());
         return left().thenApply(NodeExit.Left::why);
     }

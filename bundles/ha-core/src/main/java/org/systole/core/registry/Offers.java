@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -40,6 +42,8 @@ public final class Offers<S> {
     private final Ticker ticker;
     private final List<Offer<S>> offers = new CopyOnWriteArrayList<>();
     private final String sourceProperty;
+    private final PluginGuard guard = new PluginGuard();
+    private final String kind;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     /** The offers for each type, best first; null after a change. Guarded by this. */
@@ -55,6 +59,7 @@ public final class Offers<S> {
 
     Offers(String spi, String typeProperty, Ticker ticker) {
         this.spi = spi;
+        this.kind = spi.toLowerCase(Locale.ROOT);
         this.typeProperty = typeProperty;
         this.sourceProperty = typeProperty.replaceFirst("[.]type$", ".source");
         this.ticker = ticker;
@@ -65,6 +70,7 @@ public final class Offers<S> {
         final S service;
         final int ranking;
         final long id;
+        final long bundleId;
         /** The program behind it; empty for one that does the work itself. */
         final String source;
 
@@ -82,6 +88,7 @@ public final class Offers<S> {
             this.source = source;
             this.ranking = properties.get("service.ranking") instanceof Integer i ? i : 0;
             this.id = properties.get("service.id") instanceof Long l ? l : 0;
+            this.bundleId = properties.get("service.bundleid") instanceof Long l ? l : -1;
             this.ticker = ticker;
         }
 
@@ -94,12 +101,12 @@ public final class Offers<S> {
         }
 
         /** Empty once the service is going: it may be unusable the next moment. */
-        synchronized Optional<Lease<S>> lease(S callee, Duration limit) {
+        synchronized Optional<Lease<S>> lease(Offers<S> registry, String type, Duration limit) {
             if (gone) {
                 return Optional.empty();
             }
-            Lease<S> lease =
-                    new Lease<>(this, callee, ticker.nanos() + limit.plus(GRACE).toNanos());
+            Lease<S> lease = new Lease<>(
+                    registry, this, type, ticker.nanos() + limit.plus(GRACE).toNanos());
             leases.add(lease);
             return Optional.of(lease);
         }
@@ -135,18 +142,42 @@ public final class Offers<S> {
      * service's bundle stays.
      */
     public static final class Lease<S> implements AutoCloseable {
+        private final Offers<S> registry;
         private final Offer<S> offer;
-        private final S service;
+        private final String type;
         private final long endNanos;
 
-        private Lease(Offer<S> offer, S service, long endNanos) {
+        private Lease(Offers<S> registry, Offer<S> offer, String type, long endNanos) {
+            this.registry = registry;
             this.offer = offer;
-            this.service = service;
+            this.type = type;
             this.endNanos = endNanos;
         }
 
+        /** The unguarded service. A node calls it only through {@link #prepare}. */
+        @SuppressWarnings("unchecked") // only resource agents are templates, and their instances are resource agents
         public S service() {
-            return service;
+            return offer.service instanceof AgentTemplate template
+                            && !offer.types().contains(type)
+                    ? (S) template.instance(type)
+                    : offer.service;
+        }
+
+        /**
+         * Creates a guarded call of the service.
+         *
+         * @param subject see {@link CallTarget}
+         */
+        public <T> PluginCall<T> prepare(String operation, String subject, Work<S, T> work) {
+            return prepareCallback(operation, subject, () -> work.run(service()));
+        }
+
+        /** The same for code that the service has returned; it may be used after the lease is closed. */
+        public <T> PluginCall<T> prepareCallback(String operation, String subject, Callable<T> work) {
+            CallCounter counter = offer.counters.computeIfAbsent(
+                    type + " " + operation, key -> new CallCounter(offer.bundleId, registry.kind, type, operation));
+            CallTarget target = new CallTarget(registry.kind, type, operation, subject);
+            return new PluginCall<>(registry.guard, target, offer.service.getClass(), counter, work);
         }
 
         /** Gives it back; once is enough, and from any thread. */
@@ -154,6 +185,12 @@ public final class Offers<S> {
         public void close() {
             offer.giveBack(this);
         }
+    }
+
+    /** What a guarded call does with a service. It must not return null. */
+    @FunctionalInterface
+    public interface Work<S, T> {
+        T run(S service) throws Exception;
     }
 
     /** A service came. One without types is reported and left out. */
@@ -202,6 +239,7 @@ public final class Offers<S> {
                 }
                 changed();
                 awaitCalls(offer);
+                guard.forget(offer.types());
             }
         }
     }
@@ -298,12 +336,62 @@ public final class Offers<S> {
      */
     public Optional<Lease<S>> lease(String type, Duration limit) {
         for (Offer<S> offer : candidates(type).toList()) {
-            Optional<Lease<S>> lease = offer.lease(callee(offer, type), limit);
+            Optional<Lease<S>> lease = offer.lease(this, type, limit);
             if (lease.isPresent()) {
                 return lease;
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Makes a guarded call that concerns no subject, and waits for it until the limit.
+     *
+     * @return empty if no service offers the type. An interrupt cancels the call, and leaves the thread's flag set.
+     */
+    public <T> Optional<CallResult<T>> call(String type, String operation, Duration limit, Work<S, T> work) {
+        return call(type, operation, "", limit, work);
+    }
+
+    /** The same for a resource, fence device or alert. */
+    public <T> Optional<CallResult<T>> call(
+            String type, String operation, String subject, Duration limit, Work<S, T> work) {
+        return lease(type, limit).map(lease -> {
+            try (lease) {
+                return lease.prepare(operation, subject, work).await(limit);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return CallResult.without(CallResult.End.CANCELLED, "the node is stopping");
+            }
+        });
+    }
+
+    /** Whether the best service for the type implements an optional interface. Runs none of its code. */
+    public boolean provides(String type, Class<?> ability) {
+        return candidates(type)
+                .findFirst()
+                .filter(best -> ability.isInstance(best.service))
+                .isPresent();
+    }
+
+    public PluginGuard guard() {
+        return guard;
+    }
+
+    String kind() {
+        return kind;
+    }
+
+    /** The class loaders of site plug-ins, by one of the types of each service. */
+    Map<String, ClassLoader> siteProviders() {
+        Map<String, ClassLoader> loaders = new TreeMap<>();
+        for (Offer<S> offer : offers) {
+            Class<?> provider = offer.service.getClass();
+            if (PluginGuard.isSitePlugin(provider)) {
+                offer.types().stream().limit(1).forEach(type -> loaders.put(type, provider.getClassLoader()));
+            }
+        }
+        return loaders;
     }
 
     /** The services for the type, best first, and then the templates that it is an instance of. */
@@ -330,12 +418,5 @@ public final class Offers<S> {
             byType = index;
         }
         return byType;
-    }
-
-    @SuppressWarnings("unchecked") // only resource agents are templates, and their instances are resource agents
-    private S callee(Offer<S> offer, String type) {
-        return offer.service instanceof AgentTemplate template && !offer.types().contains(type)
-                ? (S) template.instance(type)
-                : offer.service;
     }
 }

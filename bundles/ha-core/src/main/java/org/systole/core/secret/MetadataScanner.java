@@ -15,12 +15,12 @@ import org.systole.support.DaemonThreads;
 /** Asks the plug-ins of one kind for their parameters. Programs are not asked: their metadata cannot mark a secret. */
 final class MetadataScanner<S> {
     private static final Logger log = LoggerFactory.getLogger(MetadataScanner.class);
-    private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final Offers<S> offers;
     private final Function<S, List<Parameter>> parameters;
 
-    /** The types that are being asked; one that hangs is not asked again. */
+    /** The types that are being asked. */
     private final Set<String> asking = ConcurrentHashMap.newKeySet();
 
     MetadataScanner(Offers<S> offers, Function<S, List<Parameter>> parameters) {
@@ -44,24 +44,23 @@ final class MetadataScanner<S> {
 
     private void ask(String type, Consumer<List<String>> found) {
         try {
-            offers.lease(type, LIMIT).map(this::secretNames).ifPresent(found);
-        } catch (RuntimeException | LinkageError e) {
-            log.warn(
-                    "SY-2035 Cannot read the parameters of the plug-in {}, so those that it declares secret are not"
-                            + " masked: {}",
-                    type,
-                    e.toString());
+            offers.call(type, "metadata", LIMIT, this::secretNames).ifPresent(result -> result.value()
+                    .ifPresentOrElse(
+                            found,
+                            () -> log.warn(
+                                    "SY-2035 Cannot read the parameters of the plug-in {}, so those that it declares"
+                                            + " secret are not masked: {}",
+                                    type,
+                                    result.reason())));
         } finally {
             asking.remove(type);
         }
     }
 
-    private List<String> secretNames(Offers.Lease<S> lease) {
-        try (lease) {
-            return parameters.apply(lease.service()).stream()
-                    .filter(Parameter::secret)
-                    .map(Parameter::name)
-                    .toList();
-        }
+    private List<String> secretNames(S service) {
+        return parameters.apply(service).stream()
+                .filter(Parameter::secret)
+                .map(Parameter::name)
+                .toList();
     }
 }

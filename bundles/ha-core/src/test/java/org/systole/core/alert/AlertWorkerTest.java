@@ -3,15 +3,20 @@ package org.systole.core.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.Notifier;
@@ -36,9 +41,19 @@ class AlertWorkerTest {
         }
 
         @Override
-        public Delivery deliver(Request request) {
+        public Delivery deliver(Request request) throws InterruptedException {
             sent.add(request);
             times.add(System.nanoTime());
+            boolean real = !request.event().id().startsWith("test.");
+            if (real && request.recipient().equals("hanging")) {
+                new CountDownLatch(1).await();
+            }
+            if (real && request.recipient().equals("buggy")) {
+                throw new AssertionError("a bug");
+            }
+            if (real && request.recipient().equals("proxied")) {
+                throw new UncheckedIOException(new SSLHandshakeException("Remote host terminated the handshake"));
+            }
             if (request.recipient().equals("busy") && sent.size() == 1) {
                 return new Delivery.TryAgain("too many requests", Duration.ofMillis(1500));
             }
@@ -179,6 +194,41 @@ class AlertWorkerTest {
 
         await().atMost(Duration.ofSeconds(30)).until(() -> !sent.isEmpty());
         assertThat(sent.get(0).timeout()).hasSeconds(7);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "hanging, 1 real event is waiting: the notifier 'bell': no response",
+        "proxied, 1 real event is waiting: the notifier 'bell' failed with java.io.UncheckedIOException",
+        "buggy, a real event was lost: the notifier 'bell' failed with java.lang.AssertionError"
+    })
+    void aTestReportsWhatBecomesOfRealEvents(String recipient, String outcome) throws Xml.Malformed {
+        notifiers.add(bell, Map.of(Notifier.TYPE, "bell"));
+        Element alerts = alert("bell", timeout("1s") + "<recipient id='r' value='" + recipient + "'/>");
+        worker.announce(event(1, ClusterEvent.Kind.NODE_LOST, "node1"), alerts);
+        await().atMost(Duration.ofSeconds(30)).until(() -> !sent.isEmpty());
+
+        Told told = worker.test(alerts, "", true).get(0);
+
+        assertThat(told.outcome()).contains(outcome);
+        assertThat(told.delivered()).isFalse();
+    }
+
+    private static String timeout(String time) {
+        return "<meta_attributes id='m'><nvpair id='t' name='timeout' value='" + time + "'/></meta_attributes>";
+    }
+
+    @Test
+    void anOverdueEventIsAProblemBeforeItsAttemptEnds() throws Xml.Malformed {
+        notifiers.add(bell, Map.of(Notifier.TYPE, "bell"));
+        worker.announce(
+                event(1, ClusterEvent.Kind.NODE_LOST, "node1"),
+                alert("bell", timeout("1h") + "<recipient id='r' value='hanging'/>"));
+
+        assertThat(worker.problems()).isEmpty();
+        assertThat(worker.problems(System.nanoTime() + AlertWorker.OVERDUE.toNanos()))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.cause()).startsWith("alert a is overdue"));
     }
 
     private static ClusterEvent attribute(String name) {

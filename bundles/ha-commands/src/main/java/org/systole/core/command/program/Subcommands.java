@@ -317,6 +317,7 @@ final class Subcommands {
                 PluginCommand::run);
         add(change("plugin remove NAME", "remove a plug-in from all nodes", ADMINISTRATOR, YES), PluginCommand::run);
         add(change("plugin rollback NAME", "return to its previous version", ADMINISTRATOR), PluginCommand::run);
+        add(change("plugin resume NAME", "resume calls that a crash suspended", ADMINISTRATOR), PluginResume::run);
         add(query("user list", "list the user accounts", ADMINISTRATOR), UserAccounts::run);
         add(change("user add NAME ROLE", "add a user; prompts for the password", ADMINISTRATOR), UserAccounts::run);
         add(change("user role NAME ROLE", "change a user's role", ADMINISTRATOR), UserAccounts::run);

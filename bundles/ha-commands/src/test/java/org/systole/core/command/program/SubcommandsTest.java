@@ -67,6 +67,7 @@ class SubcommandsTest {
     constraint location server1 prefers node3=5000
     alert create mail email recipient a@example.org
     property set batch-limit=3 acknowledged-problems=clock
+    property set plugin-crashes=notifier,pager,deliver,mail,demo,abc,node1,p,CRASH,1
     """;
 
     /** A pattern of names, and their operands. The first line that matches counts. */
@@ -263,7 +264,7 @@ class SubcommandsTest {
                 .file(
                         "/fs.conf",
                         "<Defaults>\nDataStorageSpace /srv/d\nMetadataStorageSpace /srv/m\n</Defaults>\n<Aliases>\nAlias virtual9 tcp://192.0.2.9:3334\n</Aliases>\n");
-        Commands commands = line.startsWith("plugin")
+        Commands commands = line.startsWith("plugin") && !line.startsWith("plugin resume")
                 ? plugins.commands()
                 : new Commands(
                         new Session.Surroundings(

@@ -149,14 +149,14 @@ public final class AlertForwarding implements RemoteNotifiers, TestMessages {
         };
     }
 
-    /** One call at a time for each destination, so that a notifier that hangs holds only one thread. */
+    /** One call at a time for each destination, even if the sender has stopped waiting. */
     private CompletableFuture<Delivery> deliverHere(String destination, String type, Request request) {
         if (!busy.add(destination)) {
             return CompletableFuture.completedFuture(
                     new Delivery.TryAgain("the notifier is still busy with an earlier message"));
         }
         return onNewThread(() -> worker.notifiers()
-                        .deliver(type, request)
+                        .deliver(destination, type, request)
                         .orElseGet(() -> new Delivery.TryAgain("the notifier '" + type + "' was just removed")))
                 .whenComplete((delivery, failure) -> busy.remove(destination));
     }

@@ -10,19 +10,20 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.api.agent.AgentTemplate;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.SharedConfiguration;
 import org.systole.api.agent.SharedConfiguration.Declaration;
 import org.systole.api.model.ResourceId;
-import org.systole.api.process.Bounded;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
 import org.systole.cib.view.RuleContext;
 import org.systole.core.node.plugin.view.AllowedNodes;
+import org.systole.core.registry.CallResult;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.NodeRecord;
 
@@ -59,32 +60,29 @@ final class SharedFileDeclarations {
         List<Use> uses = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (Map.Entry<String, List<Primitive>> type : byAgent.entrySet()) {
-            Optional<Offers.Lease<ResourceAgent>> found = agents.lease(type.getKey(), LIMIT);
-            if (found.isPresent()) {
-                try (Offers.Lease<ResourceAgent> lease = found.get()) {
-                    if (lease.service() instanceof SharedConfiguration agent) {
-                        askGuarded(type.getKey(), agent, type.getValue())
-                                .ifPresentOrElse(
-                                        uses::addAll,
-                                        () -> problems.add("agent " + type.getKey() + " on " + self.node()
-                                                + " cannot name its shared files, so they are not compared"));
-                    }
-                }
+            if (!agents.provides(type.getKey(), SharedConfiguration.class)
+                    && !agents.provides(type.getKey(), AgentTemplate.class)) {
+                continue;
             }
+            Optional<CallResult<List<Use>>> result = agents.call(
+                    type.getKey(),
+                    "shared-file",
+                    LIMIT,
+                    agent -> agent instanceof SharedConfiguration shared ? ask(shared, type.getValue()) : List.of());
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            result.ifPresent(ended -> ended.value().ifPresentOrElse(uses::addAll, () -> {
+                LOG.error(
+                        "SY-1418 Agent {} cannot name the shared files of its resources; they are not compared: {}",
+                        type.getKey(),
+                        ended.reason(),
+                        ended.failure().orElse(null));
+                problems.add("agent " + type.getKey() + " on " + self.node()
+                        + " cannot name its shared files, so they are not compared");
+            }));
         }
         return new Found(uses, problems);
-    }
-
-    private Optional<List<Use>> askGuarded(String type, SharedConfiguration agent, List<Primitive> resources)
-            throws InterruptedException {
-        try {
-            return Optional.of(Bounded.run(LIMIT, () -> ask(agent, resources))
-                    .orElseThrow(() -> new IllegalStateException("no response within " + LIMIT.toSeconds() + " s")));
-        } catch (IllegalStateException e) {
-            LOG.error(
-                    "SY-1418 Agent {} cannot name the shared files of its resources; they are not compared.", type, e);
-            return Optional.empty();
-        }
     }
 
     private List<Use> ask(SharedConfiguration agent, List<Primitive> resources) {

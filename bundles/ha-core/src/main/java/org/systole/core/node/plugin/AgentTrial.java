@@ -80,12 +80,7 @@ record AgentTrial(
     }
 
     private static List<ResourceAgent.Parameter> declared(Offers<ResourceAgent> agents, String agent) {
-        return agents.lease(agent, TIMEOUT)
-                .map(lease -> {
-                    try (lease) {
-                        return lease.service().metadata().parameters();
-                    }
-                })
+        return UpdateTrial.metadata(agents, agent, service -> service.metadata().parameters())
                 .orElse(List.of());
     }
 

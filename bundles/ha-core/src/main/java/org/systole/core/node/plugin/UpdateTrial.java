@@ -39,6 +39,7 @@ public record UpdateTrial(
         Offers<Notifier> notifiers)
         implements NodePlugins.UpdateCheck {
     private static final Duration DEVICE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(20);
 
     /** Returns why a new service does not fit one user. */
     private interface Check {
@@ -114,8 +115,11 @@ public record UpdateTrial(
                 FencingParameters.problems(device.type(), current.get(), device.parameters()).stream()
                         .map(FencingParameters.Problem::parameter)
                         .toList();
-        try (FencingWorker candidate = new FencingWorker(drivers.only(device.type(), driver))) {
-            return FencingParameters.problems(device.type(), driver.metadata(), device.parameters()).stream()
+        Offers<FencingDriver> trial = drivers.only(device.type(), driver);
+        FencingDriver.Metadata offered =
+                metadata(trial, device.type(), FencingDriver::metadata).orElseThrow();
+        try (FencingWorker candidate = new FencingWorker(trial)) {
+            return FencingParameters.problems(device.type(), offered, device.parameters()).stream()
                     .filter(problem -> !wrongBefore.contains(problem.parameter()))
                     .findFirst()
                     .map(problem -> (problem.unknown() ? "it does not know" : "it requires") + " the parameter "
@@ -128,6 +132,14 @@ public record UpdateTrial(
                             .flatMap(failure -> candidate.reach(device, DEVICE_TIMEOUT))
                             .map(failure -> "its monitor fails: " + failure));
         }
+    }
+
+    /** Empty if no service offers the type. A failure is thrown, so that the launcher refuses the bundle. */
+    static <S, T> Optional<T> metadata(Offers<S> registry, String type, Offers.Work<S, T> work) {
+        return registry.call(type, "metadata", METADATA_TIMEOUT, work).map(result -> result.value()
+                .orElseThrow(() -> new IllegalStateException(
+                        "the metadata of " + type + ": " + result.reason(),
+                        result.failure().orElse(null))));
     }
 
     private Stream<Usage> alerts(ClusterState state) {
@@ -144,9 +156,11 @@ public record UpdateTrial(
 
     private Optional<String> tryNotifier(Alert alert, Notifier notifier) {
         List<ResourceAgent.Parameter> current = new LocalNotifiers(notifiers).parameters(alert.notifierType());
+        List<ResourceAgent.Parameter> offered = metadata(
+                        notifiers.only(alert.notifierType(), notifier), alert.notifierType(), Notifier::parameters)
+                .orElseThrow();
         return alert.recipients().stream()
-                .flatMap(recipient ->
-                        ParameterCompatibility.refusal(current, notifier.parameters(), recipient.parameters()).stream())
+                .flatMap(recipient -> ParameterCompatibility.refusal(current, offered, recipient.parameters()).stream())
                 .findFirst();
     }
 }

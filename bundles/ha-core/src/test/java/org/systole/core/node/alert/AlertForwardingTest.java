@@ -199,14 +199,12 @@ class AlertForwardingTest {
     }
 
     @Test
-    void aNotifierThatHangsIsNotCalledAgain() throws Xml.Malformed {
+    void aNotifierThatHangsTimesOutOnItsNode() throws Xml.Malformed {
         configure("timeout", "1s");
         CompletableFuture<Delivery> result = new CompletableFuture<>();
         n2.deploy(result::join);
 
-        assertThat(n1.test().outcome()).startsWith("not delivered by n2");
-        assertThat(n1.test().outcome()).contains("still busy with an earlier message");
-        assertThat(sent).hasSize(1);
+        assertThat(n1.test().outcome()).startsWith("not delivered by n2").contains("no response within");
 
         result.complete(new Delivery.Delivered());
         await().until(() -> n1.test().delivered());
@@ -216,7 +214,7 @@ class AlertForwardingTest {
     void aNotifierThatReturnsNothingIsABugOfItsOwn() {
         n2.deploy(() -> null);
 
-        assertThat(n1.test().outcome()).startsWith("refused on n2: the notifier failed");
+        assertThat(n1.test().outcome()).startsWith("refused on n2: the notifier 'bell' failed");
     }
 
     @Test

@@ -1,0 +1,60 @@
+package org.systole.core.node.crash;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.api.model.NodeId;
+import org.systole.boot.NodePlugins.Plugin;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.node.service.NodeServices;
+import org.systole.core.registry.Offers;
+import org.systole.core.registry.PluginGuard.Fault;
+import org.systole.core.registry.ThreadLeaks;
+
+/** Reports the plug-ins of this node that keep failing, ignore interrupts or leak threads. */
+public final class PluginFaults implements NodeServices.Service {
+    private static final Logger log = LoggerFactory.getLogger(PluginFaults.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private final NodeId self;
+    private final List<Offers<?>> registries;
+    private final PluginNames names;
+    private volatile List<Problem> problems = List.of();
+
+    public PluginFaults(NodeId self, List<Offers<?>> registries, Supplier<List<Plugin>> plugins) {
+        this.self = self;
+        this.registries = registries;
+        this.names = new PluginNames(plugins);
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.repeat("systole-plugin-faults", INTERVAL, this::check);
+        services.reportProblems(() -> problems);
+    }
+
+    private void check() {
+        registries.forEach(registry -> registry.guard().interruptOverdue());
+        List<Problem> found = Stream.concat(
+                        registries.stream().flatMap(registry -> registry.guard().faults(System.nanoTime()).stream()),
+                        ThreadLeaks.find(registries).stream())
+                .map(this::problem)
+                .toList();
+        found.stream()
+                .filter(problem -> !problems.contains(problem))
+                .forEach(problem -> log.warn("SY-1621 {}", problem.cause()));
+        problems = found;
+    }
+
+    private Problem problem(Fault fault) {
+        String name = names.of(fault.kind(), fault.type()).name();
+        String plugin = name.isEmpty() ? "the plug-in for " + fault.type() : "plug-in " + name;
+        return ProblemCode.PLUGIN
+                .of(self, plugin + " on " + self + ": " + fault.description())
+                .withRemedy("See the log file of " + self + ", and update the plug-in. A restart frees its threads.");
+    }
+}
