@@ -1,8 +1,5 @@
 package org.systole.core.status;
 
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +53,7 @@ public record PluginCrash(
     private static Optional<PluginCrash> parseEntry(String entry) {
         try {
             String[] f = Stream.of(entry.split(",", -1))
-                    .map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8))
+                    .map(field -> field.replace("%20", " ").replace("%2C", ",").replace("%25", "%"))
                     .toArray(String[]::new);
             return f.length < FIELDS
                     ? Optional.empty()
@@ -76,14 +73,14 @@ public record PluginCrash(
         }
     }
 
-    /** One line of ASCII text. */
+    /** One line of text. */
     public static String format(Collection<PluginCrash> crashes) {
         return crashes.stream().map(PluginCrash::encode).collect(Collectors.joining(" "));
     }
 
     private String encode() {
         return Stream.of(kind, type, operation, subject, plugin, checksum, node, process, evidence.name(), "" + time)
-                .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8).replace("%3A", ":"))
+                .map(field -> field.replace("%", "%25").replace(",", "%2C").replaceAll("[\\s\\p{Cntrl}]", "%20"))
                 .collect(Collectors.joining(","));
     }
 

@@ -1,6 +1,5 @@
 package org.systole.core.node.crash;
 
-import org.systole.core.model.Position;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -8,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Xml;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Position;
 import org.systole.core.registry.CallTarget;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
@@ -47,7 +47,16 @@ class FencingAlternativesTest {
         apply(new Entry.FenceIntent(
                 1,
                 new FencingOrder(
-                        TARGET, state.node(TARGET).incarnation(), "off", List.of(device), SELF, executor, 9, "", "", at)));
+                        TARGET,
+                        state.node(TARGET).incarnation(),
+                        "off",
+                        List.of(device),
+                        SELF,
+                        executor,
+                        9,
+                        "",
+                        "",
+                        at)));
     }
 
     private boolean hasAlternative() {
