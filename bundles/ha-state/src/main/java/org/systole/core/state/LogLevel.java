@@ -187,6 +187,9 @@ public final class LogLevel {
     /** A node publishes the address resources for which it has no working link. */
     public static final int DEAD_LINKS = 6;
 
+    /** Nodes report their calls into site plug-ins, and suspend those during which a node has crashed. */
+    public static final int PLUGIN_CRASHES = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 
