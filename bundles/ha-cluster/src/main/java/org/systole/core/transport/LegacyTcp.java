@@ -34,7 +34,9 @@ import org.systole.core.thread.EssentialThread;
  */
 final class LegacyTcp implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(LegacyTcp.class);
-    private static final int MAX_QUEUED = 2000;
+    /** Enough for the fragments of a snapshot of 10 MB. */
+    private static final int MAX_QUEUED = 20_000;
+
     private static final int MAX_FRAME_BYTES = 128 * 1024;
     private static final int CONNECT_MILLIS = 300;
     private static final int HANDSHAKE_MILLIS = 1000;

@@ -4,7 +4,6 @@ import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.UNICAST3;
-import org.jgroups.protocols.UnicastHeader3;
 import org.jgroups.util.SeqnoList;
 import org.jgroups.util.Table;
 
@@ -21,16 +20,6 @@ final class LimitedUnicastRetransmission extends UNICAST3 {
         Table<Message> sent = getSendWindow(requester);
         if (sent != null) {
             super.handleXmitRequest(requester, limiter.select(requester, missing, sent::get));
-        }
-    }
-
-    /** Without an acknowledgement, JGroups repeats the last message in every interval, however large it is. */
-    @Override
-    protected void retransmit(Message last) {
-        long seqno = last.<UnicastHeader3>getHeader(id).seqno();
-        if (!limiter.select(last.getDest(), new SeqnoList(1, seqno).add(seqno), any -> last)
-                .isEmpty()) {
-            super.retransmit(last);
         }
     }
 }

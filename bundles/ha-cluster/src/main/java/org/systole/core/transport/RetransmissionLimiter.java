@@ -9,6 +9,8 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.jgroups.Address;
 import org.jgroups.Message;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.FRAG4;
 import org.jgroups.util.SeqnoList;
 
 /**
@@ -16,15 +18,18 @@ import org.jgroups.util.SeqnoList;
  * several times a second, including what is still waiting in its own queue. Answering all of that makes a slow receiver
  * slower, and takes the sender's CPU time.
  *
- * <p>Only a window of the oldest missing messages is sent, so the receiver's progress sets the rate. Large messages are
- * repeated with an exponential backoff. Small ones have their own window and no backoff, because elections and
- * acknowledgements wait for them. Thread-safe.
+ * <p>Only a window of the oldest missing messages is sent, so the receiver's progress sets the rate. Fragments and large
+ * messages are bulk. The first few of those are repeated at once, which repairs random loss, and the rest with an
+ * exponential backoff. Other messages have their own window and no backoff, because elections and acknowledgements wait
+ * for them. Thread-safe.
  */
 final class RetransmissionLimiter {
     static final int MAX_SMALL_MESSAGE_BYTES = 2000;
     static final int SMALL_WINDOW_BYTES = 64_000;
-    static final int LARGE_WINDOW_BYTES = 400_000;
+    static final int BULK_WINDOW_BYTES = 800_000;
+    static final int BULK_BYTES_WITHOUT_BACKOFF = 32_000;
 
+    private static final short FRAGMENTATION = ClassConfigurator.getProtocolId(FRAG4.class);
     private static final long FIRST_BACKOFF_NANOS = Duration.ofMillis(300).toNanos();
     private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long FORGET_AFTER_NANOS = Duration.ofSeconds(10).toNanos();
@@ -50,7 +55,7 @@ final class RetransmissionLimiter {
         attempts.values().removeIf(attempt -> now - attempt.nanos() > FORGET_AFTER_NANOS);
         List<Long> selected = new ArrayList<>();
         long smallBytes = 0;
-        long largeBytes = 0;
+        long bulkBytes = 0;
         for (long seqno : missing) {
             Message message = sent.apply(seqno);
             if (message == null) {
@@ -58,12 +63,13 @@ final class RetransmissionLimiter {
             }
             int size = message.size();
             boolean send;
-            if (size <= MAX_SMALL_MESSAGE_BYTES) {
+            if (size <= MAX_SMALL_MESSAGE_BYTES && message.getHeader(FRAGMENTATION) == null) {
                 send = smallBytes < SMALL_WINDOW_BYTES;
                 smallBytes += size;
             } else {
-                send = largeBytes < LARGE_WINDOW_BYTES && tryAttempt(new Key(requester, seqno), now);
-                largeBytes += size;
+                send = bulkBytes + size <= BULK_BYTES_WITHOUT_BACKOFF
+                        || (bulkBytes < BULK_WINDOW_BYTES && tryAttempt(new Key(requester, seqno), now));
+                bulkBytes += size;
             }
             if (send) {
                 selected.add(seqno);

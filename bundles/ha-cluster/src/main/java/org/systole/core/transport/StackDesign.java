@@ -27,8 +27,14 @@ import org.systole.core.settings.NodeSettings.Transport;
 final class StackDesign {
     private static final long FLOW_CREDITS = 4_000_000;
     private static final long SEND_AGAIN_MILLIS = 200;
-    /** Leaves room in a datagram for headers, addresses and the seal. */
-    private static final int FRAGMENT = 40_000;
+    /**
+     * JGroups retransmits whole fragments, so each must fit one datagram. The other half of that is for the encryption,
+     * the headers and two addresses, with node names of up to 30 characters.
+     */
+    static final int FRAGMENT_BYTES = PacketCodec.MAX_DATAGRAM_BYTES / 2;
+
+    /** A receiver notices that it lacks the last multicast only from such an announcement, which can be lost too. */
+    private static final int LAST_MULTICAST_ANNOUNCEMENTS = 6;
     /**
      * How often a joining node asks who is there while it looks. Of nodes that start together one founds the view, and
      * the others learn it with their next question; asking once, they would look twice as long and in vain.
@@ -129,14 +135,16 @@ final class StackDesign {
         // A retransmission to each of many busy members only makes them busier.
         long again = Math.round(SEND_AGAIN_MILLIS
                 * (multicast ? 1 : Timings.crowd(settings.nodes().size())));
-        stack.add(new LimitedMulticastRetransmission().setXmitInterval(again));
-        stack.add(new LimitedUnicastRetransmission().setXmitInterval(again));
+        stack.add(new LimitedMulticastRetransmission()
+                .setXmitInterval(again)
+                .setResendLastSeqnoMaxTimes(LAST_MULTICAST_ANNOUNCEMENTS));
+        stack.add(new LimitedUnicastRetransmission().setXmitInterval(again).setSyncMinInterval(again));
         stack.add(new STABLE().setDesiredAverageGossip(20_000).setMaxBytes(FLOW_CREDITS));
         stack.add(admission);
         stack.add(views());
         stack.add(new UFC().setMaxCredits(FLOW_CREDITS).setMinThreshold(0.4));
         stack.add(new MFC().setMaxCredits(FLOW_CREDITS).setMinThreshold(0.4));
-        stack.add(new FRAG4().setFragSize(FRAGMENT));
+        stack.add(new FRAG4().setFragSize(FRAGMENT_BYTES));
         stack.addAll(above);
         return stack;
     }

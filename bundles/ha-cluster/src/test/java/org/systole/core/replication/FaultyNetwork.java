@@ -12,7 +12,8 @@ import org.systole.core.transport.MemberAddress;
 
 /** Loses, delays and duplicates what the nodes {@code n1}, {@code n2}, ... receive from each other. */
 final class FaultyNetwork implements AutoCloseable {
-    static final int LARGE = 2000;
+    /** Less than a fragment. */
+    static final int LARGE = 500;
 
     private static final int MAX_DELAY_MILLIS = 150;
 

@@ -10,13 +10,16 @@ import java.util.stream.LongStream;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.Message;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.FRAG4;
+import org.jgroups.protocols.FragHeader;
 import org.jgroups.util.SeqnoList;
 import org.jgroups.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class RetransmissionLimiterTest {
     private static final Address REQUESTER = new UUID(1, 1);
-    private static final int QUARTER_WINDOW = RetransmissionLimiter.LARGE_WINDOW_BYTES / 4;
+    private static final int QUARTER_WINDOW = RetransmissionLimiter.BULK_WINDOW_BYTES / 4;
 
     private final TreeMap<Long, Message> sent = new TreeMap<>();
     private long millis;
@@ -59,6 +62,19 @@ class RetransmissionLimiterTest {
 
         assertThat(request(REQUESTER, 1, 21)).endsWith(21L);
         assertThat(request(REQUESTER, 1, 21)).containsExactly(21L);
+    }
+
+    @Test
+    void fragmentsAreBulkAndOnlyTheOldestAreRepeatedAtOnce() {
+        send(1, 1001, StackDesign.FRAGMENT_BYTES);
+        sent.headMap(1001L)
+                .forEach((seqno, message) ->
+                        message.putHeader(ClassConfigurator.getProtocolId(FRAG4.class), new FragHeader(1, 1, 1000)));
+        long oldest =
+                RetransmissionLimiter.BULK_BYTES_WITHOUT_BACKOFF / sent.get(1L).size();
+
+        assertThat(request(REQUESTER, 1, 1001)).hasSize(1001);
+        assertThat(request(REQUESTER, 1, 1001)).startsWith(1L).endsWith(oldest, 1001L);
     }
 
     @Test
