@@ -1,6 +1,7 @@
 package org.systole.core.transport;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -24,6 +25,7 @@ public final class EncryptedStream implements Closeable {
     private static final int RANDOM_BYTES = 16;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
+    private static final int PART_BYTES = 16 << 10;
 
     private final Socket socket;
     private final DataInputStream in;
@@ -95,18 +97,34 @@ public final class EncryptedStream implements Closeable {
                         .array());
     }
 
+    /** Is told how much of a frame has arrived. These bytes are not authenticated yet. */
+    public interface Progress {
+        void received(int bytes, int frameBytes);
+    }
+
     /** Waits for the next frame, and returns it only if it is authentic. */
     public byte[] read(int maxBytes) throws IOException {
+        return read(maxBytes, (bytes, frameBytes) -> {});
+    }
+
+    /** Like {@link #read(int)}, and reports the progress. */
+    public byte[] read(int maxBytes, Progress progress) throws IOException {
         try {
             int length = in.readInt();
             if (length < TAG_BYTES || length - TAG_BYTES > maxBytes) {
                 throw new AuthenticationException();
             }
-            byte[] encrypted = in.readNBytes(length);
-            if (encrypted.length < length) {
-                throw new EOFException();
+            byte[] part = new byte[Math.min(length, PART_BYTES)];
+            ByteArrayOutputStream encrypted = new ByteArrayOutputStream(part.length);
+            while (encrypted.size() < length) {
+                int count = in.read(part, 0, Math.min(part.length, length - encrypted.size()));
+                if (count < 0) {
+                    throw new EOFException();
+                }
+                encrypted.write(part, 0, count);
+                progress.received(encrypted.size(), length);
             }
-            return receiving.apply(Cipher.DECRYPT_MODE, encrypted);
+            return receiving.apply(Cipher.DECRYPT_MODE, encrypted.toByteArray());
         } catch (EOFException e) {
             throw new IOException("the peer closed the connection", e);
         }

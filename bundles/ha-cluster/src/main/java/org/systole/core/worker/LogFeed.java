@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
@@ -69,7 +70,7 @@ final class LogFeed implements AutoCloseable {
     private record Poll(
             NodeId worker, String clusterId, Position after, long nanos, CompletableFuture<byte[]> response) {}
 
-    private record Snapshot(Position position, long nanos, CompletableFuture<byte[]> compressed) {}
+    private record Snapshot(Position position, AtomicLong usedNanos, CompletableFuture<byte[]> compressed) {}
 
     /** Takes the state after an entry, or without one after a restored snapshot. */
     void applied(Position position, Optional<byte[]> entry, ClusterState next) {
@@ -147,7 +148,7 @@ final class LogFeed implements AutoCloseable {
 
     private void respondWhereDue() {
         polls.removeIf(this::respondIfDue);
-        if (snapshot != null && System.nanoTime() - snapshot.nanos() > SNAPSHOT_REUSE.toNanos()) {
+        if (snapshot != null && System.nanoTime() - snapshot.usedNanos().get() > SNAPSHOT_REUSE.toNanos()) {
             snapshot = null;
         }
     }
@@ -212,7 +213,7 @@ final class LogFeed implements AutoCloseable {
             ClusterState current = state;
             snapshot = new Snapshot(
                     head,
-                    System.nanoTime(),
+                    new AtomicLong(System.nanoTime()),
                     CompletableFuture.supplyAsync(
                             () -> WorkerProtocol.compress(StateCodec.encode(current)), snapshotThread));
         }
@@ -232,6 +233,7 @@ final class LogFeed implements AutoCloseable {
         if (current == null || current.position().index() != in.readLong()) {
             throw new IOException("the snapshot has been replaced");
         }
+        current.usedNanos().set(System.nanoTime()); // a slow download must not outlast the snapshot
         int offset = in.readInt();
         return current.compressed()
                 .thenApply(bytes -> Arrays.copyOfRange(bytes, offset, Math.min(bytes.length, offset + CHUNK_BYTES)));

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
 import org.systole.core.replication.ReplicatedLog.StateMachine;
 import org.systole.core.thread.EssentialThread;
@@ -41,6 +43,12 @@ final class LogFollower implements AutoCloseable {
             source = next;
             pending.completeExceptionally(new IOException("another voter is the source now"));
         }
+    }
+
+    /** Whether the source is one of these voters, and a large transfer from it is in progress. */
+    boolean isTransferringFrom(Set<NodeId> voters) {
+        return source().filter(voter -> voters.contains(voter.peer()) && voter.isTransferring())
+                .isPresent();
     }
 
     private synchronized Optional<RpcChannel> source() {

@@ -39,6 +39,7 @@ final class RpcChannel implements AutoCloseable {
     private final NodeId peer;
     private final String address;
     private final EncryptedStream stream;
+    private final TransferActivity transfers = new TransferActivity(System::nanoTime);
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong queuedBytes = new AtomicLong();
     private final Map<Long, CompletableFuture<byte[]>> pending = new ConcurrentHashMap<>();
@@ -73,6 +74,11 @@ final class RpcChannel implements AutoCloseable {
         return !writer.isShutdown();
     }
 
+    /** Whether closing the connection now would abort a large transfer. */
+    boolean isTransferring() {
+        return isOpen() && transfers.isActive();
+    }
+
     /** Fails with an {@link IOException}, after which the peer may or may not have acted. */
     CompletableFuture<byte[]> ask(byte kind, byte[] body, Duration timeout) {
         long number = numbers.incrementAndGet();
@@ -91,8 +97,15 @@ final class RpcChannel implements AutoCloseable {
     private CompletableFuture<byte[]> request(byte kind, long number, byte[] body) {
         CompletableFuture<byte[]> response = new CompletableFuture<>();
         pending.put(number, response);
+        trackIfLarge(kind, body, response);
         send(kind, number, body);
         return response;
+    }
+
+    private void trackIfLarge(byte kind, byte[] request, CompletableFuture<byte[]> response) {
+        if (request.length >= TransferActivity.LARGE_BYTES || kind == WorkerProtocol.SNAPSHOT_CHUNK) {
+            transfers.track(response);
+        }
     }
 
     private void fail(long number, String reason) {
@@ -131,7 +144,7 @@ final class RpcChannel implements AutoCloseable {
     void serve(Handler handler) {
         try {
             while (isOpen()) {
-                ByteBuffer frame = ByteBuffer.wrap(stream.read(MAX_BYTES));
+                ByteBuffer frame = ByteBuffer.wrap(stream.read(MAX_BYTES, transfers::received));
                 byte kind = frame.get();
                 long number = frame.getLong();
                 byte[] body = Arrays.copyOfRange(frame.array(), HEADER_BYTES, frame.limit());
@@ -156,6 +169,7 @@ final class RpcChannel implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             response = CompletableFuture.failedFuture(e);
         }
+        trackIfLarge(kind, request, response);
         var unused = response.whenComplete((body, failure) -> send(
                 failure == null ? RESPONSE : FAILURE,
                 number,

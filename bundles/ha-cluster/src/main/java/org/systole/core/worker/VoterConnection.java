@@ -7,9 +7,11 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.settings.KeyRing;
@@ -28,6 +30,10 @@ final class VoterConnection implements AutoCloseable {
     private final InetSocketAddress address;
     private final Owner owner;
     private final Semaphore wakeUp = new Semaphore(0);
+
+    /** Earlier connections, which stay open until their large transfer has ended. */
+    private final List<RpcChannel> replaced = new CopyOnWriteArrayList<>();
+
     private volatile boolean closed;
     private volatile RpcChannel channel;
     private volatile Grant grant;
@@ -83,6 +89,7 @@ final class VoterConnection implements AutoCloseable {
                 if (!isResponsive() && owner.announced().isPresent()) {
                     reconnect();
                 }
+                closeReplaced(old -> !old.isTransferring());
                 if (unanswered.get() > CLOSE_AFTER_UNANSWERED) {
                     channel.close();
                 }
@@ -94,6 +101,15 @@ final class VoterConnection implements AutoCloseable {
             Thread.currentThread().interrupt();
         } finally {
             close();
+        }
+    }
+
+    private void closeReplaced(Predicate<RpcChannel> finished) {
+        for (RpcChannel old : replaced) {
+            if (finished.test(old)) {
+                old.close();
+                replaced.remove(old);
+            }
         }
     }
 
@@ -153,7 +169,7 @@ final class VoterConnection implements AutoCloseable {
                 next.close();
                 return;
             }
-            Optional.ofNullable(channel).ifPresent(RpcChannel::close);
+            Optional.ofNullable(channel).ifPresent(replaced::add);
             channel = next;
             unanswered.set(0);
             DaemonThreads.create(() -> next.serve(owner), "systole-voter-receive")
@@ -194,5 +210,6 @@ final class VoterConnection implements AutoCloseable {
         closed = true;
         wakeUp.release();
         Optional.ofNullable(channel).ifPresent(RpcChannel::close);
+        closeReplaced(old -> true);
     }
 }

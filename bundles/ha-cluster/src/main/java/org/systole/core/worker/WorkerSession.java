@@ -152,8 +152,11 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
                 .filter(grant -> grant.lease().quorate())
                 .or(() -> bestGrant(connection -> true));
         Optional<Lease> lease = source.map(Grant::lease);
-        follower.setSource(source.filter(grant -> grant.lease().quorate() || !state.seeded())
-                .map(Grant::channel));
+        Optional<Grant> feed = source.filter(grant -> grant.lease().quorate() || !state.seeded());
+        if (feed.isEmpty()
+                || !follower.isTransferringFrom(feed.get().lease().members().keySet())) {
+            follower.setSource(feed.map(Grant::channel));
+        }
         List<Object> inputs = List.of(lease, state.version(), incarnation);
         if (!inputs.equals(viewInputs)) {
             viewInputs = inputs;

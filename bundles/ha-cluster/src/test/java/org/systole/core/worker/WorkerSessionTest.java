@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.TestPorts;
@@ -69,6 +70,10 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
     private long index;
 
     private NodeSettings settings(NodeId self, String key) {
+        return settings(self, key, port);
+    }
+
+    private NodeSettings settings(NodeId self, String key, int voterPort) {
         return new NodeSettings(
                 self,
                 List.of(),
@@ -76,7 +81,7 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
                 Duration.ofMillis(200),
                 Duration.ofSeconds(2),
                 TIMEOUT,
-                new NodeSettings.Transport.Unicast("127.0.0.1", List.of("127.0.0.1"), port - Ports.WORKERS),
+                new NodeSettings.Transport.Unicast("127.0.0.1", List.of("127.0.0.1"), voterPort - Ports.WORKERS),
                 new KeyRing(1, new TreeMap<>(Map.of(1, key.getBytes(StandardCharsets.UTF_8)))));
     }
 
@@ -87,6 +92,10 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
     }
 
     private void start(NodeId name, String key) {
+        start(name, key, port);
+    }
+
+    private void start(NodeId name, String key, int voterPort) {
         gateway.answerWith((from, request) ->
                 CompletableFuture.completedFuture(from.value().getBytes(StandardCharsets.UTF_8)));
         commit(new Entry.Seed(
@@ -94,7 +103,7 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
                 Element.of("cib").and(Element.of(BackupState.ELEMENT, "workers", WORKER.value())),
                 List.of(VOTER),
                 1));
-        NodeSettings settings = settings(name, key);
+        NodeSettings settings = settings(name, key, voterPort);
         session = new WorkerSession(settings, INCARNATION, settings::keys, () -> diverged.set(true));
         session.answerWith((from, request) -> CompletableFuture.completedFuture(request));
         session.start(this, this);
@@ -129,16 +138,48 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
         session.suspend();
         await().until(() -> session.view().members().size() == 1
                 && gateway.membership().view().members().size() == 1);
-        byte[] noise = new byte[LogFeed.KEPT_BYTES / 8];
-        new Random(1).nextBytes(noise);
-        IntStream.range(0, 10)
-                .forEach(count -> commit(new Entry.SetAttribute(
-                        VOTER, "large", Optional.of(HexFormat.of().formatHex(noise)), 1)));
+        String noise = noise(LogFeed.KEPT_BYTES / 8);
+        IntStream.range(0, 10).forEach(count -> commit(new Entry.SetAttribute(VOTER, "large", Optional.of(noise), 1)));
         session.rejoin(INCARNATION);
         awaitSameState();
         commit(new Entry.SetAttribute(VOTER, "large", Optional.empty(), 1));
         awaitSameState();
         assertThat(snapshots).hasValue(2);
+    }
+
+    private static String noise(int bytes) {
+        byte[] noise = new byte[bytes];
+        new Random(1).nextBytes(noise);
+        return HexFormat.of().formatHex(noise);
+    }
+
+    /** The larger entry is not kept, and so arrives as a snapshot. */
+    @ParameterizedTest
+    @ValueSource(ints = {100_000, LogFeed.KEPT_BYTES})
+    void aLargeEntryArrivesAlthoughItDelaysTheHeartbeats(int bytes) throws IOException {
+        try (StallingProxy proxy = new StallingProxy(port)) {
+            start(WORKER, "right", proxy.port());
+            awaitSameState();
+
+            commit(new Entry.SetAttribute(VOTER, "large", Optional.of(noise(bytes)), 1));
+
+            awaitSameState();
+            assertThat(proxy.stalls()).isPositive();
+            await("the replaced connection is closed").until(() -> proxy.openConnections() == 1);
+        }
+    }
+
+    @Test
+    void aLargeRequestIsAnsweredAlthoughItDelaysTheHeartbeats() throws IOException {
+        try (StallingProxy proxy = new StallingProxy(port)) {
+            start(WORKER, "right", proxy.port());
+            awaitSameState();
+
+            assertThat(session.ask(VOTER, new byte[100_000], TIMEOUT).join())
+                    .asString()
+                    .isEqualTo("worker");
+            assertThat(proxy.stalls()).isPositive();
+        }
     }
 
     @Test
