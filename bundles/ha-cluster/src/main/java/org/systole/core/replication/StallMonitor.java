@@ -44,6 +44,7 @@ final class StallMonitor {
     private final StallTimer timer = new StallTimer();
     private final CommitDeadline commitDeadline = new CommitDeadline();
     private final StalledMembers stalledMembers = new StalledMembers();
+    private final StalledMembers blockedMembers = new StalledMembers();
     private volatile Future<?> sampling = CompletableFuture.completedFuture(null);
     private volatile boolean stalled;
     private boolean left;
@@ -72,9 +73,9 @@ final class StallMonitor {
         return stalled;
     }
 
-    /** The names of the members that are stalled, this node included. */
+    /** The names of the members whose engine is blocked, this node included. A leader that steps down is not. */
     List<String> stalledNames() {
-        return stalledMembers.current(System.nanoTime()).stream()
+        return blockedMembers.current(System.nanoTime()).stream()
                 .map(MemberAddress::nameOf)
                 .sorted()
                 .toList();
@@ -87,11 +88,18 @@ final class StallMonitor {
 
     /** Records the header if it is an announcement, and returns whether it was. */
     boolean receive(Address sender, RaftHeader header) {
-        boolean announcement = header instanceof ElectionNotice notice && notice.survey() == STALLED_SURVEY;
-        if (announcement) {
-            stalledMembers.announced(sender, System.nanoTime());
+        if (header instanceof ElectionNotice notice && notice.survey() == STALLED_SURVEY) {
+            record(sender, notice);
+            return true;
         }
-        return announcement;
+        return false;
+    }
+
+    private void record(Address member, ElectionNotice announcement) {
+        stalledMembers.announced(member, System.nanoTime());
+        if (!announcement.leads()) {
+            blockedMembers.announced(member, System.nanoTime());
+        }
     }
 
     private void sample() {
@@ -105,7 +113,7 @@ final class StallMonitor {
         if (!stalled || view == null) {
             return;
         }
-        announce();
+        announce(blocked.compareTo(ANNOUNCE_AFTER) < 0);
         if (!left && blocked.compareTo(LEAVE_AFTER) >= 0 && othersCanContinue(view)) {
             left = true;
             leave.run();
@@ -131,9 +139,10 @@ final class StallMonitor {
         return isMajority.test(others);
     }
 
-    private void announce() {
-        stalledMembers.announced(election.getAddress(), System.nanoTime());
-        ElectionNotice notice = new ElectionNotice(Kind.STANDING, Standing.OUT, false, STALLED_SURVEY, 0);
+    /** The flag {@code leads} marks a leader that only steps down. Earlier versions do not read it. */
+    private void announce(boolean onlyStepsDown) {
+        ElectionNotice notice = new ElectionNotice(Kind.STANDING, Standing.OUT, onlyStepsDown, STALLED_SURVEY, 0);
+        record(election.getAddress(), notice);
         engine.send(
                 election,
                 new EmptyMessage(null)

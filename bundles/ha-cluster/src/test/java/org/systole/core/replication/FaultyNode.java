@@ -90,6 +90,11 @@ final class FaultyNode {
         return machine.entries();
     }
 
+    /** The members that the status shows with a hanging disk. */
+    List<String> stalledMembers() {
+        return node.stalledMembers();
+    }
+
     /** Sends a request beside the log, without waiting. */
     void send(NodeId to, byte[] request) {
         var unused = node.messenger().ask(to, request, Duration.ofSeconds(1));

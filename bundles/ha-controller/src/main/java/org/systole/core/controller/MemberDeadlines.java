@@ -126,7 +126,7 @@ final class MemberDeadlines {
                 .map(wait -> wait.getKey() + " " + wait.getValue().reason() + "; "
                         + (canFence(known.state.node(wait.getKey()))
                                 ? "it will be fenced if that lasts for cluster-delay"
-                                : "check its log file and its disk, or restart Systole there"))
+                                : "check its log file, its network and its load, or restart Systole there"))
                 .toList();
     }
 }
