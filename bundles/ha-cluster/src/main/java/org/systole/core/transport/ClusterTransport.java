@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.Global;
@@ -316,17 +317,14 @@ final class ClusterTransport extends TP {
     /** Returns whether the bytes contained an authenticated packet. */
     private boolean accept(int network, IpAddress sender, byte[] data) {
         traffic.message(network, sender.getIpAddress(), millis());
-        List<byte[]> packets = muted ? List.of() : codec.decode(sender, data, formats.readsLegacy());
+        Consumer<byte[]> reply = datagram -> send(network, sender.getIpAddress(), sender.getPort(), List.of(datagram));
+        List<byte[]> packets = muted ? List.of() : codec.decode(sender, data, formats.readsLegacy(), reply);
         for (byte[] packet : packets) {
             if (FormatProbe.isProbe(packet)) {
                 FormatProbe.parse(packet)
                         .flatMap(probe -> formats.received(probe, network == 0))
                         .map(FormatProbe::encode)
-                        .ifPresent(reply -> send(
-                                network,
-                                sender.getIpAddress(),
-                                sender.getPort(),
-                                codec.encode(reply, 0, reply.length)));
+                        .ifPresent(probe -> codec.encode(probe, 0, probe.length).forEach(reply));
             } else {
                 receive(sender, packet, 0, packet.length);
             }

@@ -239,7 +239,7 @@ final class Heartbeats implements AutoCloseable {
 
     private void take(int network, NetworkEnd end, InetAddress source) throws UnknownHostException {
         String from = source.getHostAddress();
-        SealedBox.Opened opened = box.open(buffer.array(), 0, buffer.position());
+        SealedBox.Opened opened = box.open(buffer.array(), 0, buffer.position(), reply -> end.sendTo(source, reply));
         if (opened instanceof SealedBox.Opened.Refused refused) {
             reports.refused(refused, () -> from, box::keyNumbers);
             return;

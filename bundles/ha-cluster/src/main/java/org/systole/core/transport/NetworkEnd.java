@@ -152,13 +152,17 @@ final class NetworkEnd implements Closeable {
      */
     void send(byte[] bytes, Set<String> spared) {
         for (InetSocketAddress target : targets) {
-            try {
-                if (spared.isEmpty() || !spared.contains(target.getAddress().getHostAddress())) {
-                    channels.get(0).send(ByteBuffer.wrap(bytes), target);
-                }
-            } catch (IOException e) {
-                Heartbeats.log.trace("cannot send a heartbeat to {}", target, e);
+            if (spared.isEmpty() || !spared.contains(target.getAddress().getHostAddress())) {
+                sendTo(target.getAddress(), bytes);
             }
+        }
+    }
+
+    void sendTo(InetAddress target, byte[] bytes) {
+        try {
+            channels.get(0).send(ByteBuffer.wrap(bytes), new InetSocketAddress(target, port(network)));
+        } catch (IOException e) {
+            Heartbeats.log.trace("cannot send a heartbeat to {}", target, e);
         }
     }
 

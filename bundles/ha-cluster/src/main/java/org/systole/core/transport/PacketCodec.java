@@ -27,6 +27,9 @@ final class PacketCodec {
     /** The version and the flags that precede a message in a JGroups packet. */
     private static final int PREFIX_BYTES = 3;
 
+    /** A node that sends format 1 also sends probes in format 2, and gets the replies to those. */
+    private static final Consumer<byte[]> NO_REPLY = datagram -> {};
+
     private final SealedBox box;
     private final SealReports reports;
     private final BooleanSupplier duplicatesExpected;
@@ -80,10 +83,10 @@ final class PacketCodec {
         return packet.length <= Slices.LENGTH ? List.of(packet) : legacySlices.cut(packet, 0, packet.length);
     }
 
-    /** The plain packets that these bytes contain or complete. */
-    List<byte[]> decode(Address sender, byte[] data, boolean readsLegacy) {
+    /** The plain packets that these bytes contain or complete. The last argument sends a datagram to the sender. */
+    List<byte[]> decode(Address sender, byte[] data, boolean readsLegacy, Consumer<byte[]> reply) {
         if (WireFormat.CURRENT.matches(data, 0, data.length)) {
-            return decrypt(sender, ByteBuffer.wrap(data))
+            return decrypt(sender, ByteBuffer.wrap(data), reply)
                     .flatMap(message -> join(slices, message.origin(), message.bytes()))
                     .map(List::of)
                     .orElse(List.of());
@@ -94,7 +97,8 @@ final class PacketCodec {
                     .orElse(List.of());
         }
         // Decrypted only to recognize a downgraded node or a wrong key.
-        PacketFraming.lastPayload(data).ifPresentOrElse(payload -> decrypt(sender, payload), () -> refuse(sender));
+        PacketFraming.lastPayload(data)
+                .ifPresentOrElse(payload -> decrypt(sender, payload, NO_REPLY), () -> refuse(sender));
         return List.of();
     }
 
@@ -108,7 +112,7 @@ final class PacketCodec {
             refuse(sender);
         }
         return payloads.stream()
-                .flatMap(payload -> decrypt(sender, payload).stream())
+                .flatMap(payload -> decrypt(sender, payload, NO_REPLY).stream())
                 .map(message -> ByteBuffer.allocate(PREFIX_BYTES + message.bytes().length)
                         .putShort(Version.version)
                         .put((byte) 0)
@@ -117,8 +121,8 @@ final class PacketCodec {
                 .toList();
     }
 
-    private Optional<SealedBox.Opened.Message> decrypt(Address sender, ByteBuffer payload) {
-        SealedBox.Opened opened = box.open(payload.array(), payload.arrayOffset(), payload.remaining());
+    private Optional<SealedBox.Opened.Message> decrypt(Address sender, ByteBuffer payload, Consumer<byte[]> reply) {
+        SealedBox.Opened opened = box.open(payload.array(), payload.arrayOffset(), payload.remaining(), reply);
         if (opened instanceof SealedBox.Opened.Message message) {
             message.outdatedSender().ifPresent(outdatedSenders);
             return Optional.of(message);

@@ -52,6 +52,11 @@ final class ReplayGuard {
         return window.isNew(counter);
     }
 
+    /** Whether a message of this life has been accepted. */
+    synchronized boolean hasMet(byte[] life) {
+        return lives.containsKey(ByteBuffer.wrap(life));
+    }
+
     private static final class Window {
         private final long[] bits = new long[WINDOW / 64];
         private long highest = -1;

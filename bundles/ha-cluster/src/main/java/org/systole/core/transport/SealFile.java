@@ -54,13 +54,24 @@ final class SealFile implements SealMemory {
         long epoch;
         synchronized (this) {
             epoch = Math.max(System.currentTimeMillis(), newestEpoch(OWN) + 1);
-            if (wireFormat() == WireFormat.CURRENT) {
-                epochs.put(CURRENT_FORMAT, epoch);
-            }
-            epochs.put(OWN, epoch);
+            setOwnEpoch(epoch);
         }
         write();
         return epoch;
+    }
+
+    @Override
+    public void rememberOwnEpoch(long epoch) {
+        setOwnEpoch(epoch);
+        writer.execute(this::write);
+    }
+
+    private synchronized void setOwnEpoch(long epoch) {
+        long newest = Math.max(epoch, newestEpoch(OWN));
+        if (wireFormat() == WireFormat.CURRENT) {
+            epochs.put(CURRENT_FORMAT, newest);
+        }
+        epochs.put(OWN, newest);
     }
 
     /** A node without any epoch starts in format 2. */

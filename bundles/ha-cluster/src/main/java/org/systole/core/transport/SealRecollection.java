@@ -22,6 +22,11 @@ final class SealRecollection implements SealMemory {
     }
 
     @Override
+    public void rememberOwnEpoch(long epoch) {
+        // The next start takes its epoch from the file, and is notified again if that is too low.
+    }
+
+    @Override
     public long newestEpoch(String sender) {
         return newest.getOrDefault(sender, Long.MIN_VALUE);
     }

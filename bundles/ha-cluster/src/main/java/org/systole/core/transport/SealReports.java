@@ -83,7 +83,8 @@ final class SealReports {
                     + ": one of the two nodes has the wrong key and cannot join. Make authkeys identical on both.";
             case REPLAY -> "Messages from " + sender
                     + " are duplicates or predate its latest incarnation; they are ignored. Either recorded traffic"
-                    + " is being replayed, or the clock of a node whose disk was replaced is behind.";
+                    + " is being replayed, or that node's clock is or was wrong, which it corrects by itself"
+                    + " from version 0.3.0 on.";
         };
     }
 

@@ -5,12 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.systole.core.settings.KeyRing;
 
 /**
@@ -19,20 +23,24 @@ import org.systole.core.settings.KeyRing;
  * nonce. Every incarnation has its own key ({@link SealKeys}).
  */
 final class SealedBox {
+    private static final Logger log = LoggerFactory.getLogger(SealedBox.class);
+
     /** Earlier releases count from 0, which identifies their messages. */
     private static final long FIRST_COUNTER = 1L << 62;
 
-    private static final int SENDER = 16;
+    static final int SENDER = 16;
     private static final int LIFE = SENDER + Long.BYTES + 8;
     private static final int TAG_BITS = LifeKey.TAG_BITS;
     private static final int LONGEST_LABEL = 80;
 
     private final byte[] label;
-    private final byte[] life;
+    private final String ownId;
+    private final SealMemory memory;
     private final AtomicLong counter = new AtomicLong(FIRST_COUNTER);
     private final ReplayGuard guard;
     private final String cluster;
     private volatile SealKeys keys;
+    private volatile byte[] ownLife;
 
     /**
      * @param label who sends and from where, for the other side's messages; goes over the wire in clear
@@ -43,14 +51,20 @@ final class SealedBox {
         this.keys = new SealKeys(ring, cluster);
         byte[] bytes = label.getBytes(StandardCharsets.UTF_8);
         this.label = bytes.length <= LONGEST_LABEL ? bytes : Arrays.copyOf(bytes, LONGEST_LABEL);
+        this.ownId = HexFormat.of().formatHex(digest(sender), 0, SENDER);
+        this.memory = memory;
+        this.ownLife = newLife(ownId, memory.nextOwnEpoch());
+        this.guard = new ReplayGuard(memory);
+    }
+
+    private static byte[] newLife(String sender, long epoch) {
         byte[] salt = new byte[8];
         new SecureRandom().nextBytes(salt);
-        this.life = ByteBuffer.allocate(LIFE)
-                .put(digest(sender), 0, SENDER)
-                .putLong(memory.nextOwnEpoch())
+        return ByteBuffer.allocate(LIFE)
+                .put(HexFormat.of().parseHex(sender))
+                .putLong(epoch)
                 .put(salt)
                 .array();
-        this.guard = new ReplayGuard(memory);
     }
 
     /** What came of an attempt to open. */
@@ -96,6 +110,7 @@ final class SealedBox {
 
     byte[] seal(WireFormat format, byte[] plain, int offset, int length) {
         SealKeys now = keys;
+        byte[] life = ownLife;
         long number = counter.getAndIncrement();
         LifeKey key = now.key(now.active(), life).orElseThrow();
         now.keep(now.active(), life, key);
@@ -119,7 +134,8 @@ final class SealedBox {
         }
     }
 
-    Opened open(byte[] bytes, int offset, int length) {
+    /** The last argument sends a datagram to where these bytes came from, which is needed for an outdated epoch. */
+    Opened open(byte[] bytes, int offset, int length, Consumer<byte[]> reply) {
         Optional<Header> parsed = Header.parse(bytes, offset, length);
         if (parsed.isEmpty()) {
             return new Opened.Refused("", Reason.NO_KEY, 0);
@@ -142,13 +158,33 @@ final class SealedBox {
             throw new IllegalStateException("cannot decrypt a message with AES-256-GCM", e);
         }
         now.keep(header.key, header.life, key.get());
+        // Before the replay check, because two nodes can have refused each other.
+        Optional<EpochNotice> notice = EpochNotice.parse(plain);
+        notice.ifPresent(received -> advanceEpoch(received, header));
         if (!guard.isNew(header.sender(), header.epoch(), header.life, header.counter)) {
+            if (notice.isEmpty() && header.counter >= FIRST_COUNTER && !guard.hasMet(header.life)) {
+                byte[] own = new EpochNotice(header.sender(), memory.newestEpoch(header.sender())).encode();
+                reply.accept(seal(WireFormat.CURRENT, own, 0, own.length));
+            }
             return new Opened.Refused(header.printable(), Reason.REPLAY, header.key);
         }
         return new Opened.Message(
                 plain,
                 ByteBuffer.wrap(header.life),
                 header.counter < FIRST_COUNTER ? Optional.of(header.nodeName()) : Optional.empty());
+    }
+
+    private synchronized void advanceEpoch(EpochNotice notice, Header from) {
+        if (notice.sender().equals(ownId)
+                && notice.epoch() > ByteBuffer.wrap(ownLife).getLong(SENDER)) {
+            memory.rememberOwnEpoch(notice.epoch() + 1);
+            ownLife = newLife(ownId, notice.epoch() + 1);
+            log.warn(
+                    "SY-1230 {} remembers a start of this node at {}, which is later than the current one. This node's"
+                            + " clock is or was wrong; its messages now continue after that start",
+                    from.printable(),
+                    Instant.ofEpochMilli(notice.epoch()));
+        }
     }
 
     private static byte[] digest(String text) {

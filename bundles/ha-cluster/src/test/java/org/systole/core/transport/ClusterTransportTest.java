@@ -17,6 +17,8 @@ import org.jgroups.util.Util;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.settings.KeyRing;
 
 @Timeout(120)
@@ -64,6 +66,28 @@ class ClusterTransportTest {
                     .isInstanceOf(ConnectException.class);
         }
         assertThat(channels.stored(1).wireFormat()).isEqualTo(WireFormat.CURRENT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestoredNodeJoinsAlthoughItOnceStartedWithItsClockAhead(boolean multicast) throws Exception {
+        TestChannels channels = new TestChannels(base, multicast, 2);
+        channels.keepsIdentity = true;
+        long tomorrow = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
+        channels.stored(2).rememberOwnEpoch(tomorrow);
+        try (ClusterChannel first = channels.connect(1, KEYS).channel()) {
+            try (ClusterChannel ahead = channels.connect(2, KEYS).channel()) {
+                await().atMost(LIMIT).until(() -> ahead.view().size() == 2);
+            }
+            await().atMost(LIMIT).until(() -> first.view().size() == 1);
+            Files.delete(base.resolve("n2/var/seal-epochs"));
+
+            try (ClusterChannel restored = channels.connect(2, KEYS).channel()) {
+                await().atMost(LIMIT).until(() -> restored.view().size() == 2);
+            }
+        }
+        assertThat(channels.stored(2).nextOwnEpoch()).isGreaterThan(tomorrow);
+        assertThat(channels.stored(2).wireFormat()).isEqualTo(WireFormat.CURRENT);
     }
 
     @Test

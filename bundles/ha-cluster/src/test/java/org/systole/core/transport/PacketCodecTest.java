@@ -38,7 +38,7 @@ class PacketCodecTest {
 
     private List<byte[]> decode(List<byte[]> datagrams, boolean readsLegacy) {
         return datagrams.stream()
-                .flatMap(datagram -> receiver.decode(SENDER, datagram, readsLegacy).stream())
+                .flatMap(datagram -> receiver.decode(SENDER, datagram, readsLegacy, reply -> {}).stream())
                 .toList();
     }
 

@@ -3,12 +3,15 @@ package org.systole.core.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.systole.core.heartbeat.Beat;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.transport.SealedBox.Opened;
 import org.systole.core.transport.SealedBox.Reason;
@@ -16,6 +19,7 @@ import org.systole.core.transport.SealedBox.Reason;
 class SealedBoxTest {
     private static final byte[] TEXT = "switch node2 off".getBytes(StandardCharsets.UTF_8);
 
+    private final List<byte[]> replies = new ArrayList<>();
     private final Memory memory = new Memory();
     private final SealedBox receiver = box("n2", memory, ring(1, 1));
 
@@ -27,6 +31,11 @@ class SealedBoxTest {
         @Override
         public long nextOwnEpoch() {
             return ++own;
+        }
+
+        @Override
+        public void rememberOwnEpoch(long epoch) {
+            own = epoch;
         }
 
         @Override
@@ -55,7 +64,11 @@ class SealedBoxTest {
     }
 
     private Opened open(byte[] sealed) {
-        return receiver.open(sealed, 0, sealed.length);
+        return open(receiver, sealed);
+    }
+
+    private Opened open(SealedBox box, byte[] sealed) {
+        return box.open(sealed, 0, sealed.length, replies::add);
     }
 
     private static Reason reason(Opened opened) {
@@ -104,7 +117,9 @@ class SealedBoxTest {
             assertThat(open(changed)).as("bit " + bit).isInstanceOf(Opened.Refused.class);
         }
         for (int length = 0; length < sealed.length; length++) {
-            assertThat(receiver.open(sealed, 0, length)).as("cut at " + length).isInstanceOf(Opened.Refused.class);
+            assertThat(receiver.open(sealed, 0, length, replies::add))
+                    .as("cut at " + length)
+                    .isInstanceOf(Opened.Refused.class);
         }
         assertThat(open(sealed)).as("none of them used the number up").isInstanceOf(Opened.Message.class);
     }
@@ -123,6 +138,7 @@ class SealedBoxTest {
             open(seal(sender));
         }
         assertThat(reason(open(old))).as("too late to tell").isEqualTo(Reason.REPLAY);
+        assertThat(replies).isEmpty();
     }
 
     @Test
@@ -135,8 +151,62 @@ class SealedBoxTest {
         assertThat(open(seal(box("n1", ofSender, ring(1, 1))))).isInstanceOf(Opened.Message.class);
 
         SealedBox restarted = box("n2", memory, ring(1, 1));
-        assertThat(reason(restarted.open(recorded, 0, recorded.length))).isEqualTo(Reason.REPLAY);
-        assertThat(reason(restarted.open(alsoRecorded, 0, alsoRecorded.length))).isEqualTo(Reason.REPLAY);
+        assertThat(reason(open(restarted, recorded))).isEqualTo(Reason.REPLAY);
+        assertThat(reason(open(restarted, alsoRecorded))).isEqualTo(Reason.REPLAY);
+    }
+
+    private static SealedBox withEpoch(String node, long epoch) {
+        return box(node, new SealRecollection(epoch), ring(1, 1));
+    }
+
+    @Test
+    void aSenderWithAnOutdatedEpochAdvancesAndRecordingsStayRefused() {
+        byte[] recorded = seal(withEpoch("n1", 500));
+        open(seal(withEpoch("n1", 1000)));
+        Memory restored = new Memory();
+        SealedBox sender = box("n1", restored, ring(1, 1));
+        byte[] refused = seal(sender);
+        assertThat(reason(open(refused))).isEqualTo(Reason.REPLAY);
+
+        open(sender, replies.get(0));
+
+        assertThat(open(seal(sender))).isInstanceOf(Opened.Message.class);
+        assertThat(restored.own).isEqualTo(1001);
+        assertThat(reason(open(refused))).isEqualTo(Reason.REPLAY);
+        assertThat(reason(open(recorded))).isEqualTo(Reason.REPLAY);
+    }
+
+    @Test
+    void aNoticeHasNoEffectOnOtherNodesOrWhenReplayed() {
+        open(seal(withEpoch("n1", 1000)));
+        SealedBox sender = withEpoch("n1", 1);
+        open(seal(sender));
+        byte[] notice = replies.get(0);
+        Memory ofOther = new Memory();
+
+        byte[] plain = ((Opened.Message) open(box("n3", ofOther, ring(1, 1)), notice)).bytes();
+        open(sender, notice);
+        Opened.Message first = (Opened.Message) open(seal(sender));
+        open(sender, notice);
+
+        assertThat(ofOther.own).isEqualTo(1);
+        assertThat(((Opened.Message) open(seal(sender))).origin()).isEqualTo(first.origin());
+        assertThat(Beat.parse(plain)).isEmpty();
+        assertThat(FormatProbe.isProbe(plain)).isTrue();
+        assertThat(FormatProbe.parse(plain)).isEmpty();
+    }
+
+    @Test
+    void aNoticeFromAnOutdatedNodeCountsAndIsNotAnswered() {
+        open(seal(withEpoch("n1", 1000)));
+        SealedBox sender = withEpoch("n1", 1);
+        open(sender, seal(withEpoch("n2", 1000)));
+        open(seal(sender));
+
+        assertThat(reason(open(sender, replies.get(0)))).isEqualTo(Reason.REPLAY);
+
+        assertThat(replies).hasSize(1);
+        assertThat(open(seal(sender))).isInstanceOf(Opened.Message.class);
     }
 
     @Test

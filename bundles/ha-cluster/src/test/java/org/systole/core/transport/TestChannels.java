@@ -31,6 +31,9 @@ final class TestChannels {
     /** Whether unicast channels also open their heartbeat ports, for which they need an explicit address. */
     boolean udpPorts;
 
+    /** Whether all channels of a node count as one machine. */
+    boolean keepsIdentity;
+
     TestChannels(Path base, boolean multicast) {
         this(base, multicast, 3);
     }
@@ -85,7 +88,7 @@ final class TestChannels {
                 keys);
         MemberAddress address = new MemberAddress(
                 self,
-                new Incarnation(UUID.randomUUID().toString(), "boot", 1),
+                new Incarnation(keepsIdentity ? self.value() : UUID.randomUUID().toString(), "boot", 1),
                 UUID.randomUUID().toString());
         List<String> refused = new CopyOnWriteArrayList<>();
         End end = new End(
