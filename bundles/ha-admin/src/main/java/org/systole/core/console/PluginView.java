@@ -12,9 +12,15 @@ import java.util.stream.Stream;
  * @param plugins sorted by name
  * @param rollouts the latest ones, oldest first; only the last can be in progress
  * @param problems differences between nodes, and configured agents, drivers or notifiers that a node lacks
+ * @param notes differences that are expected during a rolling upgrade
  */
 public record PluginView(
-        boolean available, List<String> nodes, List<Plugin> plugins, List<Rollout> rollouts, List<String> problems) {
+        boolean available,
+        List<String> nodes,
+        List<Plugin> plugins,
+        List<Rollout> rollouts,
+        List<String> problems,
+        List<String> notes) {
     /** Where no node runs, or the caller may read only a part of the configuration. */
     public static final PluginView NONE = new PluginView(false, List.of(), List.of(), List.of(), List.of());
 
@@ -23,6 +29,16 @@ public record PluginView(
         plugins = List.copyOf(plugins);
         rollouts = List.copyOf(rollouts);
         problems = List.copyOf(problems);
+        notes = List.copyOf(notes);
+    }
+
+    public PluginView(
+            boolean available,
+            List<String> nodes,
+            List<Plugin> plugins,
+            List<Rollout> rollouts,
+            List<String> problems) {
+        this(available, nodes, plugins, rollouts, problems, List.of());
     }
 
     public Optional<Plugin> plugin(String name) {

@@ -154,6 +154,7 @@ final class Status {
                 .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
                 .forEach(l -> text.append("DOING  ").append(l).append('\n'));
         snapshot.present().forEach(node -> text.append(restartNote(node)));
+        snapshot.plugins().notes().forEach(note -> text.append("NOTE   " + note + "\n"));
         text.append(folded ? "NOTE   this is a summary; for everything, run: systole status --full\n" : "");
         return text.append(upgradeNote()).toString();
     }
