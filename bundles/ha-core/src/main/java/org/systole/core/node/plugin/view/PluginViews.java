@@ -54,6 +54,7 @@ public final class PluginViews {
                 .map(NodeRecord::node)
                 .toList();
         List<String> problems = new ArrayList<>();
+        List<String> shippedDifferences = new ArrayList<>();
         List<PluginView.Plugin> all = new ArrayList<>();
         filesByName(plugins).forEach((name, files) -> {
             SortedMap<NodeId, List<PluginFile>> live = new TreeMap<>();
@@ -63,7 +64,11 @@ public final class PluginViews {
                             && plugins.current(name).isEmpty()
                             && state.node(own.getKey()).witness());
             List<String> differences = VersionDifferences.of(name, plugins.current(name), live);
-            if (plugins.rollout().filter(rollout -> rollout.name().equals(name)).isEmpty()) {
+            if (plugins.current(name).isEmpty() && VersionDifferences.isOnlyShipped(live)) {
+                shippedDifferences.addAll(differences);
+            } else if (plugins.rollout()
+                    .filter(rollout -> rollout.name().equals(name))
+                    .isEmpty()) {
                 problems.addAll(differences);
             }
             live.forEach((node, own) -> own.stream()
@@ -86,7 +91,13 @@ public final class PluginViews {
                 .distinct()
                 .forEach(problems::add);
         List<String> nodes = state.nodes().keySet().stream().map(NodeId::value).toList();
-        return new PluginView(state.level() >= LogLevel.PLUGINS, nodes, all, rollouts(plugins), problems);
+        return new PluginView(
+                state.level() >= LogLevel.PLUGINS,
+                nodes,
+                all,
+                rollouts(plugins),
+                problems,
+                VersionDifferences.upgradeNote(shippedDifferences.size()));
     }
 
     /** Among the shipped plug-ins, native agents replace scripts on purpose. */

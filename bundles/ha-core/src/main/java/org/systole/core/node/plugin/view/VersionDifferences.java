@@ -24,6 +24,21 @@ final class VersionDifferences {
         return installed.isPresent() ? fromInstalled(name, installed.get(), files) : amongNodes(name, files);
     }
 
+    /** Whether the nodes run only the copies that came with Systole, which differ during a rolling upgrade. */
+    static boolean isOnlyShipped(SortedMap<NodeId, List<PluginFile>> files) {
+        return files.values().stream().flatMap(own -> active(own).stream()).allMatch(file -> file.origin()
+                .equals(PluginFile.SHIPPED));
+    }
+
+    /** Summarizes the shipped plug-ins that differ, however many they are. */
+    static List<String> upgradeNote(int plugIns) {
+        return plugIns == 0
+                ? List.of()
+                : List.of("the nodes run different versions of Systole, so " + plugIns
+                        + (plugIns == 1 ? " shipped plug-in differs" : " shipped plug-ins differ")
+                        + "; to see the versions: systole plugin list");
+    }
+
     private static List<String> ofSettings(String name, SortedMap<NodeId, List<PluginFile>> files) {
         Map<String, List<String>> nodesByContent = new LinkedHashMap<>();
         files.forEach((node, own) -> nodesByContent
@@ -69,9 +84,7 @@ final class VersionDifferences {
 
     private static List<String> amongNodes(String name, SortedMap<NodeId, List<PluginFile>> files) {
         // Two builds of one release, such as the packages for two distributions, have different checksums.
-        boolean allShipped = files.values().stream()
-                .flatMap(own -> active(own).stream())
-                .allMatch(file -> file.origin().equals(PluginFile.SHIPPED));
+        boolean allShipped = isOnlyShipped(files);
         Map<String, List<String>> nodesByBuild = new LinkedHashMap<>();
         files.forEach((node, own) -> active(own).ifPresent(file -> nodesByBuild
                 .computeIfAbsent(allShipped ? file.version() : build(file), key -> new ArrayList<>())
@@ -83,7 +96,7 @@ final class VersionDifferences {
                 + nodesByBuild.entrySet().stream()
                         .map(group -> group.getKey() + " on " + String.join(", ", group.getValue()))
                         .collect(Collectors.joining("; "))
-                + (allShipped ? "; update Systole on all nodes" : "; deploy one version on all nodes"));
+                + "; deploy one version on all nodes");
     }
 
     private static Optional<PluginFile> active(List<PluginFile> files) {

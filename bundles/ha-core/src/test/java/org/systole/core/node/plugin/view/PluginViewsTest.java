@@ -122,9 +122,15 @@ class PluginViewsTest {
         publish("n1", file("1", "a", "shipped"));
         publish("n2", file("1", "b", "shipped"));
         assertThat(problems()).isEmpty();
+        assertThat(views.of(state, present).notes()).isEmpty();
 
         publish("n2", file("2", "b", "shipped"));
+        assertThat(problems()).isEmpty();
+        assertThat(views.of(state, present).notes()).singleElement().asString().contains("1 shipped plug-in differs");
+
+        publish("n2", file("2", "b", "local"));
         assertThat(problems()).hasSize(1);
+        assertThat(views.of(state, present).notes()).isEmpty();
     }
 
     @Test
