@@ -40,6 +40,16 @@ public final class LinkCuts {
         replace("filtered", cut, expression);
     }
 
+    /** Independent of the other cuts, and only for this share of the packets, chosen at random. */
+    public void losing(int percent, BiPredicate<Integer, Integer> lossy) {
+        // Otherwise the filter would see a burst of TCP segments as one packet. A node that is off is skipped.
+        bed.nodes().stream()
+                .flatMap(node -> bed.pid1(node).stream().boxed())
+                .forEach(pid1 -> Programs.run(List.of(
+                        "nsenter", "--net", "--target=" + pid1, "ip", "link", "set", "eth0", "gso_max_segs", "1")));
+        replace("lossy", lossy, "numgen random mod 100 < " + percent);
+    }
+
     /** The expression for the packets of network 0 or 1. */
     public static String onNetwork(int network) {
         return "iifname \"" + (network == 0 ? "p" : "m") + "*\"";
