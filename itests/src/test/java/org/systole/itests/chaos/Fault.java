@@ -33,7 +33,7 @@ record Fault(FaultKind kind, int node, int peer, Optional<Duration> length) {
     public String toString() {
         String where =
                 switch (kind) {
-                    case RING, DISK_STALL, ESCAPE_SEQUENCE, MISSING_AGENT -> "";
+                    case RING, DISK_STALL, ESCAPE_SEQUENCE, MISSING_AGENT, PACKET_LOSS -> "";
                     case LINK, FLAPPING_LINK, ONE_WAY_LINK, BRIDGE -> " " + nodeName() + "-node" + peer;
                     case QUORUM_LOSS -> " from " + nodeName() + " on";
                     default -> " " + nodeName();

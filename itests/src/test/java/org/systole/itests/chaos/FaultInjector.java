@@ -24,6 +24,7 @@ final class FaultInjector {
     private final ChaosCluster cluster;
     private final Bed bed;
     private final NetworkFaults network;
+    private final LargeChanges largeChanges;
     private final Random random;
     private final Path controllerKiller;
 
@@ -36,6 +37,7 @@ final class FaultInjector {
         this.cluster = cluster;
         this.bed = cluster.bed();
         this.network = new NetworkFaults(cluster);
+        this.largeChanges = new LargeChanges(cluster, seed);
         this.random = new Random(seed);
         this.controllerKiller = new PlugInBuilder(bed.directory().resolve("killer")).controllerKiller();
     }
@@ -71,6 +73,12 @@ final class FaultInjector {
                 network.add(fault);
                 yield () -> network.remove(fault);
             }
+            case PACKET_LOSS -> {
+                network.losePackets(true);
+                yield () -> network.losePackets(false);
+            }
+            case LARGE_CHANGES -> largeChanges.start(node, Duration.ofSeconds(1));
+            case FULL_DISK -> fillDisk(fault);
             case FLAPPING_LINK -> flap(fault);
             case CLOCK_JUMP -> {
                 NodeClocks.setOffset(bed, node, CLOCK_OFFSETS.get(random.nextInt(CLOCK_OFFSETS.size())));
@@ -98,6 +106,15 @@ final class FaultInjector {
             cluster.disks().freeze(node);
         }
         return () -> nodes.forEach(cluster.disks()::thaw);
+    }
+
+    private Repair fillDisk(Fault fault) {
+        cluster.disks().fill(fault.nodeName());
+        Repair writing = largeChanges.start("node" + fault.peer(), Duration.ofMillis(20));
+        return () -> {
+            writing.run();
+            cluster.disks().clean(fault.nodeName());
+        };
     }
 
     private Repair flap(Fault fault) {

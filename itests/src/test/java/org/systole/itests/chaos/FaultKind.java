@@ -35,6 +35,12 @@ enum FaultKind {
     ESCAPE_SEQUENCE(Scope.HARMLESS),
     /** A resource fails after the failed probe on a node without its agent has expired. */
     MISSING_AGENT(Scope.HARMLESS),
+    /** The node makes a change of 100 kB every second. */
+    LARGE_CHANGES(Scope.HARMLESS),
+    /** All links lose 15 % of their packets at random. */
+    PACKET_LOSS(Scope.HARMLESS),
+    /** The file system of the node's Raft log is full, while another node writes several megabytes. */
+    FULL_DISK(Scope.HARMLESS),
 
     /** A majority of the nodes loses power. */
     QUORUM_LOSS(Scope.CLUSTER);

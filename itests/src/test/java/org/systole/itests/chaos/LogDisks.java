@@ -1,5 +1,7 @@
 package org.systole.itests.chaos;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -8,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.systole.itests.cluster.FrozenDirectory;
 import org.systole.itests.fixture.NodeMachine;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
 import org.systole.testbed.Programs;
@@ -16,11 +19,13 @@ import org.systole.testbed.Programs;
 final class LogDisks implements NodeMachine.Hooks, AutoCloseable {
     private static final String STATE = "/var/lib/systole/var";
     private static final String LOG = STATE + "/raft";
+    private static final String FILLER = LOG + "/filler";
     private static final String SNAPSHOT = "/var/tmp/snapshot";
 
     private final Bed bed;
     private final Map<String, FrozenDirectory> frozen = new HashMap<>();
     private final Set<String> toRestore = ConcurrentHashMap.newKeySet();
+    private final Set<String> toClean = ConcurrentHashMap.newKeySet();
 
     LogDisks(Bed bed) {
         this.bed = bed;
@@ -30,6 +35,9 @@ final class LogDisks implements NodeMachine.Hooks, AutoCloseable {
     public void afterBoot(String node, long pid1) throws IOException {
         FrozenDirectory.prepare(bed, node, pid1, LOG);
         NodeClocks.disableSharedMemory(pid1);
+        if (toClean.contains(node)) {
+            removeFiller(node);
+        }
         if (toRestore.contains(node)) {
             restore(node);
             toRestore.remove(node);
@@ -44,6 +52,28 @@ final class LogDisks implements NodeMachine.Hooks, AutoCloseable {
 
     void restoreAtNextBoot(String node) {
         toRestore.add(node);
+    }
+
+    /** The disk stays full through reboots, until {@link #clean}. */
+    void fill(String node) {
+        toClean.remove(node);
+        run(node, "fallocate -l 1G %1$s; cat /dev/zero 2>&1 >>%1$s | grep -q 'No space left'".formatted(FILLER));
+    }
+
+    /** A node that is off or booting is cleaned when it has booted. */
+    void clean(String node) {
+        toClean.add(node);
+        await().atMost(TestCluster.LIMIT).ignoreException(BedException.class).until(() -> {
+            if (bed.pid1(node).isPresent()) {
+                removeFiller(node);
+            }
+            return true;
+        });
+    }
+
+    private void removeFiller(String node) {
+        run(node, "mountpoint -q %s && rm -f %s".formatted(LOG, FILLER));
+        toClean.remove(node);
     }
 
     synchronized void freeze(String node) throws IOException {

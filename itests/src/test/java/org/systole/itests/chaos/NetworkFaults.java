@@ -11,6 +11,8 @@ final class NetworkFaults {
     /** More than a heartbeat, less than the slices into which a node cuts messages for a network with a small MTU. */
     private static final int LARGEST_PACKET = 600;
 
+    private static final int LOSS_PERCENT = 15;
+
     private final LinkCuts cuts;
     private final int nodes;
     private final boolean redundant;
@@ -32,6 +34,10 @@ final class NetworkFaults {
     synchronized void remove(Fault fault) {
         active.remove(fault);
         apply();
+    }
+
+    synchronized void losePackets(boolean losing) {
+        cuts.losing(LOSS_PERCENT, (from, to) -> losing);
     }
 
     synchronized void flap() {

@@ -57,7 +57,8 @@ final class RoundPlanner {
         int node = 1 + random.nextInt(nodes);
         int peer = 1 + (node + random.nextInt(nodes - 1)) % nodes;
         // A worker has no log on disk, and relays nothing.
-        if ((kind == FaultKind.DISK_HANG && node <= workers) || (kind == FaultKind.BRIDGE && peer <= workers)) {
+        boolean needsLog = kind == FaultKind.DISK_HANG || kind == FaultKind.FULL_DISK;
+        if ((needsLog && node <= workers) || (kind == FaultKind.BRIDGE && peer <= workers)) {
             return fault(kind, main);
         }
         Optional<Duration> brief = Optional.of(Duration.ofMillis(300 + random.nextInt(9000)));
