@@ -37,7 +37,7 @@ final class Scenario {
     }
 
     static Stream<Scenario> all() {
-        return Stream.of(PowerScenarios.all(), NodeScenarios.all(), NetworkScenarios.all())
+        return Stream.of(PowerScenarios.all(), NodeScenarios.all(), NetworkScenarios.all(), PacketLossScenarios.all())
                 .flatMap(Function.identity());
     }
 
