@@ -26,8 +26,8 @@ import org.jgroups.util.SeqnoList;
 final class RetransmissionLimiter {
     static final int MAX_SMALL_MESSAGE_BYTES = 2000;
     static final int SMALL_WINDOW_BYTES = 64_000;
-    static final int BULK_WINDOW_BYTES = 800_000;
-    static final int BULK_BYTES_WITHOUT_BACKOFF = 32_000;
+    static final int BULK_WINDOW_BYTES = 400_000;
+    static final int BULK_BYTES_WITHOUT_BACKOFF = 4_000;
 
     private static final short FRAGMENTATION = ClassConfigurator.getProtocolId(FRAG4.class);
     private static final long FIRST_BACKOFF_NANOS = Duration.ofMillis(300).toNanos();

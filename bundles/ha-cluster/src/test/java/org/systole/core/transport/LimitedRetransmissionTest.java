@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LimitedRetransmissionTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int MESSAGES = 40;
-    private static final int BYTES = RetransmissionLimiter.BULK_WINDOW_BYTES / 20;
+    private static final int BYTES = RetransmissionLimiter.BULK_WINDOW_BYTES / 10;
 
     private static JChannel connect(DROP network, NAKACK2 multicast, UNICAST3 unicast) throws Exception {
         return new JChannel(
@@ -65,10 +65,10 @@ class LimitedRetransmissionTest {
             sender.send(destination, new byte[] {MESSAGES}); // reveals the gap
             lost.clear();
 
-            await().atMost(SOON).until(() -> lost.size() >= 40);
+            await().atMost(SOON).until(() -> lost.size() >= 20);
             assertThat(lost).allSatisfy(message -> {
                 assertThat(message.getDest()).isEqualTo(receiver.getAddress());
-                assertThat(message.getArray()[0]).isLessThan((byte) 20);
+                assertThat(message.getArray()[0]).isLessThan((byte) 10);
             });
 
             losing.set(false);

@@ -66,15 +66,15 @@ class RetransmissionLimiterTest {
 
     @Test
     void fragmentsAreBulkAndOnlyTheOldestAreRepeatedAtOnce() {
-        send(1, 1001, StackDesign.FRAGMENT_BYTES);
-        sent.headMap(1001L)
+        send(1, 501, StackDesign.FRAGMENT_BYTES);
+        sent.headMap(501L)
                 .forEach((seqno, message) ->
-                        message.putHeader(ClassConfigurator.getProtocolId(FRAG4.class), new FragHeader(1, 1, 1000)));
+                        message.putHeader(ClassConfigurator.getProtocolId(FRAG4.class), new FragHeader(1, 1, 500)));
         long oldest =
                 RetransmissionLimiter.BULK_BYTES_WITHOUT_BACKOFF / sent.get(1L).size();
 
-        assertThat(request(REQUESTER, 1, 1001)).hasSize(1001);
-        assertThat(request(REQUESTER, 1, 1001)).startsWith(1L).endsWith(oldest, 1001L);
+        assertThat(request(REQUESTER, 1, 501)).hasSize(501);
+        assertThat(request(REQUESTER, 1, 501)).startsWith(1L).endsWith(oldest, 501L);
     }
 
     @Test
