@@ -18,8 +18,8 @@ import org.jgroups.util.SeqnoList;
  * several times a second, including what is still waiting in its own queue. Answering all of that makes a slow receiver
  * slower, and takes the sender's CPU time.
  *
- * <p>Only a window of the oldest missing messages is sent, so the receiver's progress sets the rate. Fragments and large
- * messages are bulk. The first few of those are repeated at once, which repairs random loss, and the rest with an
+ * <p>Only a window of the oldest missing messages is sent, so the receiver's progress sets the rate. Fragments and
+ * large messages are bulk. The first few of those are repeated at once, which repairs random loss, and the rest with an
  * exponential backoff. Other messages have their own window and no backoff, because elections and acknowledgements wait
  * for them. Thread-safe.
  */
