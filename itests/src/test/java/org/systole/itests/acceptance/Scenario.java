@@ -43,6 +43,7 @@ final class Scenario {
                         DiskScenarios.all(),
                         NetworkScenarios.all(),
                         ServiceNetworkScenarios.all(),
+                        PacketLossScenarios.all(),
                         PassingFaultScenarios.all())
                 .flatMap(Function.identity());
     }

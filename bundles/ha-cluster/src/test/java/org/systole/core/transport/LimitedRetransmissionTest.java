@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LimitedRetransmissionTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int MESSAGES = 40;
-    private static final int BYTES = RetransmissionLimiter.LARGE_WINDOW_BYTES / 10;
+    private static final int BYTES = RetransmissionLimiter.BULK_WINDOW_BYTES / 10;
 
     private static JChannel connect(DROP network, NAKACK2 multicast, UNICAST3 unicast) throws Exception {
         return new JChannel(
