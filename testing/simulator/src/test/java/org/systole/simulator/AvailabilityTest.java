@@ -47,10 +47,10 @@ class AvailabilityTest {
 
     /**
      * A switch returns just before a pair's delay ends; a promotion is planned before its node's reprobe; a node is
-     * drained just after it was ordered to fence.
+     * drained just after it was ordered to fence; a pair's takeover repeats the "off" of a slow reboot.
      */
     @ParameterizedTest
-    @ValueSource(longs = {100_744, 200_117, 300_914})
+    @ValueSource(longs = {100_744, 200_117, 300_914, 910_022})
     void alsoWithRareTimings(long seed) {
         assertThat(simulate(seed)).isNotEmpty();
     }

@@ -6,6 +6,7 @@ import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.TwoNodeMode;
 
 /**
  * Whether a node without quorum may finish a reboot. An {@code on} must not undo a later fencing, and only a majority
@@ -24,6 +25,7 @@ public final class SwitchOnPermission {
                                 && other.cuts()
                                 && other.executor().equals(attempt.executor())))
                 .count();
-        return elsewhere < new Votes(0, voters.size()).needed();
+        // One of two nodes regains quorum by a takeover, whose own "off" could arrive after this "on".
+        return !TwoNodeMode.isActive(state) && elsewhere < new Votes(0, voters.size()).needed();
     }
 }
