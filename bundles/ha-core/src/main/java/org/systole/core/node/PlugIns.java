@@ -24,6 +24,7 @@ import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.registry.AgentDocument;
 import org.systole.core.registry.Offers;
+import org.systole.core.registry.PluginCallStatistics;
 import org.systole.core.secret.DeclaredSecrets;
 import org.systole.core.state.ClusterState;
 
@@ -67,6 +68,10 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
 
     UpdateTrial updateTrial(NodeId self, Supplier<ClusterState> state) {
         return new UpdateTrial(self, state, agents, runner, drivers, fencing, notifiers);
+    }
+
+    PluginCallStatistics callStatistics() {
+        return new PluginCallStatistics(List.of(agents, drivers, notifiers));
     }
 
     DeclaredSecrets secrets() {

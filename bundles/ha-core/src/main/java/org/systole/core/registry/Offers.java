@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +67,9 @@ public final class Offers<S> {
         final long id;
         /** The program behind it; empty for one that does the work itself. */
         final String source;
+
+        /** By type and operation. */
+        final Map<String, CallCounter> counters = new ConcurrentHashMap<>();
 
         private final Ticker ticker;
         private final List<Lease<S>> leases = new ArrayList<>();
@@ -268,6 +272,13 @@ public final class Offers<S> {
         Offers<S> trial = new Offers<>(spi, typeProperty, ticker);
         trial.offers.add(new Offer<>(service, types(type), "", Map.of(), ticker));
         return trial;
+    }
+
+    List<PluginCallStatistics.Calls> calls() {
+        return offers.stream()
+                .flatMap(offer -> offer.counters.values().stream())
+                .map(CallCounter::snapshot)
+                .toList();
     }
 
     /** How many services offer the type. */
