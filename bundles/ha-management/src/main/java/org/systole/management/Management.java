@@ -126,7 +126,7 @@ public final class Management {
         try {
             AdminPassword password = AdminPassword.in(base.resolve("var/admin.password"));
             Logins logins = new Logins(password, node.accounts(), System::nanoTime);
-            openJolokia(settings.jolokiaPort(), settings.jolokia(), node.console(), logins);
+            openJolokia(settings.jolokiaPort(), settings.jolokia(), server, node.console(), logins);
             openJmx(settings, server, node.console(), logins);
             open.push(offer.of(ClusterWatch.class, watch));
             open.push(offer.of(Logins.class, logins));
@@ -137,7 +137,7 @@ public final class Management {
         }
     }
 
-    private void openJolokia(int port, Listener listener, Console console, Logins logins) {
+    private void openJolokia(int port, Listener listener, MBeanServer server, Console console, Logins logins) {
         if (port == 0) {
             return;
         }
@@ -145,6 +145,7 @@ public final class Management {
             JolokiaEndpoint endpoint = JolokiaEndpoint.open(
                     new InetSocketAddress(listener.address(), port),
                     listener.tls(true, () -> console.view().node()),
+                    server,
                     logins);
             open.push(endpoint);
             log.info("Jolokia is listening at {}.", endpoint.url());

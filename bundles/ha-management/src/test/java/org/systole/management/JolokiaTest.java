@@ -125,6 +125,30 @@ class JolokiaTest {
         assertThat(subscribe(client, "pull", bean)).contains("\"status\":" + status);
     }
 
+    @ParameterizedTest
+    @CsvSource({"read,node=node2,/State", "exec,node=node2,/standby"})
+    void aMissingNameSuggestsTheQuotedOne(String type, String key, String rest) throws Exception {
+        assertThat(get(type + "/org.systole:type=Node," + key + rest))
+                .contains("\"status\":404", "write org.systole:type=Node,node=%22node2%22");
+        assertThat(get(type + "/org.systole:type=Node,node=node9" + rest))
+                .contains("\"status\":404")
+                .doesNotContain("Did you mean");
+        assertThat(console.calls()).isEmpty();
+    }
+
+    @Test
+    void releasedOperationsAreStillCalledByNameAlone() throws Exception {
+        assertThat(post("{'type':'exec','mbean':'org.systole:type=Cluster','operation':'run',"
+                        + "'arguments':[['systole','status']]}"))
+                .contains("\"status\":200");
+        assertThat(get("exec/org.systole:type=Cluster/runCommand/systole%20status")).contains("\"status\":200");
+        assertThat(console.calls()).hasSize(2).allMatch(call -> call.words().equals(List.of("systole", "status")));
+    }
+
+    private String get(String path) throws Exception {
+        return http.send(request(path).build(), HttpResponse.BodyHandlers.ofString()).body();
+    }
+
     @Test
     void jolokiasOtherBeansStayClosed() throws Exception {
         assertThat(post("{'type':'search','mbean':'jolokia:*'}")).doesNotContain("type=Config", "type=History");

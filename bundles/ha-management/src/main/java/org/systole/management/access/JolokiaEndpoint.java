@@ -1,5 +1,6 @@
 package org.systole.management.access;
 
+import javax.management.MBeanServer;
 import com.sun.net.httpserver.Authenticator;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsServer;
@@ -49,7 +50,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
      *
      * @throws IOException where the port is taken
      */
-    public static JolokiaEndpoint open(InetSocketAddress address, Optional<SSLContext> tls, Logins logins)
+    public static JolokiaEndpoint open(InetSocketAddress address, Optional<SSLContext> tls, MBeanServer server, Logins logins)
             throws IOException {
         HttpServer http = Listener.server(address, tls);
         ExecutorService workers = new ThreadPoolExecutor(
@@ -60,7 +61,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
                 new ArrayBlockingQueue<>(WAITING),
                 DaemonThreads.factory("systole-jolokia"));
         http.setExecutor(workers);
-        JolokiaServer jolokia = new Server(http, logins);
+        JolokiaServer jolokia = new Server(http, server, logins);
         jolokia.start(false);
         http.start();
         return new JolokiaEndpoint(http, workers, jolokia);
@@ -74,10 +75,11 @@ public final class JolokiaEndpoint implements AutoCloseable {
     }
 
     private static final class Server extends JolokiaServer {
-        Server(HttpServer http, Logins logins) {
+        Server(HttpServer http, MBeanServer server, Logins logins) {
             super(new LenientPostServer(http, logins), new Settings(logins), new Log());
             addService(new TargetRefusal());
             addService(new HiddenSubscriptionRefusal());
+            addService(new MissingNameHint(server));
         }
     }
 

@@ -205,6 +205,41 @@ final class ClusterBean implements ClusterMXBean {
     }
 
     @Override
+    public String drainCluster(String cluster) {
+        String expected = getName().isEmpty() ? "all" : getName();
+        if (!expected.equals(cluster)) {
+            throw new IllegalArgumentException("Nothing was stopped: '" + cluster
+                    + "' is not this cluster. To shut it down, enter '" + expected + "'.");
+        }
+        return drainAll();
+    }
+
+    @Override
+    public String drainNode(String node) {
+        return operator.run(Order.node(node, "drain").words());
+    }
+
+    @Override
+    public String standbyNode(String node) {
+        return operator.run(Order.node(node, "standby").words());
+    }
+
+    @Override
+    public String stopResource(String resource) {
+        return operator.run(Order.resource(resource, "stop", "").words());
+    }
+
+    @Override
+    public String runCommand(String commandLine) {
+        return run(Operator.split(commandLine));
+    }
+
+    @Override
+    public String runCommandWithInput(String commandLine, String input) {
+        return execute(Operator.split(commandLine), input);
+    }
+
+    @Override
     public String dryRun(String verb) {
         return operator.dryRun(words(verb));
     }

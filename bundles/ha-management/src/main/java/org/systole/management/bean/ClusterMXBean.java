@@ -102,10 +102,22 @@ public interface ClusterMXBean {
     @Description("Takes the cluster out of maintenance mode")
     String resume();
 
-    @Description("Drains all nodes: stops all resources so that the nodes can leave")
+    @Description(value = "Drains all nodes: stops all resources so that the nodes can leave", prefer = "drainCluster of type=Cluster")
     String drainAll();
 
-    @Description("Shows the effect of an operation of this MBean without executing it")
+    @Description("Shuts the cluster down: stops all resources so that the nodes can leave")
+    String drainCluster(@Description("the attribute Name, as a confirmation; all if that is empty") String cluster);
+
+    @Description("Drains a node: stops or moves its resources so that it can leave")
+    String drainNode(@Description("name of the node") String node);
+
+    @Description("Puts a node into standby, which moves its resources away")
+    String standbyNode(@Description("name of the node") String node);
+
+    @Description("Stops a resource and keeps it stopped")
+    String stopResource(@Description("id of the resource") String resource);
+
+    @Description("Shows the effect of an operation without executing it; for others, add --dry-run in runCommand")
     String dryRun(@Description("maintain, resume or drainAll") String verb);
 
     @Description("Recent audit log records of all nodes: who requested which change, and the result")
@@ -114,10 +126,18 @@ public interface ClusterMXBean {
     @Description("Creates an archive of all nodes' logs, states and plans, without secrets, and returns its path")
     String collect();
 
-    @Description("Runs a command as on the command line")
+    @Description("Runs a command line, such as: systole resource show web")
+    String runCommand(@Description("the command, quoted as in a shell; nothing is expanded") String commandLine);
+
+    @Description("Runs a command line that reads its standard input, such as: systole user add ola viewer")
+    String runCommandWithInput(
+            @Description("the command, quoted as in a shell; nothing is expanded") String commandLine,
+            @Description("the standard input") String input);
+
+    @Description("Runs a command given as an array. In JConsole and VisualVM, use runCommand")
     String run(@Description("the command name, followed by its arguments") List<String> words);
 
-    @Description("Runs a command that reads its standard input, such as systole apply -f - or systole batch")
+    @Description("Runs a command given as an array, with input. In JConsole and VisualVM, use runCommandWithInput")
     String execute(
             @Description("the command name, followed by its arguments") List<String> arguments,
             @Description("the standard input") String input);

@@ -1,5 +1,6 @@
 package org.systole.management.bean;
 
+import java.util.Comparator;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Optional;
@@ -21,6 +22,7 @@ final class DescribedBean<T> extends StandardEmitterMBean {
             "report",
             "diagnose",
             "forecast",
+            "forecastCommand",
             "dryRun",
             "query",
             "export",
@@ -32,6 +34,8 @@ final class DescribedBean<T> extends StandardEmitterMBean {
             "show",
             "difference");
 
+    private static final String CAUTION = ". Caution: acts at once. Prefer ";
+
     private final Class<T> type;
 
     DescribedBean(T bean, Class<T> type, NotificationEmitter emitter) {
@@ -40,7 +44,36 @@ final class DescribedBean<T> extends StandardEmitterMBean {
     }
 
     private static String text(Description description, String otherwise) {
-        return description == null ? otherwise : description.value();
+        if (description == null) {
+            return otherwise;
+        }
+        return description.prefer().isEmpty()
+                ? description.value()
+                : description.value() + CAUTION + description.prefer()
+                        + ", which takes the name of its target";
+    }
+
+    /** Consoles list operations in this order: queries, changes, and last those that disrupt with one click. */
+    @Override
+    public MBeanInfo getMBeanInfo() {
+        MBeanInfo info = super.getMBeanInfo();
+        MBeanOperationInfo[] operations = info.getOperations();
+        Arrays.sort(operations, Comparator.comparingInt(this::rank).thenComparing(MBeanOperationInfo::getName));
+        return new MBeanInfo(
+                info.getClassName(),
+                info.getDescription(),
+                info.getAttributes(),
+                info.getConstructors(),
+                operations,
+                info.getNotifications(),
+                info.getDescriptor());
+    }
+
+    private int rank(MBeanOperationInfo operation) {
+        if (operation.getImpact() == MBeanOperationInfo.INFO) {
+            return 0;
+        }
+        return operation.getDescription().contains(CAUTION) ? 2 : 1;
     }
 
     @Override
@@ -81,7 +114,7 @@ final class DescribedBean<T> extends StandardEmitterMBean {
         return TELLING.contains(info.getName()) ? MBeanOperationInfo.INFO : MBeanOperationInfo.ACTION;
     }
 
-    /** No name is overloaded in these interfaces. */
+    /** No name is overloaded in these interfaces: Jolokia would refuse calls that give no signature. */
     private Optional<Method> method(String name) {
         return Arrays.stream(type.getMethods())
                 .filter(m -> m.getName().equals(name))

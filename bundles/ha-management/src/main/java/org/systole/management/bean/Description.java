@@ -10,4 +10,7 @@ import java.lang.annotation.Target;
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.PARAMETER})
 @interface Description {
     String value();
+
+    /** For a disruptive operation that one click executes, the operation to prefer. It takes the target's name. */
+    String prefer() default "";
 }

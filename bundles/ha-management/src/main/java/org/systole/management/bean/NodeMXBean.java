@@ -48,22 +48,22 @@ public interface NodeMXBean {
     @Description("Resource agents available on the node")
     List<String> getAgents();
 
-    @Description("Puts the node into standby")
+    @Description(value = "Puts the node into standby", prefer = "standbyNode of type=Cluster")
     String standby();
 
     @Description("Takes the node out of standby")
     String online();
 
-    @Description("Drains the node: stops or moves its resources so that it can leave")
+    @Description(value = "Drains the node: stops or moves its resources so that it can leave", prefer = "drainNode of type=Cluster")
     String drain();
 
-    @Description("Fences the node and leaves it powered off")
+    @Description(value = "Fences the node and leaves it powered off", prefer = "fence of type=Fencing")
     String fence();
 
-    @Description("Fences the node and powers it on again")
+    @Description(value = "Fences the node and powers it on again", prefer = "reboot of type=Fencing")
     String reboot();
 
-    @Description("Confirms that the node is down and runs nothing; a false confirmation can corrupt data")
+    @Description(value = "Confirms that the node is down and runs nothing; a false confirmation can corrupt data", prefer = "confirm of type=Fencing")
     String confirmDown();
 
     @Description("Puts the node into maintenance mode; its resources stay as they are until resume")

@@ -1,5 +1,6 @@
 package org.systole.management.bean;
 
+import org.systole.support.CommandLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -17,6 +18,15 @@ final class Operator {
 
     Operator(Console console) {
         this.console = console;
+    }
+
+    /** The arguments of a command line that a person has typed. */
+    static List<String> split(String commandLine) {
+        List<String> arguments = CommandLines.split(Objects.requireNonNullElse(commandLine, ""));
+        if (arguments.isEmpty()) {
+            throw new IllegalArgumentException("The command line is empty; enter a command such as: systole status");
+        }
+        return arguments;
     }
 
     /**

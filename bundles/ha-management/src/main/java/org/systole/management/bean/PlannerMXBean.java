@@ -23,6 +23,9 @@ public interface PlannerMXBean {
     @Description("Explains why a resource does or does not run on the given node")
     String whyOn(@Description("id of the resource") String resource, @Description("name of the node") String node);
 
-    @Description("Shows the effect of a command without executing it")
+    @Description("Shows the effect of a command line without executing it, such as: systole standby node2")
+    String forecastCommand(@Description("the command, quoted as in a shell; nothing is expanded") String commandLine);
+
+    @Description("Shows the effect of a command given as an array. In JConsole and VisualVM, use forecastCommand")
     String forecast(@Description("the command name, followed by its arguments") List<String> words);
 }

@@ -50,7 +50,7 @@ public interface ResourceMXBean {
     @Description("Enables the resource so that the cluster starts it")
     String start();
 
-    @Description("Stops the resource and keeps it stopped")
+    @Description(value = "Stops the resource and keeps it stopped", prefer = "stopResource of type=Cluster")
     String stop();
 
     @Description("Moves the resource and waits for the move; leaves no constraint if it stays there without one")

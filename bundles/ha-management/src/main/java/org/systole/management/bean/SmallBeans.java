@@ -110,6 +110,11 @@ final class SmallBeans {
         }
 
         @Override
+        public String forecastCommand(String commandLine) {
+            return forecast(Operator.split(commandLine));
+        }
+
+        @Override
         public String forecast(List<String> words) {
             return operator.dryRun(words);
         }

@@ -1,12 +1,12 @@
 package org.systole.core.command.program;
 
+import org.systole.support.CommandLines;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.edit.CommandLines;
 import org.systole.core.command.edit.Draft;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
@@ -44,13 +44,21 @@ final class BatchCommand {
         return edit(session, cib, prefix, lines, new TreeSet<>());
     }
 
+    private static List<String> split(String line) throws UsageError {
+        try {
+            return CommandLines.split(line);
+        } catch (IllegalArgumentException e) {
+            throw new UsageError(e.getMessage());
+        }
+    }
+
     /** Adds the resources that a line with {@code --force} deletes to {@code forced}. */
     private static Element edit(Session session, Element cib, String prefix, List<String> lines, Set<String> forced)
             throws Refusal {
         Draft draft = new Draft(cib.childOrEmpty("configuration"));
         for (int number = 1; number <= lines.size(); number++) {
             try {
-                List<String> arguments = CommandLines.split(lines.get(number - 1)).stream()
+                List<String> arguments = split(lines.get(number - 1)).stream()
                         .dropWhile("systole"::equals)
                         .toList();
                 if (!arguments.isEmpty()) {

@@ -1,5 +1,6 @@
 package org.systole.core.command.edit;
 
+import org.systole.support.CommandLines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;

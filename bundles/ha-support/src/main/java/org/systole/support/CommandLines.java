@@ -1,15 +1,18 @@
-package org.systole.core.command.edit;
+package org.systole.support;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.systole.core.command.words.UsageError;
 
 /** Splits a line into arguments with the quoting rules of a shell. Nothing is expanded. */
 public final class CommandLines {
     private CommandLines() {}
 
-    /** Returns no arguments for a blank line or a comment. */
-    public static List<String> split(String line) throws UsageError {
+    /**
+     * Returns no arguments for a blank line or a comment.
+     *
+     * @throws IllegalArgumentException if a quotation or an escape is incomplete
+     */
+    public static List<String> split(String line) {
         List<String> arguments = new ArrayList<>();
         StringBuilder argument = new StringBuilder();
         boolean begun = false;
@@ -30,7 +33,7 @@ public final class CommandLines {
             begun = true;
             if (c == '\\' && quote != '\'') {
                 if (i + 1 == line.length()) {
-                    throw new UsageError("the line ends with a backslash; write each command on one line");
+                    throw new IllegalArgumentException("the line ends with a backslash; write each command on one line");
                 }
                 argument.append(quote == 0 || "\"\\$`".indexOf(line.charAt(i + 1)) >= 0 ? line.charAt(++i) : c);
             } else if (quote == 0 ? c == '\'' || c == '"' : c == quote) {
@@ -40,7 +43,7 @@ public final class CommandLines {
             }
         }
         if (quote != 0) {
-            throw new UsageError("a quotation mark is not closed; write each command on one line");
+            throw new IllegalArgumentException("a quotation mark is not closed; write each command on one line");
         }
         if (begun) {
             arguments.add(argument.toString());
