@@ -57,8 +57,7 @@ public interface NotifierContract {
             await().atMost(Duration.ofSeconds(20)).until(() -> bench.received().size() == 1);
             assertThat(bench.received().get(0))
                     .contains("node2 was fenced")
-                    .contains("Its power was cut by pdu-1 and read back as off.")
-                    .contains("pvfs2-fs");
+                    .contains("Its power was cut by pdu-1 and read back as off.");
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Objects;
  * @param node the node it happened to; empty where it concerns none
  * @param resource the resource or group it happened to; empty where it concerns none
  * @param title one line, fit for a subject
- * @param text the whole story in sentences
+ * @param text what the title leaves out, such as the cause; may be empty
  * @param details further facts by name, for programs
  */
 public record ClusterEvent(
@@ -34,6 +34,16 @@ public record ClusterEvent(
         Objects.requireNonNull(title);
         Objects.requireNonNull(text);
         details = Map.copyOf(details);
+    }
+
+    /**
+     * Describes the event for people: complete sentences that say what happened, where and why. A digest has a line for
+     * each event. The wording may change in any version, so programs should read the components instead.
+     *
+     * @since 1.4.0
+     */
+    public String message() {
+        return new EventMessage(this).compose();
     }
 
     /**

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.TreeMap;
 import org.systole.api.notify.ClusterEvent;
 
 /**
@@ -32,24 +31,9 @@ record Letter(String subject, String body, String id) {
         return text.replaceAll("[\\p{Cntrl}\\u2028\\u2029\\u0085]+", " ").strip();
     }
 
+    /** The last line identifies the event, for mail filters. */
     private static String body(ClusterEvent event) {
-        StringBuilder text = new StringBuilder();
-        text.append(event.title().strip()).append("\n\n");
-        if (!event.text().isBlank()) {
-            text.append(event.text().strip()).append("\n\n");
-        }
-        line(text, "time", event.time().toString());
-        line(text, "event", event.kind().key() + " " + event.id());
-        line(text, "node", event.node());
-        line(text, "resource", event.resource());
-        new TreeMap<>(event.details()).forEach((name, value) -> line(text, name, value));
-        return text.toString();
-    }
-
-    private static void line(StringBuilder text, String name, String value) {
-        if (!value.isBlank()) {
-            text.append(oneLine(name)).append(": ").append(value.strip()).append('\n');
-        }
+        return event.message() + "\n\ntime: " + event.time() + "\nevent: " + event.kind().key() + " " + event.id() + "\n";
     }
 
     private static String digest(ClusterEvent event, String recipient) {

@@ -70,17 +70,11 @@ class EmailNotifierTest {
         assertThat(message.getContent().toString().replace("\r\n", "\n"))
                 .isEqualTo(
                         """
-                        server1 moved to node5
-
-                        node2 was fenced, so node5 took over.
+                        Resource server1 is running on node5. node2 was fenced, so node5 took over.
                         Nothing is lost.
 
                         time: 2026-11-23T20:36:22.475Z
-                        event: resource.started 7.1523.0
-                        node: node5
-                        resource: server1
-                        firsthost: node2
-                        fsname: pvfs2-fs""");
+                        event: resource.started 7.1523.0""");
     }
 
     @Test

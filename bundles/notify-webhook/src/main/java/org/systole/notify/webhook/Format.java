@@ -103,15 +103,7 @@ enum Format {
     }
 
     private static String plain(ClusterEvent event) {
-        String title = event.title().strip();
-        String text = event.text().strip();
-        StringBuilder all = new StringBuilder(title);
-        if (!text.isEmpty() && !title.contains(text)) {
-            all.append('\n').append(text);
-        }
-        new TreeMap<>(event.details())
-                .forEach((name, value) ->
-                        all.append('\n').append(name).append(": ").append(value.strip()));
-        return all.length() > LONGEST ? all.substring(0, LONGEST) + "..." : all.toString();
+        String all = event.message();
+        return all.length() > LONGEST ? all.substring(0, LONGEST) + "..." : all;
     }
 }

@@ -92,8 +92,8 @@ class WebhookNotifierTest {
     void callsNobodyInAChatRoom() throws InterruptedException {
         String title = "<!channel> *a* & <users/all>";
         assertThat(body(title, "format", "slack"))
-                .isEqualTo("{\"text\":\"&lt;!channel&gt; *a* &amp; &lt;users/all&gt;\\u000aIt was silent."
-                        + "\\u000aa: \\\"1\\\"\"}");
+                .isEqualTo("{\"text\":\"&lt;!channel&gt; *a* &amp; &lt;users/all&gt;. It was silent."
+                        + " Its resources can start elsewhere only when it is known to be down.\"}");
         assertThat(body(title, "format", "discord")).contains("\\\\*a\\\\*", "\"allowed_mentions\":{\"parse\":[]}");
         assertThat(body(title, "format", "googlechat")).doesNotContain("<");
         assertThat(body(title, "format", "teams")).contains("\"RichTextBlock\"", "AdaptiveCard", title);

@@ -40,7 +40,7 @@ function verdict() {
     fact("Quorum", cluster.quorate ? `yes, needs ${cluster.needed}` : `no, needs ${cluster.needed}`),
     fact("Can lose", cluster.quorate ? plural(cluster.tolerated, cluster.voters < nodes ? "more voter" : "more node") : "no nodes"),
     fact("Coordinator", cluster.coordinator || "none"),
-    change?.by ? fact("Last change by", change.by) : "");
+    change?.by ? fact("Last change by", change.by.replace(/^(\S+) (?!node$)(.+)/, "$1, with $2")) : "");
 }
 
 /** A sentence begins with a capital, unless it begins with a name. */
