@@ -1,5 +1,8 @@
 package org.systole.core.controller;
 
+import org.systole.cib.view.TargetRole;
+import org.systole.api.model.ResourceId;
+import org.systole.api.model.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +21,6 @@ import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord;
-import org.systole.core.state.ResourceFacts;
 import org.systole.core.state.ResourceRecord;
 
 /** What an operator wants to hear of the difference between two states. */
@@ -30,31 +32,58 @@ public final class ClusterEvents {
 
     private final Position position;
     private final Instant time;
-    private final ResourceFacts facts;
+    private final ClusterState state;
     private final List<ClusterEvent> events = new ArrayList<>();
 
-    private ClusterEvents(Position position, Instant time, ResourceFacts facts) {
+    private ClusterEvents(Position position, Instant time, ClusterState state) {
         this.position = position;
         this.time = time;
-        this.facts = facts;
+        this.state = state;
     }
 
     public static List<ClusterEvent> between(ClusterState before, ClusterState after, Position position, long time) {
-        ClusterEvents found = new ClusterEvents(position, Instant.ofEpochSecond(time), after.facts());
+        ClusterEvents found = new ClusterEvents(position, Instant.ofEpochSecond(time), after);
         if (before.seeded() && before != after) {
             after.nodes().values().forEach(n -> found.compare(before.node(n.node()), n));
             found.fencings(before, after);
             if (after.version().epoch() != before.version().epoch()
                     || after.version().adminEpoch() != before.version().adminEpoch()) {
-                found.add(
-                        ClusterEvent.Kind.CONFIGURATION_CHANGED,
-                        "",
-                        "",
-                        "configuration is now " + after.version(),
-                        after.lastChange().replace('\t', ' '));
+                found.configurationChange();
             }
         }
         return found.events;
+    }
+
+    /** The last change is stored as user, program, time and reason. */
+    private void configurationChange() {
+        String[] change = (state.lastChange() + "\t\t\t").split("\t", 4);
+        String version = state.version().adminEpoch() + "." + state.version().epoch();
+        events.add(new ClusterEvent(
+                position + "." + events.size(),
+                time,
+                ClusterEvent.Kind.CONFIGURATION_CHANGED,
+                "",
+                "",
+                "configuration is now " + state.version(),
+                state.lastChange().replace('\t', ' '),
+                Map.of("version", version, "user", change[0], "client", change[1], "reason", change[3].strip())));
+    }
+
+    /** Empty if the state alone does not explain the stop, as with a move or a constraint. */
+    private Optional<String> causeOfStop(NodeId node, String resource, Known was) {
+        if (was.failed()) {
+            return Optional.of("it had failed");
+        }
+        if (state.node(node).draining()) {
+            return Optional.of("the node is being drained");
+        }
+        if (NodeAttributes.isTrue(state, node, "standby")) {
+            return Optional.of("the node is in standby");
+        }
+        return state.view()
+                .primitive(new ResourceId(resource.replaceFirst(":[0-9]+$", "")))
+                .filter(primitive -> primitive.targetRole() == TargetRole.STOPPED)
+                .map(primitive -> "it is disabled");
     }
 
     private void add(ClusterEvent.Kind kind, String node, String resource, String title, String text) {
@@ -64,7 +93,13 @@ public final class ClusterEvents {
     /** An event of a resource, with its group and the result of its latest operation. */
     private void add(
             ClusterEvent.Kind kind, String node, String resource, ResourceRecord record, String title, String text) {
+        add(kind, node, resource, record, title, text, Optional.empty());
+    }
+
+    private void add(
+            ClusterEvent.Kind kind, String node, String resource, ResourceRecord record, String title, String text, Optional<String> cause) {
         Map<String, String> details = new TreeMap<>(place(resource));
+        cause.ifPresent(words -> details.put("cause", words));
         record.history().values().stream()
                 .max(Comparator.comparingLong(OperationRecord::call))
                 .ifPresent(line -> details.putAll(AlertAgentEvents.details(line)));
@@ -74,7 +109,7 @@ public final class ClusterEvents {
     /** The group a resource is in, and the how manieth member it is; empty for one that is in none. */
     private Map<String, String> place(String resource) {
         String id = resource.replaceFirst(":[0-9]+$", "");
-        return facts.group(id)
+        return state.facts().group(id)
                 .map(group -> Map.of(
                         "group",
                         group.id(),
@@ -141,7 +176,8 @@ public final class ClusterEvents {
                             resource,
                             after,
                             resource + " stopped on " + node,
-                            "");
+                            "",
+                            causeOfStop(new NodeId(node), resource, was));
                 }
             }
             case FAILED, FAILED_PROMOTED -> failed(node, resource, after);

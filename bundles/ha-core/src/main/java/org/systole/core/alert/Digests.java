@@ -35,9 +35,8 @@ final class Digests {
     }
 
     private static String lines(ClusterEvent event) {
-        boolean more = !event.text().isBlank() && !event.title().contains(event.text());
-        return Instant.ofEpochSecond(event.time().getEpochSecond()) + "  " + event.title()
-                + (more ? "\n    " + event.text().replace("\n", "\n    ") : "");
+        return Instant.ofEpochSecond(event.time().getEpochSecond()) + "  "
+                + event.message().replace("\n", "\n    ");
     }
 
     private static String common(List<ClusterEvent> events, Function<ClusterEvent, String> part) {

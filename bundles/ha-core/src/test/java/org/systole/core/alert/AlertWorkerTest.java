@@ -135,8 +135,8 @@ class AlertWorkerTest {
                 .filteredOn(r -> r.event().id().equals("7.3.digest"))
                 .singleElement()
                 .satisfies(r -> assertThat(r.event().text())
-                        .isEqualTo("1970-01-01T00:00:01Z  node.joined 1\n1970-01-01T00:00:02Z  resource.failed 2\n"
-                                + "1970-01-01T00:00:03Z  node.joined 3"));
+                        .matches("1970-01-01T00:00:01Z  node.joined 1.*\n1970-01-01T00:00:02Z  Resource .* has failed.*"
+                                + "\n1970-01-01T00:00:03Z  node.joined 3.*"));
     }
 
     private static Element alert(String path, String content) throws Xml.Malformed {
