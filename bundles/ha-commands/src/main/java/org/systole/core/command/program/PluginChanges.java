@@ -119,9 +119,23 @@ final class PluginChanges {
         PluginView.Jar previous = plugin.previous()
                 .orElseThrow(() -> new Refusal(
                         ExitCode.NO_SUCH_OBJECT,
-                        plugin.name() + " has no previous cluster-wide version. To undo its first installation, run:"
-                                + " systole plugin remove " + plugin.name()));
+                        plugin.name() + " has no previous cluster-wide version. " + insteadOfRollback(plugin)));
         return distribute(plugin.name(), new PluginJar(previous.version(), previous.sha256()));
+    }
+
+    private static String insteadOfRollback(PluginView.Plugin plugin) {
+        if (plugin.installed().isPresent()) {
+            return "To undo its first installation, run: systole plugin remove " + plugin.name();
+        }
+        List<String> files = plugin.copies().stream()
+                .filter(copy -> !copy.origin().equals(PluginFile.SHIPPED))
+                .map(copy -> copy.path() + " on " + copy.node())
+                .distinct()
+                .toList();
+        return files.isEmpty()
+                ? "It is shipped with Systole, and changes only with Systole's version."
+                : "It was deployed as a file; replace that with the earlier version, or delete it: "
+                        + String.join(", ", files);
     }
 
     private Verb.ChangePlugin distribute(String name, PluginJar jar) throws Refusal {

@@ -1,5 +1,8 @@
 package org.systole.core.command.program;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -100,6 +103,17 @@ class PluginCommandTest {
         run("plugin rollback demo");
 
         assertThat(cluster.requests.get(0).jar()).contains(FakePluginCluster.OLD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"local,delete it: /deploy/own.jar on node2", "shipped,It is shipped with Systole"})
+    void rollbackOfAPlugInThatIsNotClusterWideNamesWhatWorks(String origin, String remedy) {
+        PluginView.Copy copy = new PluginView.Copy("node2", "1", "", origin, "active", "/deploy/own.jar", List.of(), "");
+        PluginView.Dependents none = new PluginView.Dependents(List.of(), List.of(), List.of());
+        cluster.others.add(new PluginView.Plugin("own", Optional.empty(), Optional.empty(), true, List.of(copy), none));
+
+        assertThat(run("plugin rollback own")).isEqualTo(ExitCode.NO_SUCH_OBJECT);
+        assertThat(terminal.err()).contains(remedy).doesNotContain("plugin remove");
     }
 
     @Test

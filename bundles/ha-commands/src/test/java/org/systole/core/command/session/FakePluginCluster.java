@@ -1,5 +1,6 @@
 package org.systole.core.command.session;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
     public final List<String> stored = new ArrayList<>();
     public final List<String> audit = new ArrayList<>();
     public final List<PluginView.Rollout> rollouts = new ArrayList<>();
+    public final List<PluginView.Plugin> others = new ArrayList<>();
     public SortedMap<Path, String> rejected = new TreeMap<>();
     public boolean succeeds = true;
     public boolean available = true;
@@ -68,7 +70,7 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
         PluginView view = new PluginView(
                 available,
                 List.of("node1", "node2", "node3", "node4"),
-                List.of(demo),
+                Stream.concat(Stream.of(demo), others.stream()).toList(),
                 rollouts,
                 List.of("demo differs"));
         StatusModel.Input input = new StatusModel.Input(
