@@ -57,6 +57,10 @@
     </dependency>
     <!-- The example of docs/reference/plugin-api.md is built from the local repository. -->
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version><scope>test</scope></dependency>
+    <!-- So is the plug-in of PluginLibrariesIT, with a JDBC driver and a provider for ServiceLoader. -->
+    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.3.232</version><scope>test</scope></dependency>
+    <dependency><groupId>jakarta.json</groupId><artifactId>jakarta.json-api</artifactId><version>2.1.3</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.johnzon</groupId><artifactId>johnzon-core</artifactId><version>2.0.2</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>

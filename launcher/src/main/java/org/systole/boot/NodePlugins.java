@@ -106,6 +106,9 @@ public interface NodePlugins {
      */
     List<Plugin> list();
 
+    /** The inside of the active bundle of this symbolic name; empty if there is none. Runs no code of the plug-in. */
+    Optional<PluginDetails> details(String symbolicName);
+
     /**
      * Calls the listener after each change of {@link #list}, on a thread of the launcher. The listener must return
      * quickly, and must not call {@link #activate} or {@link #remove}.

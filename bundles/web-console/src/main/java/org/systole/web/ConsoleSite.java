@@ -1,5 +1,6 @@
 package org.systole.web;
 
+import org.systole.core.model.Role;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -194,6 +195,9 @@ final class ConsoleSite implements WebServer.Site {
                 new Console.Call(words, account.name(), "web", request.from().getHostAddress(), input));
         if (request.path().equals("/api/order")) {
             return order(request.form(), runner);
+        }
+        if (request.path().equals(PluginUpload.PATH)) {
+            return Response.json(OK, PluginUpload.answer(request, account.role() == Role.ADMINISTRATOR, runner));
         }
         if (!Screens.isOpenTo(account, request.path())) {
             return says(FORBIDDEN, Screens.CLOSED);

@@ -37,6 +37,15 @@ class AdministrationRoutesTest {
     }
 
     @Test
+    void aRollbackIsPreviewedAndTakesNoOptionAsItsName() {
+        routes.answer("/api/plugin-rollback", Map.of("name", "demo"));
+
+        assertThatThrownBy(() -> routes.answer("/api/plugin-rollback", Map.of("name", "--yes")))
+                .hasMessageContaining("not a valid name");
+        assertThat(calls).containsExactly("systole plugin rollback demo --dry-run < ");
+    }
+
+    @Test
     void reportsWhyAQueryFailed() {
         assertThatThrownBy(() -> routes.answer("/api/users", Map.of())).hasMessage("Permission denied");
     }

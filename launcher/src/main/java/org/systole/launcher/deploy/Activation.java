@@ -112,9 +112,11 @@ final class Activation {
 
     private Optional<Failure> activate() throws BundleException, IOException {
         Installed plugIn = Installed.install(runtime.context(), file);
-        runtime.gate().guard(plugIn.bundle());
+        threads.delegateTo(plugIn.bundle());
+        runtime.gate().guard(plugIn.bundle(), threads);
         installed = Optional.of(plugIn);
         if (result.get() == null) {
+            JdbcDrivers.register(plugIn.bundle());
             plugIn.bundle().start();
         }
         List<ServiceReference<?>> services = plugIn.references();

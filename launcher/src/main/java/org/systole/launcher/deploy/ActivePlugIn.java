@@ -21,6 +21,10 @@ final class ActivePlugIn {
         this.activation = activation;
     }
 
+    Installed installed() {
+        return installed;
+    }
+
     PlugInFile file() {
         return installed.file();
     }

@@ -1,5 +1,7 @@
 package org.systole.launcher.deploy;
 
+import java.util.Map;
+import java.util.HashMap;
 import static org.systole.launcher.deploy.ForeignService.field;
 
 import java.util.ArrayList;
@@ -18,12 +20,12 @@ import org.osgi.framework.BundleContext;
  * @param waiting components that lack a service or their settings
  */
 record ComponentStates(List<String> failed, List<String> waiting) {
-    private static final String RUNTIME = "org.osgi.service.component.runtime.ServiceComponentRuntime";
+    static final String RUNTIME = "org.osgi.service.component.runtime.ServiceComponentRuntime";
 
     /** States of {@code ComponentConfigurationDTO}. */
-    private static final int UNSATISFIED_REFERENCE = 2;
+    static final int UNSATISFIED_REFERENCE = 2;
 
-    private static final int FAILED_ACTIVATION = 16;
+    static final int FAILED_ACTIVATION = 16;
 
     static ComponentStates of(BundleContext context, Bundle bundle) {
         ComponentStates states = new ComponentStates(new ArrayList<>(), new ArrayList<>());
@@ -52,8 +54,7 @@ record ComponentStates(List<String> failed, List<String> waiting) {
             }
             Collection<?> instances = (Collection<?>) runtime.call("getComponentConfigurationDTOs", component);
             if (instances.isEmpty() && providesApi(component)) {
-                waiting.add(subject + " waits for its settings in deploy/"
-                        + ((String[]) field(component, "configurationPid"))[0] + ConfigurationFiles.SUFFIX);
+                waiting.add(subject + " " + missingSettings(component));
             }
             instances.forEach(instance -> readInstance(subject, component, instance));
         }
@@ -62,17 +63,32 @@ record ComponentStates(List<String> failed, List<String> waiting) {
     private void readInstance(String subject, Object component, Object instance) {
         int state = (Integer) field(instance, "state");
         if (state == FAILED_ACTIVATION) {
-            failed.add(subject + " threw " + RootCause.ofStackTrace(String.valueOf(field(instance, "failure"))));
+            failed.add(subject + " " + failure(instance));
         } else if (state == UNSATISFIED_REFERENCE) {
-            List<Object> names = Stream.of((Object[]) field(instance, "unsatisfiedReferences"))
-                    .map(reference -> field(reference, "name"))
-                    .toList();
-            waiting.add(subject + " waits for the service "
-                    + Stream.of((Object[]) field(component, "references"))
-                            .filter(reference -> names.contains(field(reference, "name")))
-                            .map(reference -> String.valueOf(field(reference, "interfaceName")))
-                            .collect(Collectors.joining(" and ")));
+            waiting.add(subject + " " + missingServices(component, instance));
         }
+    }
+
+    static String failure(Object instance) {
+        return "threw " + RootCause.ofStackTrace(String.valueOf(field(instance, "failure")));
+    }
+
+    static String missingSettings(Object component) {
+        return "waits for its settings in deploy/" + ((String[]) field(component, "configurationPid"))[0]
+                + ConfigurationFiles.SUFFIX;
+    }
+
+    static String missingServices(Object component, Object instance) {
+        Map<Object, String> filters = new HashMap<>();
+        for (Object reference : (Object[]) field(instance, "unsatisfiedReferences")) {
+            Object target = field(reference, "target");
+            filters.put(field(reference, "name"), target == null ? "" : " " + target);
+        }
+        return "waits for the service "
+                + Stream.of((Object[]) field(component, "references"))
+                        .filter(reference -> filters.containsKey(field(reference, "name")))
+                        .map(reference -> field(reference, "interfaceName") + filters.get(field(reference, "name")))
+                        .collect(Collectors.joining(" and "));
     }
 
     /** A library often has components that are meant to stay inactive without settings; an agent does not. */

@@ -34,6 +34,7 @@ final class Inventory {
     private Set<String> logged = Set.of();
     private volatile List<Entry> entries = List.of();
     private volatile List<String> problems = List.of();
+    private volatile List<Installed> bundles = List.of();
 
     private record Content(Path path, Stamp stamp) {}
 
@@ -68,6 +69,7 @@ final class Inventory {
         logged = new HashSet<>(all);
         logged.addAll(notes);
         problems = all;
+        bundles = deployment.allActive().stream().map(ActivePlugIn::installed).toList();
         if (!now.equals(entries)) {
             entries = List.copyOf(now);
             checksums.keySet().retainAll(now.stream().map(Entry::content).toList());
@@ -163,6 +165,12 @@ final class Inventory {
         }
         return new Plugin(
                 p.symbolicName(), p.version(), sha256, p.file(), p.origin(), p.state(), p.services(), p.problem());
+    }
+
+    Optional<Installed> active(String symbolicName) {
+        return bundles.stream()
+                .filter(plugIn -> plugIn.file().symbolicName().equals(symbolicName))
+                .findFirst();
     }
 
     List<String> problems() {

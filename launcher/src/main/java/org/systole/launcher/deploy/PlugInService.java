@@ -1,5 +1,6 @@
 package org.systole.launcher.deploy;
 
+import org.systole.boot.PluginDetails;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,11 @@ final class PlugInService implements NodePlugins {
     @Override
     public List<Plugin> list() {
         return inventory.list();
+    }
+
+    @Override
+    public Optional<PluginDetails> details(String symbolicName) {
+        return inventory.active(symbolicName).map(plugIn -> BundleDetails.of(runtime.context(), plugIn));
     }
 
     @Override

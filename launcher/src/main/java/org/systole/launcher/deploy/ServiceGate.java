@@ -39,6 +39,9 @@ final class ServiceGate implements EventListenerHook, FindHook {
         final Map<Thread, Long> tasks = new ConcurrentHashMap<>();
 
         volatile boolean open;
+
+        /** The context class loader for the bundle's code. */
+        volatile ClassLoader loader = ServiceGate.class.getClassLoader();
     }
 
     /** @param core the bundles from which services are hidden */
@@ -52,8 +55,10 @@ final class ServiceGate implements EventListenerHook, FindHook {
     }
 
     /** Hides all services that the bundle will register. */
-    void guard(Bundle bundle) {
-        guarded.put(bundle, new Guarded());
+    void guard(Bundle bundle, ClassLoader loader) {
+        Guarded state = new Guarded();
+        state.loader = loader;
+        guarded.put(bundle, state);
     }
 
     /** Shows the services that were checked; others are checked in the background, now and in future. */
@@ -171,6 +176,8 @@ final class ServiceGate implements EventListenerHook, FindHook {
             inBackground(state, "probe", () -> {
                 try {
                     if (ServiceProbe.defect(context, service).isEmpty() && state.open) {
+                        // Threads that the core starts when it binds the service are not the plug-in's.
+                        Thread.currentThread().setContextClassLoader(ServiceGate.class.getClassLoader());
                         show(state, service);
                     }
                 } finally {
@@ -218,6 +225,7 @@ final class ServiceGate implements EventListenerHook, FindHook {
                 },
                 "systole-plugin-" + job);
         thread.setDaemon(true);
+        thread.setContextClassLoader(state.loader);
         state.tasks.put(thread, System.nanoTime());
         thread.start();
     }

@@ -1,5 +1,6 @@
 package org.systole.core.command;
 
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -156,6 +157,11 @@ public interface ClusterAccess {
     /** The store of plug-in jars; empty where no node runs. */
     default Optional<PluginJars> pluginJars() {
         return Optional.empty();
+    }
+
+    /** The result of {@link PluginJars#describe}, which unlike the rest of that interface is open to every reader. */
+    default Element describePlugin(NodeId node, String name) throws IOException, InterruptedException {
+        return pluginJars().orElseThrow(() -> new IOException("no node is running")).describe(node, name);
     }
 
     /** The files that must be identical on all nodes; empty where no node runs, and except for administrators. */

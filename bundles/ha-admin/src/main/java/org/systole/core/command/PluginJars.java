@@ -1,5 +1,6 @@
 package org.systole.core.command;
 
+import org.systole.cib.Element;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,15 @@ public interface PluginJars {
 
     /** Asks all nodes to fetch a jar that some node has. Returns when a majority has it, or all have answered. */
     Stored distribute(PluginJar jar) throws InterruptedException;
+
+    /**
+     * Asks a node for the inside of one of its plug-ins, with the secrets masked.
+     *
+     * @return an element whose attribute {@code active} says whether the node runs it; each child is a row of {@code
+     *     systole plugin inspect}
+     * @throws IOException if the node does not respond; the message says why
+     */
+    Element describe(NodeId node, String name) throws IOException, InterruptedException;
 
     /** Publishes the files of {@code deploy/cluster} that were not installed, each with the reason. */
     void reportRejected(SortedMap<Path, String> files);

@@ -188,7 +188,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     /** Publishes the launcher's plug-ins, and follows those of the cluster. Call it before {@link #start}. */
     void manage(NodePlugins launcher) {
         launcher.checkUpdatesWith(plugIns.updateTrial(settings.self(), () -> now().state()), () -> now().quorate());
-        bundles = Optional.of(services.add(new PluginService(settings.base(), launcher, this::now, dispatch)));
+        bundles = Optional.of(services.add(
+                new PluginService(settings.base(), launcher, this::now, dispatch, plugIns.callStatistics())));
     }
 
     /** Begins to take part. */

@@ -31,6 +31,8 @@ final class DescribedBean<T> extends StandardEmitterMBean {
             "audit",
             "collect",
             "check",
+            "inspect",
+            "inspectOn",
             "show",
             "difference");
 

@@ -58,6 +58,18 @@ final class PluginsBean implements PluginsMXBean {
     }
 
     @Override
+    public String inspect(String name) {
+        return new Operator(console).run(command("inspect", name));
+    }
+
+    @Override
+    public String inspectOn(String name, String node, String format) {
+        List<String> words = new ArrayList<>(command("inspect", name));
+        words.addAll(List.of("--node=" + node, "--output-as=" + format));
+        return new Operator(console).run(words);
+    }
+
+    @Override
     public String install(String jar) {
         return withJar(jar).run(INSTALL);
     }

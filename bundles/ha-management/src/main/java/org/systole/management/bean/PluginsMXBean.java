@@ -32,6 +32,15 @@ public interface PluginsMXBean {
     @Description("The progress or the result of the latest rollout; empty if there was none")
     String getLastRollout();
 
+    @Description("A plug-in's components, services, settings, calls and imports on this node")
+    String inspect(@Description("its symbolic name") String name);
+
+    @Description("A plug-in's components, services, settings, calls and imports on the given node")
+    String inspectOn(
+            @Description("its symbolic name") String name,
+            @Description("name of the node") String node,
+            @Description("text, json or xml") String format);
+
     @Description("Installs a bundle on all nodes and waits for the result; administrators only")
     String install(@Description("the jar, in Base64") String jar);
 

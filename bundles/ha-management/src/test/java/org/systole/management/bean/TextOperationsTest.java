@@ -99,6 +99,14 @@ class TextOperationsTest {
         assertThat(disabled).contains("run");
     }
 
+    @Test
+    void aPlugInIsInspectedByItsName() throws JMException {
+        assertThat(call(Names.of("Plugins"), "inspect", "demo").words())
+                .containsExactly("systole", "plugin", "inspect", "demo");
+        assertThat(call(Names.of("Plugins"), "inspectOn", "demo", "node2", "json").words())
+                .endsWith("demo", "--node=node2", "--output-as=json");
+    }
+
     /** Jolokia refuses a call of an overloaded operation without a signature. */
     @Test
     void noOperationIsOverloaded() throws JMException {

@@ -1,5 +1,6 @@
 package org.systole.web.http;
 
+import java.time.Duration;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -79,12 +80,27 @@ public final class Request {
 
     /** The same for a form that may have so many bytes. */
     public Map<String, String> form(int longest) throws IOException {
+        return values(body(longest));
+    }
+
+    /** The body as text, for an upload that may take this long to arrive. */
+    public String text(int longest, Duration limit) throws IOException {
+        watch.allow(limit);
+        return body(longest);
+    }
+
+    /** Ends the time limit for sending a body that will not be read. */
+    public void ignoreBody() {
+        watch.forget();
+    }
+
+    private String body(int longest) throws IOException {
         byte[] body = exchange.getRequestBody().readNBytes(longest + 1);
         watch.forget();
         if (body.length > longest) {
             throw new IllegalArgumentException("The form data exceeds " + longest + " bytes.");
         }
-        return values(new String(body, StandardCharsets.UTF_8));
+        return new String(body, StandardCharsets.UTF_8);
     }
 
     private static Map<String, String> values(String encoded) {

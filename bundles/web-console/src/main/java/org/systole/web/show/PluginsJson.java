@@ -21,6 +21,7 @@ public final class PluginsJson {
         return Json.object(
                 "name", plugin.name(),
                 "installed", plugin.installed().map(PluginView.Jar::version).orElse(""),
+                "previous", plugin.previous().map(PluginView.Jar::version).orElse(""),
                 "consistent", plugin.consistent(),
                 "usedBy", plugin.dependents().all(),
                 "services",

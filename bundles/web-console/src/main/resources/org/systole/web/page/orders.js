@@ -25,11 +25,13 @@ export function show(title, ...content) {
   return box;
 }
 
-export async function post(path, values) {
-  const answer = await fetch(path, {
+/** Sends a form; with an "upload", that text is the body, and the values go into the address. */
+export async function post(path, values, upload) {
+  const form = new URLSearchParams(values);
+  const answer = await fetch(upload === undefined ? path : `${path}?${form}`, {
     method: "POST",
-    headers: { "Content-Type": "application/x-www-form-urlencoded", "X-Systole-Token": whoAmI().token },
-    body: new URLSearchParams(values),
+    headers: { "X-Systole-Token": whoAmI().token },
+    body: upload ?? form,
   });
   const said = await answer.json();
   if (!answer.ok) throw new Error(said.error);
@@ -75,7 +77,7 @@ const UNSAFE = 107; // the exit code of a command that would stop services, and 
  * Shows a command and what it would do, and does it when asked to; "done" follows when it was done, "failed" says what it
  * means when it was not. "shown" replaces the command that the node reports.
  */
-export async function propose(title, path, values, { shown, grave = false, done = () => {}, failed = "The command failed; see the reason above." } = {}) {
+export async function propose(title, path, values, { shown, upload, grave = false, done = () => {}, failed = "The command failed; see the reason above." } = {}) {
   const plan = el("pre", { tabindex: "0", "aria-label": "Preview" }, "Computing the plan…");
   const status = el("p", { role: "status" });
   const go = el("button", { type: "button", class: grave ? "main grave" : "main", disabled: true }, "Execute");
@@ -83,7 +85,7 @@ export async function propose(title, path, values, { shown, grave = false, done 
   const line = el("div", {});
   show(title, line, plan, status, el("div", { class: "buttons" }, cancel, go));
   const ask = async (run) => {
-    const said = await post(path, { ...values, run });
+    const said = await post(path, { ...values, run }, upload);
     line.replaceChildren(command(shown ?? said.command));
     plan.textContent = said.text;
     return said.exit;

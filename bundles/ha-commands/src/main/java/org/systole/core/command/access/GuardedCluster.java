@@ -1,5 +1,6 @@
 package org.systole.core.command.access;
 
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -279,6 +280,14 @@ public final class GuardedCluster implements ClusterAccess {
     @Override
     public Optional<PluginJars> pluginJars() {
         return Optional.empty();
+    }
+
+    /** Any setting may be a secret, whatever its name. */
+    @Override
+    public Element describePlugin(NodeId node, String name) throws IOException, InterruptedException {
+        whole();
+        return cluster.describePlugin(node, name)
+                .mapChildren(row -> row.name().equals("setting") ? row.with("value", Secrets.STARS) : row);
     }
 
     /** Only administrators may read or replace a file on other nodes. */

@@ -23,6 +23,10 @@ final class PluginCommand {
             PluginView view = view(session);
             return PluginListing.show(session, view, find(view, argument));
         }
+        if (subcommand.equals("inspect")) {
+            PluginView view = view(session);
+            return PluginInspection.run(session, view, find(view, argument));
+        }
         return new PluginChanges(session).run(subcommand, argument);
     }
 

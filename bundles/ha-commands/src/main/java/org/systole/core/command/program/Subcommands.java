@@ -309,6 +309,13 @@ final class Subcommands {
         add(query("plugin list", "list the plug-ins of all nodes", VIEWER), PluginCommand::run);
         add(query("plugin show NAME", "show a plug-in on each node", VIEWER), PluginCommand::run);
         add(
+                query(
+                        "plugin inspect NAME",
+                        "show its components, settings and calls",
+                        VIEWER,
+                        Option.value(' ', "node", "NODE", "on this node instead of the local one")),
+                PluginCommand::run);
+        add(
                 change(
                         "plugin install FILE",
                         "install a jar or a .cfg file on all nodes",

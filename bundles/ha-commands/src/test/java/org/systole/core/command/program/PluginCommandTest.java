@@ -14,7 +14,7 @@ import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.console.PluginView;
 import org.systole.core.request.Caller;
 
-/** Also covers {@link PluginListing} and {@link PluginChanges}. */
+/** Also covers {@link PluginListing}, {@link PluginInspection} and {@link PluginChanges}. */
 class PluginCommandTest {
     private final FakePluginCluster cluster = new FakePluginCluster();
     private final FakeTerminal terminal = new FakeTerminal().file("a.jar", "PK").file("text", "UEs=");
@@ -60,6 +60,40 @@ class PluginCommandTest {
                         "{\"element\":\"service\",\"type\":\"agent\",\"name\":\"ocf:x:Y\"}",
                         "{\"element\":\"alert\",\"id\":\"pager\"}",
                         "\"message\":\"demo differs\"");
+    }
+
+    @Test
+    void inspectPrintsATableOrAnArrayForEachPart() {
+        assertThat(run("plugin inspect demo --node node2")).isEqualTo(ExitCode.OK);
+        assertThat(terminal.out())
+                .startsWith("demo is active on node2.")
+                .contains("a.B   unsatisfied  waits for x.Y", "Optional imports without a provider: sun.x")
+                .containsPattern("a.B +room +lobby +default")
+                .doesNotContain("Libraries", "needs x");
+
+        run("plugin inspect demo --output-as json");
+        assertThat(terminal.out())
+                .contains("\"active\":true", "\"libraries\":[]", "\"operation\":\"start\",\"count\":12,");
+    }
+
+    @Test
+    void inspectShowsSettingsValuesOnlyToAdministrators() {
+        terminal.by(Caller.user("max", List.of(Caller.MEMBERS)));
+
+        for (String format : List.of("text", "json", "xml")) {
+            assertThat(run("plugin inspect demo --output-as " + format)).isEqualTo(ExitCode.OK);
+            assertThat(terminal.out()).contains("room", "***").doesNotContain("lobby");
+        }
+    }
+
+    @Test
+    void inspectSaysWhyANodeHasNothingToShow() {
+        assertThat(run("plugin inspect demo --node node3")).isEqualTo(ExitCode.OK);
+        assertThat(terminal.out()).contains("no active bundle on node3", "unresolved", "needs x");
+        assertThat(run("plugin inspect demo --node node4")).isEqualTo(ExitCode.NOT_CONNECTED);
+        assertThat(terminal.err()).contains("on node4: it is not a member", "systole plugin show demo");
+        assertThat(run("plugin inspect demo --node nodee1")).isEqualTo(ExitCode.NO_SUCH_OBJECT);
+        assertThat(terminal.err()).contains("Did you mean 'node1'?");
     }
 
     @Test

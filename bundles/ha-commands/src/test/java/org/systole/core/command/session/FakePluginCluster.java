@@ -1,5 +1,6 @@
 package org.systole.core.command.session;
 
+import org.systole.cib.Element;
 import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -121,6 +122,23 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
     @Override
     public Stored distribute(PluginJar jar) {
         return new Stored(List.of(new NodeId("node1")), List.of());
+    }
+
+    /** Node3 has no active bundle, and node4 is down. */
+    @Override
+    public Element describe(NodeId node, String name) throws IOException {
+        if (node.value().equals("node4")) {
+            throw new IOException("it is not a member");
+        }
+        if (node.value().equals("node3")) {
+            return Element.of("inspection", "active", "false");
+        }
+        return Element.of("inspection", "active", "true")
+                .and(Element.of("component", "name", "a.B", "state", "unsatisfied", "reason", "waits for x.Y"))
+                .and(Element.of("setting", "component", "a.B", "name", "room", "value", "lobby", "source", "default"))
+                .and(Element.of("call", "kind", "agent", "type", "ocf:x:Y", "operation", "start", "count", "12"))
+                .and(Element.of("import", "package", "org.slf4j", "version", "2.0", "provider", "system bundle"))
+                .and(Element.of("import", "package", "sun.x", "version", "", "provider", ""));
     }
 
     @Override

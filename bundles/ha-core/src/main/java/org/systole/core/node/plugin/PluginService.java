@@ -1,5 +1,7 @@
 package org.systole.core.node.plugin;
 
+import org.systole.core.registry.PluginCallStatistics;
+import org.systole.cib.Element;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +53,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     private final JarStore store;
     private final JarTransfer transfer;
     private final PluginReconciler reconciler;
+    private final PluginInspector inspector;
     private final StartupDelay startupDelay = new StartupDelay(Processors.local()::isBusy);
     private final Semaphore changes = new Semaphore(0);
     private final Runnable wake = changes::release;
@@ -64,7 +67,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     private Instant prunedAt = Instant.EPOCH;
 
     /** @param base the node's directory */
-    public PluginService(Path base, NodePlugins launcher, Supplier<NodeSnapshot> now, Dispatch dispatch) {
+    public PluginService(Path base, NodePlugins launcher, Supplier<NodeSnapshot> now, Dispatch dispatch, PluginCallStatistics statistics) {
         NodeId self = now.get().self();
         this.launcher = launcher;
         this.now = now;
@@ -75,6 +78,11 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
                 store,
                 () -> now.get().fullMembers().keySet(),
                 (node, request, timeout) -> dispatch.ask(node, Dispatch.JARS, request, timeout));
+        this.inspector = new PluginInspector(
+                self,
+                launcher::details,
+                statistics,
+                (node, request, timeout) -> dispatch.ask(node, Dispatch.INSPECT, request, timeout));
         this.reconciler = new PluginReconciler(
                 self,
                 launcher,
@@ -223,6 +231,11 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     }
 
     @Override
+    public Element describe(NodeId node, String name) throws IOException, InterruptedException {
+        return inspector.describe(node, name);
+    }
+
+    @Override
     public void reportRejected(SortedMap<Path, String> files) {
         reconciler.setRejected(files.entrySet().stream()
                 .map(file -> LocalInventory.rejected(file.getKey(), file.getValue()))
@@ -236,6 +249,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
         launcher.removeListener(wake);
         thread.interrupt();
         transfer.close();
+        inspector.close();
     }
 
     @Override
@@ -243,6 +257,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
         services.onStart(this::start);
         services.onStep(this::onStep);
         services.onRequest(Dispatch.JARS, this::answer);
+        services.onRequest(Dispatch.INSPECT, (from, request) -> inspector.answer(request));
         services.onClose(this::close);
     }
 }

@@ -38,6 +38,7 @@ public final class Dispatch implements NodeServices.Service {
     public static final byte STATUS = 'H';
     public static final byte JARS = 'J';
     public static final byte FILES = 'F';
+    public static final byte INSPECT = 'I';
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -1,5 +1,6 @@
 package org.systole.core.node.plugin;
 
+import org.systole.boot.PluginDetails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -63,6 +64,11 @@ class PluginReconcilerTest {
 
     /** The jar {@link #V1} is the plug-in "library" if "demo" needs one. */
     private final class FakeLauncher implements NodePlugins {
+        @Override
+        public Optional<PluginDetails> details(String symbolicName) {
+            return Optional.empty();
+        }
+
         @Override
         public void checkUpdatesWith(UpdateCheck check, BooleanSupplier isReady) {}
 
