@@ -141,12 +141,14 @@ class JolokiaTest {
         assertThat(post("{'type':'exec','mbean':'org.systole:type=Cluster','operation':'run',"
                         + "'arguments':[['systole','status']]}"))
                 .contains("\"status\":200");
-        assertThat(get("exec/org.systole:type=Cluster/runCommand/systole%20status")).contains("\"status\":200");
+        assertThat(get("exec/org.systole:type=Cluster/runCommand/systole%20status"))
+                .contains("\"status\":200");
         assertThat(console.calls()).hasSize(2).allMatch(call -> call.words().equals(List.of("systole", "status")));
     }
 
     private String get(String path) throws Exception {
-        return http.send(request(path).build(), HttpResponse.BodyHandlers.ofString()).body();
+        return http.send(request(path).build(), HttpResponse.BodyHandlers.ofString())
+                .body();
     }
 
     @Test

@@ -33,7 +33,8 @@ public final class CommandLines {
             begun = true;
             if (c == '\\' && quote != '\'') {
                 if (i + 1 == line.length()) {
-                    throw new IllegalArgumentException("the line ends with a backslash; write each command on one line");
+                    throw new IllegalArgumentException(
+                            "the line ends with a backslash; write each command on one line");
                 }
                 argument.append(quote == 0 || "\"\\$`".indexOf(line.charAt(i + 1)) >= 0 ? line.charAt(++i) : c);
             } else if (quote == 0 ? c == '\'' || c == '"' : c == quote) {

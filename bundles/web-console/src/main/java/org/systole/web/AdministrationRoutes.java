@@ -26,7 +26,13 @@ record AdministrationRoutes(Screens.Runner runner) {
             case "/api/users" -> Optional.of(lines("systole", "user", "list"));
             case "/api/user" -> Optional.of(user(form));
             case "/api/plugin" -> Optional.of(output(
-                    "systole", "plugin", "inspect", name(form, "name"), "--node", name(form, "node"), "--output-as=json"));
+                    "systole",
+                    "plugin",
+                    "inspect",
+                    name(form, "name"),
+                    "--node",
+                    name(form, "node"),
+                    "--output-as=json"));
             case "/api/plugin-rollback" -> Optional.of(
                     Screens.carry(List.of("systole", "plugin", "rollback", name(form, "name")), "", form, runner));
             case "/api/batch" -> Optional.of(

@@ -1,6 +1,5 @@
 package org.systole.web;
 
-import org.systole.core.model.Role;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.Console;
 import org.systole.core.console.Insight;
 import org.systole.core.console.Order;
+import org.systole.core.model.Role;
 import org.systole.management.event.EventLog;
 import org.systole.management.login.Logins;
 import org.systole.support.Json;

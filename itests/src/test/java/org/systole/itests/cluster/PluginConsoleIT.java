@@ -89,14 +89,17 @@ class PluginConsoleIT {
 
     private void choose(Path jar) throws IOException, InterruptedException {
         user.browser()
-                .ask("""
+                .ask(
+                        """
                 const bytes = Uint8Array.from(atob('%s'), (c) => c.charCodeAt(0));
                 const chosen = new DataTransfer();
                 chosen.items.add(new File([bytes], '%s'));
                 const input = document.getElementById('plugin-file');
                 input.files = chosen.files;
                 return input.dispatchEvent(new Event('change'))"""
-                        .formatted(Base64.getEncoder().encodeToString(Files.readAllBytes(jar)), jar.getFileName()));
+                                .formatted(
+                                        Base64.getEncoder().encodeToString(Files.readAllBytes(jar)),
+                                        jar.getFileName()));
     }
 
     /** A site's plug-ins are listed first. Only node2 has the settings file. */

@@ -121,7 +121,7 @@ class PluginLibrariesIT {
         await().atMost(NodeUnderTest.SOON).untilAsserted(() -> {
             String text = shell.ask("systole plugin inspect example-plugins").text();
             for (String pattern : patterns) {
-                assertThat(text).containsPattern(pattern).doesNotContain("hunter2");
+                assertThat(text).containsPattern(pattern).doesNotContain("hunter2", "ManagedService");
             }
         });
     }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
+import org.osgi.framework.ServiceReference;
 import org.osgi.framework.wiring.BundleRequirement;
 import org.osgi.framework.wiring.BundleWire;
 import org.osgi.framework.wiring.BundleWiring;
@@ -28,6 +29,7 @@ final class BundleDetails {
         Bundle bundle = plugIn.bundle();
         ComponentDetails components = ComponentDetails.of(context, bundle);
         List<PluginDetails.Service> services = plugIn.references().stream()
+                .filter(service -> !isAddedByFramework(service))
                 .sorted((a, b) -> b.compareTo(a))
                 .map(service -> new PluginDetails.Service(
                         List.of((String[]) service.getProperty(Constants.OBJECTCLASS)),
@@ -47,6 +49,13 @@ final class BundleDetails {
                 libraries);
     }
 
+    /** Declarative Services registers a {@code ManagedService} without a PID in the name of each bundle. */
+    private static boolean isAddedByFramework(ServiceReference<?> service) {
+        return service.getProperty(Constants.SERVICE_PID) == null
+                && List.of((String[]) service.getProperty(Constants.OBJECTCLASS))
+                        .equals(List.of("org.osgi.service.cm.ManagedService"));
+    }
+
     private static List<Import> imports(Bundle bundle) {
         BundleWiring wiring = bundle.adapt(BundleWiring.class);
         if (wiring == null) {
@@ -62,7 +71,8 @@ final class BundleDetails {
         // A package that the bundle imports from itself has no wire.
         Stream.ofNullable(wiring.getCapabilities(PACKAGE_NAMESPACE))
                 .flatMap(List::stream)
-                .forEach(export -> imports.remove((String) export.getAttributes().get(PACKAGE_NAMESPACE)));
+                .forEach(
+                        export -> imports.remove((String) export.getAttributes().get(PACKAGE_NAMESPACE)));
         Stream.ofNullable(wiring.getRequiredWires(PACKAGE_NAMESPACE))
                 .flatMap(List::stream)
                 .map(BundleDetails::wired)
@@ -75,6 +85,8 @@ final class BundleDetails {
         return new Import(
                 (String) wire.getCapability().getAttributes().get(PACKAGE_NAMESPACE),
                 String.valueOf(wire.getCapability().getAttributes().get(Constants.VERSION_ATTRIBUTE)),
-                provider.getBundleId() == 0 ? "system bundle" : provider.getSymbolicName() + " " + provider.getVersion());
+                provider.getBundleId() == 0
+                        ? "system bundle"
+                        : provider.getSymbolicName() + " " + provider.getVersion());
     }
 }

@@ -70,7 +70,8 @@ record ComponentDetails(List<Component> components, List<Setting> settings) {
         new TreeMap<Object, Object>(properties).forEach((key, value) -> {
             String name = key.toString();
             if (!NOT_A_SETTING.matcher(name).matches()) {
-                boolean isDefault = defaults.containsKey(key) && text(defaults.get(key)).equals(text(value));
+                boolean isDefault =
+                        defaults.containsKey(key) && text(defaults.get(key)).equals(text(value));
                 settings.add(new Setting(component, name, text(value), isDefault));
             }
         });

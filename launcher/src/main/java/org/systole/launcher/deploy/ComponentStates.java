@@ -1,12 +1,12 @@
 package org.systole.launcher.deploy;
 
-import java.util.Map;
-import java.util.HashMap;
 import static org.systole.launcher.deploy.ForeignService.field;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -29,7 +29,8 @@ final class JdbcDrivers {
         }
         try {
             for (Driver driver : ServiceLoader.load(Driver.class, wiring.getClassLoader())) {
-                log.debug("{} has the JDBC driver {}.", bundle, driver.getClass().getName());
+                log.debug(
+                        "{} has the JDBC driver {}.", bundle, driver.getClass().getName());
             }
         } catch (ServiceConfigurationError | LinkageError e) {
             log.warn(

@@ -1,6 +1,5 @@
 package org.systole.launcher.deploy;
 
-import org.systole.boot.PluginDetails;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodePlugins;
+import org.systole.boot.PluginDetails;
 
 /** The service through which the core reads and changes this node's plug-ins. Does the file I/O on callers' threads. */
 final class PlugInService implements NodePlugins {

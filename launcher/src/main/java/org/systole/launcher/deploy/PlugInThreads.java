@@ -1,15 +1,15 @@
 package org.systole.launcher.deploy;
 
-import org.osgi.framework.wiring.BundleWiring;
-import org.osgi.framework.Bundle;
-import java.util.Optional;
-import java.util.Enumeration;
-import java.net.URL;
 import java.io.IOException;
+import java.net.URL;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.wiring.BundleWiring;
 
 /**
  * Finds the threads that a bundle started during its activation. The activation thread has an instance of this class as

@@ -161,7 +161,9 @@ public interface ClusterAccess {
 
     /** The result of {@link PluginJars#describe}, which unlike the rest of that interface is open to every reader. */
     default Element describePlugin(NodeId node, String name) throws IOException, InterruptedException {
-        return pluginJars().orElseThrow(() -> new IOException("no node is running")).describe(node, name);
+        return pluginJars()
+                .orElseThrow(() -> new IOException("no node is running"))
+                .describe(node, name);
     }
 
     /** The files that must be identical on all nodes; empty where no node runs, and except for administrators. */

@@ -1,11 +1,11 @@
 package org.systole.core.command;
 
-import org.systole.cib.Element;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
 import org.systole.core.plugin.PluginJar;
 
 /** Gets the jar of a plug-in onto the nodes' disks, which must precede the request to install it. */

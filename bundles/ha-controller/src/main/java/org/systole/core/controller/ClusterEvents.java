@@ -1,8 +1,5 @@
 package org.systole.core.controller;
 
-import org.systole.cib.view.TargetRole;
-import org.systole.api.model.ResourceId;
-import org.systole.api.model.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,9 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
 import org.systole.cib.report.OperationLine;
+import org.systole.cib.view.TargetRole;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
@@ -97,7 +97,13 @@ public final class ClusterEvents {
     }
 
     private void add(
-            ClusterEvent.Kind kind, String node, String resource, ResourceRecord record, String title, String text, Optional<String> cause) {
+            ClusterEvent.Kind kind,
+            String node,
+            String resource,
+            ResourceRecord record,
+            String title,
+            String text,
+            Optional<String> cause) {
         Map<String, String> details = new TreeMap<>(place(resource));
         cause.ifPresent(words -> details.put("cause", words));
         record.history().values().stream()
@@ -109,7 +115,8 @@ public final class ClusterEvents {
     /** The group a resource is in, and the how manieth member it is; empty for one that is in none. */
     private Map<String, String> place(String resource) {
         String id = resource.replaceFirst(":[0-9]+$", "");
-        return state.facts().group(id)
+        return state.facts()
+                .group(id)
                 .map(group -> Map.of(
                         "group",
                         group.id(),

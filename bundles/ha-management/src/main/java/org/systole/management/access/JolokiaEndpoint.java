@@ -1,6 +1,5 @@
 package org.systole.management.access;
 
-import javax.management.MBeanServer;
 import com.sun.net.httpserver.Authenticator;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsServer;
@@ -12,6 +11,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import javax.management.MBeanServer;
 import javax.net.ssl.SSLContext;
 import org.jolokia.core.api.LogHandler;
 import org.jolokia.jvmagent.JolokiaServer;
@@ -50,8 +50,8 @@ public final class JolokiaEndpoint implements AutoCloseable {
      *
      * @throws IOException where the port is taken
      */
-    public static JolokiaEndpoint open(InetSocketAddress address, Optional<SSLContext> tls, MBeanServer server, Logins logins)
-            throws IOException {
+    public static JolokiaEndpoint open(
+            InetSocketAddress address, Optional<SSLContext> tls, MBeanServer server, Logins logins) throws IOException {
         HttpServer http = Listener.server(address, tls);
         ExecutorService workers = new ThreadPoolExecutor(
                 THREADS,

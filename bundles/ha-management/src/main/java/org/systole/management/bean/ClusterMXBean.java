@@ -102,7 +102,9 @@ public interface ClusterMXBean {
     @Description("Takes the cluster out of maintenance mode")
     String resume();
 
-    @Description(value = "Drains all nodes: stops all resources so that the nodes can leave", prefer = "drainCluster of type=Cluster")
+    @Description(
+            value = "Drains all nodes: stops all resources so that the nodes can leave",
+            prefer = "drainCluster of type=Cluster")
     String drainAll();
 
     @Description("Shuts the cluster down: stops all resources so that the nodes can leave")

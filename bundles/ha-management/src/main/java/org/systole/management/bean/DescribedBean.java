@@ -1,8 +1,8 @@
 package org.systole.management.bean;
 
-import java.util.Comparator;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import javax.management.MBeanAttributeInfo;
@@ -51,8 +51,7 @@ final class DescribedBean<T> extends StandardEmitterMBean {
         }
         return description.prefer().isEmpty()
                 ? description.value()
-                : description.value() + CAUTION + description.prefer()
-                        + ", which takes the name of its target";
+                : description.value() + CAUTION + description.prefer() + ", which takes the name of its target";
     }
 
     /** Consoles list operations in this order: queries, changes, and last those that disrupt with one click. */

@@ -54,7 +54,9 @@ public interface NodeMXBean {
     @Description("Takes the node out of standby")
     String online();
 
-    @Description(value = "Drains the node: stops or moves its resources so that it can leave", prefer = "drainNode of type=Cluster")
+    @Description(
+            value = "Drains the node: stops or moves its resources so that it can leave",
+            prefer = "drainNode of type=Cluster")
     String drain();
 
     @Description(value = "Fences the node and leaves it powered off", prefer = "fence of type=Fencing")
@@ -63,7 +65,9 @@ public interface NodeMXBean {
     @Description(value = "Fences the node and powers it on again", prefer = "reboot of type=Fencing")
     String reboot();
 
-    @Description(value = "Confirms that the node is down and runs nothing; a false confirmation can corrupt data", prefer = "confirm of type=Fencing")
+    @Description(
+            value = "Confirms that the node is down and runs nothing; a false confirmation can corrupt data",
+            prefer = "confirm of type=Fencing")
     String confirmDown();
 
     @Description("Puts the node into maintenance mode; its resources stay as they are until resume")

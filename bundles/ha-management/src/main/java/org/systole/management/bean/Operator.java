@@ -1,6 +1,5 @@
 package org.systole.management.bean;
 
-import org.systole.support.CommandLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -8,6 +7,7 @@ import java.util.Objects;
 import javax.management.openmbean.KeyAlreadyExistsException;
 import org.systole.core.command.ExitCode;
 import org.systole.core.console.Console;
+import org.systole.support.CommandLines;
 
 /** Runs commands for MBeans, as whoever called the MBean. */
 final class Operator {

@@ -60,8 +60,9 @@ class TextOperationsTest {
 
     /** Invokes an operation, and returns the command that it ran. */
     private Console.Call call(ObjectName bean, String operation, Object... arguments) throws JMException {
-        String[] types =
-                Arrays.stream(arguments).map(value -> value.getClass().getName()).toArray(String[]::new);
+        String[] types = Arrays.stream(arguments)
+                .map(value -> value.getClass().getName())
+                .toArray(String[]::new);
         int before = console.calls().size();
         server.invoke(bean, operation, arguments, types);
         assertThat(console.calls()).hasSize(before + 1);
@@ -103,7 +104,8 @@ class TextOperationsTest {
     void aPlugInIsInspectedByItsName() throws JMException {
         assertThat(call(Names.of("Plugins"), "inspect", "demo").words())
                 .containsExactly("systole", "plugin", "inspect", "demo");
-        assertThat(call(Names.of("Plugins"), "inspectOn", "demo", "node2", "json").words())
+        assertThat(call(Names.of("Plugins"), "inspectOn", "demo", "node2", "json")
+                        .words())
                 .endsWith("demo", "--node=node2", "--output-as=json");
     }
 

@@ -33,7 +33,8 @@ record Letter(String subject, String body, String id) {
 
     /** The last line identifies the event, for mail filters. */
     private static String body(ClusterEvent event) {
-        return event.message() + "\n\ntime: " + event.time() + "\nevent: " + event.kind().key() + " " + event.id() + "\n";
+        return event.message() + "\n\ntime: " + event.time() + "\nevent: "
+                + event.kind().key() + " " + event.id() + "\n";
     }
 
     private static String digest(ClusterEvent event, String recipient) {

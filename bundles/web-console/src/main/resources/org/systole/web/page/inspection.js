@@ -6,6 +6,7 @@ import { whoAmI } from "./live.js";
 import { post } from "./orders.js";
 
 const ROWS = 12;
+const COLUMNS_OF_HALF_WIDTH = 3;
 const LOOKS = { active: "good", starting: "busy", satisfied: "", disabled: "", overridden: "", offline: "" };
 
 export const stateChip = (state) => el("span", { class: `chip ${LOOKS[state] ?? "bad"}` }, state);
@@ -25,8 +26,9 @@ export function inspect(box, name, nodes) {
 }
 
 function section(title, head, items, cells) {
+  const look = head.length > COLUMNS_OF_HALF_WIDTH && "wide";
   const draw = (shown) => table(head, shown.map((item) => line(...cells(item))));
-  return items.length ? [el("section", {}, el("h3", {}, title), some(items, ROWS, draw))] : [];
+  return items.length ? [el("section", { class: look }, el("h3", {}, title), some(items, ROWS, draw))] : [];
 }
 
 function sections(data) {

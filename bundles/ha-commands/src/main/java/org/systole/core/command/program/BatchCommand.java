@@ -1,6 +1,5 @@
 package org.systole.core.command.program;
 
-import org.systole.support.CommandLines;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +13,7 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
 /** {@code systole batch}: applies the lines of a file, each an {@link ObjectCommand}, as one change. */

@@ -15,7 +15,8 @@ import org.systole.core.console.PluginView;
 
 /** {@code systole plugin inspect}: the inside of a plug-in on one node, as tables, JSON data and XML. */
 final class PluginInspection {
-    private static final List<String> NUMBERS = List.of("count", "failures", "timeouts", "running", "mean_ms", "max_ms");
+    private static final List<String> NUMBERS =
+            List.of("count", "failures", "timeouts", "running", "mean_ms", "max_ms");
     private static final List<Section> SECTIONS = List.of(
             new Section("Files", "file", "version origin state path problem"),
             new Section("Components", "component", "name state reason"),

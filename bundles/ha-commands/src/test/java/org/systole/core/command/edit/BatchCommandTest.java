@@ -1,6 +1,5 @@
 package org.systole.core.command.edit;
 
-import org.systole.support.CommandLines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -14,6 +13,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.console.Order;
+import org.systole.support.CommandLines;
 
 /** Also covers {@link CommandLines}. */
 class BatchCommandTest {

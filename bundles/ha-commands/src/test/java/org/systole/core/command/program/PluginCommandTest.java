@@ -1,12 +1,12 @@
 package org.systole.core.command.program;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakePluginCluster;
@@ -142,7 +142,8 @@ class PluginCommandTest {
     @ParameterizedTest
     @CsvSource({"local,delete it: /deploy/own.jar on node2", "shipped,It is shipped with Systole"})
     void rollbackOfAPlugInThatIsNotClusterWideNamesWhatWorks(String origin, String remedy) {
-        PluginView.Copy copy = new PluginView.Copy("node2", "1", "", origin, "active", "/deploy/own.jar", List.of(), "");
+        PluginView.Copy copy =
+                new PluginView.Copy("node2", "1", "", origin, "active", "/deploy/own.jar", List.of(), "");
         PluginView.Dependents none = new PluginView.Dependents(List.of(), List.of(), List.of());
         cluster.others.add(new PluginView.Plugin("own", Optional.empty(), Optional.empty(), true, List.of(copy), none));
 

@@ -1,7 +1,5 @@
 package org.systole.core.command.session;
 
-import org.systole.cib.Element;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,7 +10,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.LazyStatus;
 import org.systole.core.command.PluginJars;

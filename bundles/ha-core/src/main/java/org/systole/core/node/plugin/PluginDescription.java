@@ -31,8 +31,8 @@ final class PluginDescription {
                 .map(PluginDetails.Setting::value));
         List<Element> rows = new ArrayList<>();
         details.components()
-                .forEach(component -> rows.add(
-                        Element.of("component", "name", text(component.name()), "state", component.state())
+                .forEach(component ->
+                        rows.add(Element.of("component", "name", text(component.name()), "state", component.state())
                                 .with("reason", mask(component.reason(), redaction))));
         details.services().forEach(service -> rows.add(service(service)));
         details.settings().forEach(setting -> rows.add(setting(setting, redaction)));
@@ -76,7 +76,8 @@ final class PluginDescription {
     private static Element calls(Calls calls) {
         long returned = calls.calls() - calls.inProgress();
         long mean = returned <= 0 ? 0 : calls.totalTime().toMillis() / returned;
-        return Element.of("call", "kind", calls.kind(), "type", text(calls.type()), "operation", text(calls.operation()))
+        return Element.of(
+                        "call", "kind", calls.kind(), "type", text(calls.type()), "operation", text(calls.operation()))
                 .with("count", String.valueOf(calls.calls()))
                 .with("failures", String.valueOf(calls.failures()))
                 .with("timeouts", String.valueOf(calls.timeouts()))
@@ -86,7 +87,8 @@ final class PluginDescription {
                 .with(
                         "last_error",
                         calls.lastError()
-                                .map(error -> error.time().truncatedTo(ChronoUnit.SECONDS) + " " + text(error.description()))
+                                .map(error ->
+                                        error.time().truncatedTo(ChronoUnit.SECONDS) + " " + text(error.description()))
                                 .orElse(""));
     }
 }

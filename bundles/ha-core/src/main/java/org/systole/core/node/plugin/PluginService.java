@@ -1,7 +1,5 @@
 package org.systole.core.node.plugin;
 
-import org.systole.core.registry.PluginCallStatistics;
-import org.systole.cib.Element;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.boot.NodePlugins;
+import org.systole.cib.Element;
 import org.systole.core.command.PluginJars;
 import org.systole.core.controller.Event;
 import org.systole.core.host.Processors;
@@ -31,6 +30,7 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.registry.PluginCallStatistics;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
@@ -67,7 +67,12 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     private Instant prunedAt = Instant.EPOCH;
 
     /** @param base the node's directory */
-    public PluginService(Path base, NodePlugins launcher, Supplier<NodeSnapshot> now, Dispatch dispatch, PluginCallStatistics statistics) {
+    public PluginService(
+            Path base,
+            NodePlugins launcher,
+            Supplier<NodeSnapshot> now,
+            Dispatch dispatch,
+            PluginCallStatistics statistics) {
         NodeId self = now.get().self();
         this.launcher = launcher;
         this.now = now;

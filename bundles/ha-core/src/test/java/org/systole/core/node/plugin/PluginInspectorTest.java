@@ -51,7 +51,8 @@ class PluginInspectorTest {
         "room,<a & $1>,<a & $1>"
     })
     void anotherNodeSendsItsSettingsWithoutSecrets(String name, String value, String shown) throws Exception {
-        try (PluginInspector remote = new PluginInspector(N2, any -> Optional.of(details(name, value)), NO_CALLS, null);
+        try (PluginInspector remote =
+                        new PluginInspector(N2, any -> Optional.of(details(name, value)), NO_CALLS, null);
                 PluginInspector local = asking((node, request, timeout) -> remote.answer(request))) {
             Element inside = local.describe(N2, "demo");
 

@@ -1,6 +1,5 @@
 package org.systole.core.node.plugin;
 
-import org.systole.boot.PluginDetails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
 import org.systole.boot.NodePlugins;
+import org.systole.boot.PluginDetails;
 import org.systole.core.model.Incarnation;
 import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
