@@ -161,6 +161,7 @@ class PluginLibrariesIT {
                 "lib/h2-");
         createAlert();
         aTestMessageIsStoredAsRow(1);
+        awaitInspection("notifier +journal +deliver +1 +0 +0 +0 ");
 
         node.drop(
                 Files.writeString(work.resolve("settings"), recipe("Read site settings", "properties")),
