@@ -17,6 +17,7 @@ import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.Console;
 import org.systole.core.console.Insight;
 import org.systole.core.console.Order;
+import org.systole.core.model.Role;
 import org.systole.management.event.EventLog;
 import org.systole.management.login.Logins;
 import org.systole.support.Json;
@@ -194,6 +195,9 @@ final class ConsoleSite implements WebServer.Site {
                 new Console.Call(words, account.name(), "web", request.from().getHostAddress(), input));
         if (request.path().equals("/api/order")) {
             return order(request.form(), runner);
+        }
+        if (request.path().equals(PluginUpload.PATH)) {
+            return Response.json(OK, PluginUpload.answer(request, account.role() == Role.ADMINISTRATOR, runner));
         }
         if (!Screens.isOpenTo(account, request.path())) {
             return says(FORBIDDEN, Screens.CLOSED);

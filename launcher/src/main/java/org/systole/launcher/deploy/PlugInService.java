@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodePlugins;
+import org.systole.boot.PluginDetails;
 
 /** The service through which the core reads and changes this node's plug-ins. Does the file I/O on callers' threads. */
 final class PlugInService implements NodePlugins {
@@ -45,6 +46,11 @@ final class PlugInService implements NodePlugins {
     @Override
     public List<Plugin> list() {
         return inventory.list();
+    }
+
+    @Override
+    public Optional<PluginDetails> details(String symbolicName) {
+        return inventory.active(symbolicName).map(plugIn -> BundleDetails.of(runtime.context(), plugIn));
     }
 
     @Override

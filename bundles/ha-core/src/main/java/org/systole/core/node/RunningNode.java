@@ -195,7 +195,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     void manage(NodePlugins launcher) {
         pluginFiles = launcher::list;
         launcher.checkUpdatesWith(plugIns.updateTrial(settings.self(), () -> now().state()), () -> now().quorate());
-        bundles = Optional.of(services.add(new PluginService(settings.base(), launcher, this::now, dispatch)));
+        bundles = Optional.of(services.add(
+                new PluginService(settings.base(), launcher, this::now, dispatch, plugIns.callStatistics())));
     }
 
     /** Begins to take part. */

@@ -11,6 +11,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import javax.management.MBeanServer;
 import javax.net.ssl.SSLContext;
 import org.jolokia.core.api.LogHandler;
 import org.jolokia.jvmagent.JolokiaServer;
@@ -49,8 +50,8 @@ public final class JolokiaEndpoint implements AutoCloseable {
      *
      * @throws IOException where the port is taken
      */
-    public static JolokiaEndpoint open(InetSocketAddress address, Optional<SSLContext> tls, Logins logins)
-            throws IOException {
+    public static JolokiaEndpoint open(
+            InetSocketAddress address, Optional<SSLContext> tls, MBeanServer server, Logins logins) throws IOException {
         HttpServer http = Listener.server(address, tls);
         ExecutorService workers = new ThreadPoolExecutor(
                 THREADS,
@@ -60,7 +61,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
                 new ArrayBlockingQueue<>(WAITING),
                 DaemonThreads.factory("systole-jolokia"));
         http.setExecutor(workers);
-        JolokiaServer jolokia = new Server(http, logins);
+        JolokiaServer jolokia = new Server(http, server, logins);
         jolokia.start(false);
         http.start();
         return new JolokiaEndpoint(http, workers, jolokia);
@@ -74,10 +75,11 @@ public final class JolokiaEndpoint implements AutoCloseable {
     }
 
     private static final class Server extends JolokiaServer {
-        Server(HttpServer http, Logins logins) {
+        Server(HttpServer http, MBeanServer server, Logins logins) {
             super(new LenientPostServer(http, logins), new Settings(logins), new Log());
             addService(new TargetRefusal());
             addService(new HiddenSubscriptionRefusal());
+            addService(new MissingNameHint(server));
         }
     }
 

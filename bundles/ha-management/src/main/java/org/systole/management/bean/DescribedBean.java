@@ -2,6 +2,7 @@ package org.systole.management.bean;
 
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import javax.management.MBeanAttributeInfo;
@@ -21,6 +22,7 @@ final class DescribedBean<T> extends StandardEmitterMBean {
             "report",
             "diagnose",
             "forecast",
+            "forecastCommand",
             "dryRun",
             "query",
             "export",
@@ -29,8 +31,12 @@ final class DescribedBean<T> extends StandardEmitterMBean {
             "audit",
             "collect",
             "check",
+            "inspect",
+            "inspectOn",
             "show",
             "difference");
+
+    private static final String CAUTION = ". Caution: acts at once. Prefer ";
 
     private final Class<T> type;
 
@@ -40,7 +46,35 @@ final class DescribedBean<T> extends StandardEmitterMBean {
     }
 
     private static String text(Description description, String otherwise) {
-        return description == null ? otherwise : description.value();
+        if (description == null) {
+            return otherwise;
+        }
+        return description.prefer().isEmpty()
+                ? description.value()
+                : description.value() + CAUTION + description.prefer() + ", which takes the name of its target";
+    }
+
+    /** Consoles list operations in this order: queries, changes, and last those that disrupt with one click. */
+    @Override
+    public MBeanInfo getMBeanInfo() {
+        MBeanInfo info = super.getMBeanInfo();
+        MBeanOperationInfo[] operations = info.getOperations();
+        Arrays.sort(operations, Comparator.comparingInt(this::rank).thenComparing(MBeanOperationInfo::getName));
+        return new MBeanInfo(
+                info.getClassName(),
+                info.getDescription(),
+                info.getAttributes(),
+                info.getConstructors(),
+                operations,
+                info.getNotifications(),
+                info.getDescriptor());
+    }
+
+    private int rank(MBeanOperationInfo operation) {
+        if (operation.getImpact() == MBeanOperationInfo.INFO) {
+            return 0;
+        }
+        return operation.getDescription().contains(CAUTION) ? 2 : 1;
     }
 
     @Override
@@ -81,7 +115,7 @@ final class DescribedBean<T> extends StandardEmitterMBean {
         return TELLING.contains(info.getName()) ? MBeanOperationInfo.INFO : MBeanOperationInfo.ACTION;
     }
 
-    /** No name is overloaded in these interfaces. */
+    /** No name is overloaded in these interfaces: Jolokia would refuse calls that give no signature. */
     private Optional<Method> method(String name) {
         return Arrays.stream(type.getMethods())
                 .filter(m -> m.getName().equals(name))

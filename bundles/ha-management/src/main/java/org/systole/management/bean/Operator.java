@@ -7,6 +7,7 @@ import java.util.Objects;
 import javax.management.openmbean.KeyAlreadyExistsException;
 import org.systole.core.command.ExitCode;
 import org.systole.core.console.Console;
+import org.systole.support.CommandLines;
 
 /** Runs commands for MBeans, as whoever called the MBean. */
 final class Operator {
@@ -17,6 +18,15 @@ final class Operator {
 
     Operator(Console console) {
         this.console = console;
+    }
+
+    /** The arguments of a command line that a person has typed. */
+    static List<String> split(String commandLine) {
+        List<String> arguments = CommandLines.split(Objects.requireNonNullElse(commandLine, ""));
+        if (arguments.isEmpty()) {
+            throw new IllegalArgumentException("The command line is empty; enter a command such as: systole status");
+        }
+        return arguments;
     }
 
     /**

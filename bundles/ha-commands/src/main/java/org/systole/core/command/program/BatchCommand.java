@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.edit.CommandLines;
 import org.systole.core.command.edit.Draft;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
@@ -14,6 +13,7 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
 /** {@code systole batch}: applies the lines of a file, each an {@link ObjectCommand}, as one change. */
@@ -44,13 +44,21 @@ final class BatchCommand {
         return edit(session, cib, prefix, lines, new TreeSet<>());
     }
 
+    private static List<String> split(String line) throws UsageError {
+        try {
+            return CommandLines.split(line);
+        } catch (IllegalArgumentException e) {
+            throw new UsageError(e.getMessage());
+        }
+    }
+
     /** Adds the resources that a line with {@code --force} deletes to {@code forced}. */
     private static Element edit(Session session, Element cib, String prefix, List<String> lines, Set<String> forced)
             throws Refusal {
         Draft draft = new Draft(cib.childOrEmpty("configuration"));
         for (int number = 1; number <= lines.size(); number++) {
             try {
-                List<String> arguments = CommandLines.split(lines.get(number - 1)).stream()
+                List<String> arguments = split(lines.get(number - 1)).stream()
                         .dropWhile("systole"::equals)
                         .toList();
                 if (!arguments.isEmpty()) {

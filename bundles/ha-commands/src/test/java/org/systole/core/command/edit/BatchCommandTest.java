@@ -13,6 +13,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.console.Order;
+import org.systole.support.CommandLines;
 
 /** Also covers {@link CommandLines}. */
 class BatchCommandTest {

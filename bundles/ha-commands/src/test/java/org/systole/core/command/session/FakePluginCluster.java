@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.LazyStatus;
 import org.systole.core.command.PluginJars;
@@ -32,6 +34,7 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
     public final List<String> stored = new ArrayList<>();
     public final List<String> audit = new ArrayList<>();
     public final List<PluginView.Rollout> rollouts = new ArrayList<>();
+    public final List<PluginView.Plugin> others = new ArrayList<>();
     public SortedMap<Path, String> rejected = new TreeMap<>();
     public boolean succeeds = true;
     public boolean available = true;
@@ -68,7 +71,7 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
         PluginView view = new PluginView(
                 available,
                 List.of("node1", "node2", "node3", "node4"),
-                List.of(demo),
+                Stream.concat(Stream.of(demo), others.stream()).toList(),
                 rollouts,
                 List.of("demo differs"));
         StatusModel.Input input = new StatusModel.Input(
@@ -119,6 +122,23 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
     @Override
     public Stored distribute(PluginJar jar) {
         return new Stored(List.of(new NodeId("node1")), List.of());
+    }
+
+    /** Node3 has no active bundle, and node4 is down. */
+    @Override
+    public Element describe(NodeId node, String name) throws IOException {
+        if (node.value().equals("node4")) {
+            throw new IOException("it is not a member");
+        }
+        if (node.value().equals("node3")) {
+            return Element.of("inspection", "active", "false");
+        }
+        return Element.of("inspection", "active", "true")
+                .and(Element.of("component", "name", "a.B", "state", "unsatisfied", "reason", "waits for x.Y"))
+                .and(Element.of("setting", "component", "a.B", "name", "room", "value", "lobby", "source", "default"))
+                .and(Element.of("call", "kind", "agent", "type", "ocf:x:Y", "operation", "start", "count", "12"))
+                .and(Element.of("import", "package", "org.slf4j", "version", "2.0", "provider", "system bundle"))
+                .and(Element.of("import", "package", "sun.x", "version", "", "provider", ""));
     }
 
     @Override

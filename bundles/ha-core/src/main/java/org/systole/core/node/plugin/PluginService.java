@@ -19,6 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.boot.NodePlugins;
+import org.systole.cib.Element;
 import org.systole.core.command.PluginJars;
 import org.systole.core.controller.Event;
 import org.systole.core.host.Processors;
@@ -29,6 +30,7 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.registry.PluginCallStatistics;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
@@ -51,6 +53,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     private final JarStore store;
     private final JarTransfer transfer;
     private final PluginReconciler reconciler;
+    private final PluginInspector inspector;
     private final StartupDelay startupDelay = new StartupDelay(Processors.local()::isBusy);
     private final Semaphore changes = new Semaphore(0);
     private final Runnable wake = changes::release;
@@ -64,7 +67,12 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     private Instant prunedAt = Instant.EPOCH;
 
     /** @param base the node's directory */
-    public PluginService(Path base, NodePlugins launcher, Supplier<NodeSnapshot> now, Dispatch dispatch) {
+    public PluginService(
+            Path base,
+            NodePlugins launcher,
+            Supplier<NodeSnapshot> now,
+            Dispatch dispatch,
+            PluginCallStatistics statistics) {
         NodeId self = now.get().self();
         this.launcher = launcher;
         this.now = now;
@@ -75,6 +83,11 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
                 store,
                 () -> now.get().fullMembers().keySet(),
                 (node, request, timeout) -> dispatch.ask(node, Dispatch.JARS, request, timeout));
+        this.inspector = new PluginInspector(
+                self,
+                launcher::details,
+                statistics,
+                (node, request, timeout) -> dispatch.ask(node, Dispatch.INSPECT, request, timeout));
         this.reconciler = new PluginReconciler(
                 self,
                 launcher,
@@ -223,6 +236,11 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     }
 
     @Override
+    public Element describe(NodeId node, String name) throws IOException, InterruptedException {
+        return inspector.describe(node, name);
+    }
+
+    @Override
     public void reportRejected(SortedMap<Path, String> files) {
         reconciler.setRejected(files.entrySet().stream()
                 .map(file -> LocalInventory.rejected(file.getKey(), file.getValue()))
@@ -236,6 +254,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
         launcher.removeListener(wake);
         thread.interrupt();
         transfer.close();
+        inspector.close();
     }
 
     @Override
@@ -243,6 +262,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
         services.onStart(this::start);
         services.onStep(this::onStep);
         services.onRequest(Dispatch.JARS, this::answer);
+        services.onRequest(Dispatch.INSPECT, (from, request) -> inspector.answer(request));
         services.onClose(this::close);
     }
 }

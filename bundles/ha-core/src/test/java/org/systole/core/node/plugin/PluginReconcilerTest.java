@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
 import org.systole.boot.NodePlugins;
+import org.systole.boot.PluginDetails;
 import org.systole.core.model.Incarnation;
 import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
@@ -63,6 +64,11 @@ class PluginReconcilerTest {
 
     /** The jar {@link #V1} is the plug-in "library" if "demo" needs one. */
     private final class FakeLauncher implements NodePlugins {
+        @Override
+        public Optional<PluginDetails> details(String symbolicName) {
+            return Optional.empty();
+        }
+
         @Override
         public void checkUpdatesWith(UpdateCheck check, BooleanSupplier isReady) {}
 
