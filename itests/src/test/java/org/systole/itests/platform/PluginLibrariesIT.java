@@ -42,23 +42,6 @@ class PluginLibrariesIT {
             </dependency>
             """;
 
-    /** A notifier that needs the provider during its activation. */
-    private static final String COMPONENT =
-            """
-            package org.example;
-            import org.osgi.service.component.annotations.*;
-            import org.systole.api.notify.Notifier;
-            @Component(%2$s property = Notifier.TYPE + "=%1$s")
-            public final class %1$s implements Notifier {
-                private final Object provider = jakarta.json.spi.JsonProvider.provider();
-                %3$s
-                public java.util.List<org.systole.api.agent.ResourceAgent.Parameter> parameters() {
-                    return java.util.List.of();
-                }
-                public Delivery deliver(Request request) { return new Delivery.Delivered(); }
-            }
-            """;
-
     @TempDir
     Path work;
 
@@ -113,8 +96,24 @@ class PluginLibrariesIT {
         return PAGE.files().get("pom.xml").replace("</dependencies>", dependencies + "</dependencies>");
     }
 
+    /** A notifier that needs the provider during its activation. */
     private void component(String name, String attributes, String members) throws IOException {
-        shell.write("src/main/java/org/example/" + name + ".java", COMPONENT.formatted(name, attributes, members));
+        String source =
+                """
+                package org.example;
+                import org.osgi.service.component.annotations.*;
+                import org.systole.api.notify.Notifier;
+                @Component(%2$s property = Notifier.TYPE + "=%1$s")
+                public final class %1$s implements Notifier {
+                    private final Object provider = jakarta.json.spi.JsonProvider.provider();
+                    %3$s
+                    public java.util.List<org.systole.api.agent.ResourceAgent.Parameter> parameters() {
+                        return java.util.List.of();
+                    }
+                    public Delivery deliver(Request request) { return new Delivery.Delivered(); }
+                }
+                """;
+        shell.write("src/main/java/org/example/" + name + ".java", source.formatted(name, attributes, members));
     }
 
     private void awaitInspection(String... patterns) {

@@ -69,11 +69,11 @@ class PluginCommandTest {
                 .startsWith("demo is active on node2.")
                 .contains("a.B   unsatisfied  waits for x.Y", "Optional imports without a provider: sun.x")
                 .containsPattern("a.B +room +lobby +default")
-                .doesNotContain("Libraries", "needs x");
+                .doesNotContain("needs x");
 
         run("plugin inspect demo --output-as json");
         assertThat(terminal.out())
-                .contains("\"active\":true", "\"libraries\":[]", "\"operation\":\"start\",\"count\":12,");
+                .contains("\"active\":true", "\"libraries\":[{", "\"operation\":\"start\",\"count\":12,");
     }
 
     @Test
@@ -89,7 +89,9 @@ class PluginCommandTest {
     @Test
     void inspectSaysWhyANodeHasNothingToShow() {
         assertThat(run("plugin inspect demo --node node3")).isEqualTo(ExitCode.OK);
-        assertThat(terminal.out()).contains("no active bundle on node3", "unresolved", "needs x");
+        assertThat(terminal.out())
+                .contains("no active bundle on node3", "unresolved", "needs x")
+                .doesNotContain("Imports");
         assertThat(run("plugin inspect demo --node node4")).isEqualTo(ExitCode.NOT_CONNECTED);
         assertThat(terminal.err()).contains("on node4: it is not a member", "systole plugin show demo");
         assertThat(run("plugin inspect demo --node nodee1")).isEqualTo(ExitCode.NO_SUCH_OBJECT);

@@ -137,6 +137,8 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
                 .and(Element.of("component", "name", "a.B", "state", "unsatisfied", "reason", "waits for x.Y"))
                 .and(Element.of("setting", "component", "a.B", "name", "room", "value", "lobby", "source", "default"))
                 .and(Element.of("call", "kind", "agent", "type", "ocf:x:Y", "operation", "start", "count", "12"))
+                .and(Element.of("service", "interfaces", "x.Agent", "provides", "agent ocf:x:Y"))
+                .and(Element.of("library", "file", "lib/x.jar"))
                 .and(Element.of("import", "package", "org.slf4j", "version", "2.0", "provider", "system bundle"))
                 .and(Element.of("import", "package", "sun.x", "version", "", "provider", ""));
     }
