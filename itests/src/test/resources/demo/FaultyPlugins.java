@@ -51,7 +51,7 @@ public final class FaultyPlugins {
             }
             default -> {
                 List<byte[]> all = new ArrayList<>();
-                while (true) {
+                while (all.size() < Integer.MAX_VALUE) {
                     all.add(new byte[16 << 20]);
                 }
             }
@@ -71,12 +71,12 @@ public final class FaultyPlugins {
         private volatile boolean running;
 
         @Override
-        public Metadata metadata() {
-            return new Metadata("faulty", List.of(), Map.of());
+        public ResourceAgent.Metadata metadata() {
+            return new ResourceAgent.Metadata("faulty", List.of(), Map.of());
         }
 
         @Override
-        public Result run(Request request) {
+        public Result run(ResourceAgent.Request request) {
             enter(request.probe() ? "probe" : request.operation().key());
             if (request.operation() == Operation.START || request.operation() == Operation.STOP) {
                 running = request.operation() == Operation.START;
@@ -88,12 +88,12 @@ public final class FaultyPlugins {
     @Component(property = FencingDriver.TYPE + "=fence_faulty")
     public static final class Driver implements FencingDriver {
         @Override
-        public Metadata metadata() {
-            return new Metadata("faulty", List.of());
+        public FencingDriver.Metadata metadata() {
+            return new FencingDriver.Metadata("faulty", List.of());
         }
 
         @Override
-        public Outcome fence(Request request) {
+        public Outcome fence(FencingDriver.Request request) {
             if (request.kind() == Kind.MONITOR) {
                 enter("check");
             }
@@ -111,7 +111,7 @@ public final class FaultyPlugins {
         }
 
         @Override
-        public Delivery deliver(Request request) {
+        public Delivery deliver(Notifier.Request request) {
             enter("deliver");
             return new Delivery.Delivered();
         }

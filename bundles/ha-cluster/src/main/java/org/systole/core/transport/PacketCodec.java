@@ -28,7 +28,7 @@ final class PacketCodec {
     private static final int PREFIX_BYTES = 3;
 
     /** A node that sends format 1 also sends probes in format 2, and gets the replies to those. */
-    private static final Consumer<byte[]> NO_REPLY = datagram -> {};
+    private static void noReply(byte[] datagram) {}
 
     private final SealedBox box;
     private final SealReports reports;
@@ -98,7 +98,7 @@ final class PacketCodec {
         }
         // Decrypted only to recognize a downgraded node or a wrong key.
         PacketFraming.lastPayload(data)
-                .ifPresentOrElse(payload -> decrypt(sender, payload, NO_REPLY), () -> refuse(sender));
+                .ifPresentOrElse(payload -> decrypt(sender, payload, PacketCodec::noReply), () -> refuse(sender));
         return List.of();
     }
 
@@ -112,7 +112,7 @@ final class PacketCodec {
             refuse(sender);
         }
         return payloads.stream()
-                .flatMap(payload -> decrypt(sender, payload, NO_REPLY).stream())
+                .flatMap(payload -> decrypt(sender, payload, PacketCodec::noReply).stream())
                 .map(message -> ByteBuffer.allocate(PREFIX_BYTES + message.bytes().length)
                         .putShort(Version.version)
                         .put((byte) 0)

@@ -105,7 +105,7 @@ final class VoterConnection implements AutoCloseable {
     }
 
     private void closeReplaced(Predicate<RpcChannel> finished) {
-        for (RpcChannel old : replaced) {
+        for (RpcChannel old : List.copyOf(replaced)) {
             if (finished.test(old)) {
                 old.close();
                 replaced.remove(old);

@@ -140,7 +140,7 @@ final class CallReporter implements AutoCloseable {
 
         synchronized CompletableFuture<Void> request() {
             if (!queued) {
-                next = CompletableFuture.supplyAsync(this::run, thread).thenCompose(started -> started);
+                next = CompletableFuture.completedFuture(null).thenComposeAsync(ignored -> run(), thread);
                 queued = true;
             }
             return next;
