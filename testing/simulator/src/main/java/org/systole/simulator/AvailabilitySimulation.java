@@ -105,13 +105,16 @@ final class AvailabilitySimulation {
         return simulation.outcome();
     }
 
-    /** A fencing needs a voter to execute it, and the circuit breaker delays one that follows a lost node's. */
+    /** The circuit breaker delays a fencing that follows a lost node's, and a simulated witness has no drivers. */
     private void playSecond(Incident first, NodeId active) {
         Incident second = SECOND_OF_TWO.get(agenda.pick(SECOND_OF_TWO.size()));
         boolean fences =
                 second == Incident.FAILED_STOP_WITHOUT_SHUTDOWN || site.onFail().equals("fence");
         boolean mayFence = first == Incident.STANDBY
-                || (first == Incident.REBOOT && simulation.names().size() > 2 && !site.has(Site.Feature.WATCHDOG));
+                || (first == Incident.REBOOT
+                        && simulation.names().size() > 2
+                        && !site.has(Site.Feature.WATCHDOG)
+                        && !site.has(Site.Feature.WITNESS));
         if (isPossible(second, active) && (mayFence || !fences)) {
             played.add(second);
             simulation.tale("---- and then " + second + " " + active);

@@ -47,10 +47,11 @@ class AvailabilityTest {
 
     /**
      * A switch returns just before a pair's delay ends; a promotion is planned before its node's reprobe; a node is
-     * drained just after it was ordered to fence; a pair's takeover repeats the "off" of a slow reboot.
+     * drained just after it was ordered to fence; a pair's takeover repeats the "off" of a slow reboot; an executor
+     * fails after its "off", and the watchdog confirms instead.
      */
     @ParameterizedTest
-    @ValueSource(longs = {100_744, 200_117, 300_914, 910_022})
+    @ValueSource(longs = {100_744, 200_117, 300_914, 910_022, 920_289})
     void alsoWithRareTimings(long seed) {
         assertThat(simulate(seed)).isNotEmpty();
     }

@@ -1,19 +1,18 @@
 package org.systole.core.controller;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.IntentId;
-import org.systole.core.state.Life;
+import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
@@ -46,56 +45,66 @@ final class InterruptedReboots {
         }
         for (NodeRecord node : known.state.nodes().values()) {
             if (node.fenced()
-                    && node.fencingEffect() == FencingEffect.POWER_CUT
                     && !known.view.members().containsKey(node.node())
                     && known.state.fencing().demand(node.node()).isEmpty()) {
-                lastAttempt(node, false)
-                        .filter(attempt -> attempt.outcome() == Fencing.Outcome.CONFIRMED && attempt.switchesOnAgain())
-                        .filter(attempt ->
-                                !settled.contains(attempt.id()) && known.at() - attempt.ended() <= LATEST_SECONDS)
-                        .ifPresent(attempt -> decide(node, attempt));
+                attempts(node)
+                        .reduce((earlier, later) -> later)
+                        .filter(last -> last.outcome() == Fencing.Outcome.CONFIRMED
+                                && last.how().equals("reboot"))
+                        .filter(last -> !settled.contains(last.id()) && known.at() - last.ended() <= LATEST_SECONDS)
+                        .ifPresent(last -> decide(node, last));
             }
         }
     }
 
-    private void decide(NodeRecord node, Fencing attempt) {
-        NodeRecord executor = known.state.node(attempt.executor());
-        boolean living = executor.isLiving(attempt.executorLife());
-        // A node that shuts down finishes its reboots first.
-        if (executor.drained(attempt.executorLife())
-                || (living && known.at() - attempt.ended() > FINISHED_SECONDS && isPresent(executor))
-                || devices(node).isEmpty()) {
-            settled.add(attempt.id());
-        } else if (!living && executor.life() != Life.UNCLEAN) {
-            settled.add(attempt.id());
-            known.info("SY-1515 " + attempt.executor() + " may not have finished the reboot of " + node.node()
-                    + "; switching it on");
+    private void decide(NodeRecord node, Fencing last) {
+        NodeRecord executor = known.state.node(last.executor());
+        boolean living = executor.isLiving(last.executorLife());
+        if (!devices(node).isEmpty()) {
+            settled.add(last.id());
+            known.info("SY-1515 an executor may not have finished the reboot of " + node.node() + "; switching it on");
             known.submit(
                     new Entry.FenceRequest(
                             node.node(), FencingOrder.ON, known.self().value(), Demand.FINISHES_REBOOT, known.at()),
                     result -> {});
+        } else if (executor.drained(last.executorLife())
+                || (living
+                        && known.at() - last.ended() > FINISHED_SECONDS
+                        && known.view.members().containsKey(executor.node()))) {
+            settled.add(last.id());
         }
     }
 
-    private boolean isPresent(NodeRecord node) {
-        return known.view.members().containsKey(node.node());
-    }
-
-    private Optional<Fencing> lastAttempt(NodeRecord node, boolean mustCut) {
+    private Stream<Fencing> attempts(NodeRecord node) {
         return known.state.fencingHistory().stream()
-                .filter(attempt -> attempt.target().equals(node.node()) && (attempt.cuts() || !mustCut))
-                .reduce((earlier, later) -> later);
+                .filter(attempt -> attempt.target().equals(node.node())
+                        && attempt.incarnation().equals(node.incarnation()));
     }
 
-    /** The power switches of the node's last fencing. Fabric devices stay off, and SBD has only reset the node. */
+    /** The power switches that a failed executor may have left off. Fabric devices stay off, and SBD only resets. */
     List<Device> devices(NodeRecord node) {
+        SortedSet<String> leftOff = new TreeSet<>();
+        attempts(node).filter(Fencing::switchesOnAgain).forEach(attempt -> {
+            if (isInterrupted(attempt)) {
+                leftOff.addAll(attempt.devices());
+            } else if (attempt.outcome() == Fencing.Outcome.CONFIRMED) {
+                attempt.devices().forEach(leftOff::remove);
+            }
+        });
         FencingDevices all = cache.of(known.state);
-        return lastAttempt(node, true).stream()
-                .flatMap(attempt -> attempt.devices().stream())
+        return leftOff.stream()
                 .flatMap(id -> all.device(id).stream())
                 .filter(device -> traits.cutsPower(device)
                         && !device.staysOff(traits.traits(device))
                         && !FencingDevices.isSbd(device.type()))
                 .toList();
+    }
+
+    /** A node that shuts down finishes its reboots first, and an unclean one may still do so. */
+    private boolean isInterrupted(Fencing attempt) {
+        NodeRecord executor = known.state.node(attempt.executor());
+        return attempt.outcome() == Fencing.Outcome.CONFIRMED
+                ? !executor.mayFence(attempt.executorLife()) && !executor.drained(attempt.executorLife())
+                : attempt.said().equals(InterruptedUnfencings.executorGone(attempt.executor()));
     }
 }
