@@ -69,7 +69,7 @@ record FailureBan(ResourceId resource, NodeId node, ResourceRecord record, long 
     }
 
     /** Whether a stop has failed, or an operation whose {@code on-fail} keeps the resource down. */
-    private static boolean isLasting(Primitive primitive, ResourceId resource, NodeRecord node) {
+    static boolean isLasting(Primitive primitive, ResourceId resource, NodeRecord node) {
         String prefix = FAIL_COUNT + resource + "#";
         Stream<String> counted = node.attributes().subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
                 .map(name -> name.substring(prefix.length()));

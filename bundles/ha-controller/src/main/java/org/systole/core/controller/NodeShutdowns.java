@@ -143,8 +143,7 @@ final class NodeShutdowns {
             if (node.hasLeftResources()
                     && known.state.fencingEnabled()
                     && active(node).noneMatch(resource -> isUnmanaged(known.state, node.node(), resource, plan))
-                    && node.resources().values().stream()
-                            .noneMatch(record -> record.known().failed())
+                    && active(node).noneMatch(resource -> waitsForOperator(node, resource))
                     && isAwaited(node, plan)
                     && new FencingReadiness(known.state)
                             .of(node.node(), known)
@@ -155,6 +154,16 @@ final class NodeShutdowns {
                 managedSince.remove(node.node());
             }
         }
+    }
+
+    /** Whether a failure, such as one with {@code on-fail=block}, rules out an automatic recovery. */
+    private boolean waitsForOperator(NodeRecord node, ResourceId resource) {
+        return node.resources().get(resource).known().failed()
+                && known.state
+                        .view()
+                        .primitive(resource)
+                        .map(primitive -> FailureBan.isLasting(primitive, resource, node))
+                        .orElse(true);
     }
 
     /** Whether a start or a promotion elsewhere needs the node to be off. */

@@ -133,6 +133,43 @@ class NodeShutdownsTest {
     }
 
     @Test
+    void aResourceThatFailedWhileUnmanagedIsRecoveredToo() {
+        cluster.replace(resources(service("web") + UNMANAGED));
+        cluster.failOnce.add("monitor db on node1");
+        cluster.members.apply(new Entry.CleanUp(DB, Optional.of(NODE1), 100));
+        cluster.settle();
+        assertThat(shutDown()).isTrue();
+        assertThat(cluster.state().node(NODE1).resources().get(DB).known().failed())
+                .isTrue();
+        assertThat(cluster.cutOff(NODE1).runFor(60).fencings()).isEmpty();
+
+        cluster.replace(resources(service("web") + service("db")));
+
+        assertThat(cluster.runFor(31).fencings()).hasSize(1);
+        assertThat(cluster.confirmFencings().operations).anyMatch(done -> done.matches("start db on node[23]"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "2"})
+    void aCloneInstanceThatWasLeftRunningCountsTowardsCloneMax(int max) {
+        String clone = "<clone id='c'>" + meta("n", "clone-max", String.valueOf(max)) + "%s</clone>";
+        CoordinatedCluster clones = new CoordinatedCluster(resources(clone.formatted(service("db")))
+                        + "<constraints><rsc_location id='k' rsc='c' node='node1' score='9'/></constraints>")
+                .settle();
+        clones.replace(resources(clone.formatted(UNMANAGED)));
+        clones.attribute(NODE1, NodeRecord.SHUTDOWN, "100").settle().runFor(3);
+        assertThat(clones.state().node(NODE1).hasLeftResources()).isTrue();
+
+        clones.cutOff(NODE1).replace(resources(clone.formatted(service("db"))));
+
+        assertThat(clones.runFor(29).running()).hasSize(max).contains("db on node1");
+        assertThat(clones.runFor(2).fencings()).hasSize(1);
+        assertThat(clones.confirmFencings().operations)
+                .filteredOn(done -> done.startsWith("start db"))
+                .hasSize(max + 1);
+    }
+
+    @Test
     void withoutFencingItWaitsForAConfirmation() {
         cluster.replace(options("stonith-enabled=false"));
         leaveUnmanaged();

@@ -1,5 +1,6 @@
 package org.systole.core.state;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -117,13 +118,29 @@ public final class Admission {
             return Optional.empty();
         }
         if (!state.facts().exclusive(intent.resource())) {
-            return Optional.empty();
+            return leftInstance(state, intent).flatMap(other -> because(intent, other));
         }
         Set<NodeId> harmless = new TreeSet<>(Set.of(intent.node()));
         state.fencing().demands().keySet().stream()
                 .filter(unclean -> RestartInPlace.ignores(state, intent.resource(), intent.node(), unclean))
                 .forEach(harmless::add);
         return elsewhere(state, intent.resource(), harmless).flatMap(other -> because(intent, other));
+    }
+
+    /** The scheduler does not count a clone's instance on a node that has shut down towards {@code clone-max}. */
+    private static Optional<String> leftInstance(ClusterState state, Intent intent) {
+        List<NodeRecord> others = state.nodes().values().stream()
+                .filter(other -> !other.node().equals(intent.node()))
+                .filter(other -> other.resources().containsKey(intent.resource()))
+                .filter(state.mayBeActive(intent.resource()))
+                .toList();
+        return others.stream()
+                .filter(NodeRecord::hasLeftResources)
+                .findFirst()
+                .filter(left -> others.size()
+                        >= state.facts()
+                                .cloneMax(intent.resource(), state.nodes().size()))
+                .map(left -> "clone-max is reached with the instance that " + left.node() + " has left running");
     }
 
     /** Why nothing may become active on the node. */

@@ -18,6 +18,7 @@ import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.Primitive;
+import org.systole.cib.view.Resource;
 import org.systole.cib.view.RuleZone;
 import org.systole.cib.view.TimedConfiguration;
 
@@ -190,6 +191,15 @@ public final class ResourceFacts {
     /** Whether the resource is configured, and is neither a fencing device nor one of several copies. */
     boolean single(ResourceId resource) {
         return facts.containsKey(resource.value()) && exclusive(resource);
+    }
+
+    /** How many instances its clone may have in a cluster of this size; unlimited for a resource without a clone. */
+    int cloneMax(ResourceId resource, int nodes) {
+        Optional<Resource> top = primitive(resource).map(Resource.class::cast);
+        while (top.flatMap(Resource::parent).isPresent()) {
+            top = top.flatMap(Resource::parent).flatMap(view::resource);
+        }
+        return top.orElse(null) instanceof CloneSet clone ? clone.max(nodes) : Integer.MAX_VALUE;
     }
 
     /** How many copies of the resource may be promoted at once. */
