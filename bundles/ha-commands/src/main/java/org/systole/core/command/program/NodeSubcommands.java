@@ -49,7 +49,7 @@ final class NodeSubcommands {
         if (session.words().has("dry-run")) {
             session.data("changed", true);
             session.println("All nodes that are online (" + String.join(", ", online)
-                    + ") would stop all their resources and leave the cluster; nothing would move.");
+                    + ") would stop all their managed resources and leave the cluster; nothing would move.");
             return ExitCode.OK;
         }
         Refusal first = null;

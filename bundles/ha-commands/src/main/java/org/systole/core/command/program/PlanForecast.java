@@ -24,6 +24,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.request.Verb;
+import org.systole.core.state.CibRendering;
 import org.systole.core.status.PlacementForecast;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
@@ -83,7 +84,25 @@ public final class PlanForecast implements Session.Forecast {
                         .append(s.blocked())
                         .append('\n'));
         moved(before, after).forEach(l -> out.append(l).append('\n'));
+        leftBehind(change.cib(), before, after).forEach(node -> out.append(node)
+                .append(" has shut down and left resources running. They move only when it has rejoined or is off."
+                        + " Once all of them are managed, it would be fenced after 30 s.\n"));
         return out.toString();
+    }
+
+    /** The nodes that have shut down, and from which a resource would have to move. No plan has their fencing. */
+    private static List<NodeId> leftBehind(Element cib, Plan before, Plan after) {
+        return cib.childOrEmpty("status")
+                .children("node_state")
+                .filter(state -> state.attribute(CibRendering.DRAINED).isPresent())
+                .map(state -> new NodeId(state.attribute("uname", "")))
+                .filter(node -> after.placement().entrySet().stream()
+                        .anyMatch(placed -> !placed.getValue().isEmpty()
+                                && !placed.getValue().contains(node)
+                                && before.placement()
+                                        .getOrDefault(placed.getKey(), new TreeSet<>())
+                                        .contains(node)))
+                .toList();
     }
 
     @Override

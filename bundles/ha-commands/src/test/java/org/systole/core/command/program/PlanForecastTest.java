@@ -15,6 +15,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
+import org.systole.cib.Xml;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.request.Verb;
@@ -73,6 +74,23 @@ class PlanForecastTest {
                           start mail on node1
                         mail: node5 -> node1
                         """);
+    }
+
+    @Test
+    void movingWhatANodeHasLeftRunningAnnouncesItsFencing() throws Refusal, Xml.Malformed {
+        String document = FakeCluster.document("/commands/five.xml").toString();
+        FakeCluster left = FakeCluster.of(Xml.parse(
+                "left",
+                document.replaceFirst("<node_state ([^>]*uname=\"node5\")", "<node_state drained=\"true\" $1")));
+        Element payload = Element.of("node", "id", "5")
+                .and(Element.of("instance_attributes", "id", "nodes-5")
+                        .and(Element.of("nvpair", "id", "nodes-5-standby", "name", "standby", "value", "true")));
+        CibRequest request = new CibRequest(
+                CibRequest.Operation.MODIFY_OR_CREATE, "", Optional.of(payload), "ana", "crm_standby", "");
+
+        assertThat(new PlanForecast(PlanForecastTest::planner, FakeCluster.CLOCK)
+                        .of(left.snapshot(), new Verb.ChangeConfiguration(request, "ana crm_standby")))
+                .contains("node5 has shut down and left resources running", "would be fenced");
     }
 
     @Test
