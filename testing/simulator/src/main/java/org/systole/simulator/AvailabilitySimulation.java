@@ -329,10 +329,13 @@ final class AvailabilitySimulation {
         check.mayReboot.addAll(simulation.names());
         simulation.operators.ask(new Verb.Fence(target, "reboot", "test", "operator"));
         check.expect("A5 the target is switched off", 0, () -> !world.machine(target).power);
-        NodeId executor = simulation.powerSwitch.orElseThrow().lastExecutor;
+        // There is none if the target's watchdog was faster.
+        Optional<NodeId> executor = simulation.powerSwitch.orElseThrow().lastExecutor;
         check.advance(agenda.pick(5000));
-        simulation.killProcess(executor);
-        agenda.within(2000, 8000, () -> simulation.startProcess(executor));
+        executor.ifPresent(node -> {
+            simulation.killProcess(node);
+            agenda.within(2000, 8000, () -> simulation.startProcess(node));
+        });
     }
 
     private void failStopAfterCrash(NodeId node) {

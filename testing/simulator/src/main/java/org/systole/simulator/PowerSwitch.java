@@ -1,5 +1,6 @@
 package org.systole.simulator;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
@@ -25,7 +26,7 @@ final class PowerSwitch {
     boolean reachable = true;
     boolean confirms = true;
     int offCommands;
-    NodeId lastExecutor;
+    Optional<NodeId> lastExecutor = Optional.empty();
 
     PowerSwitch(Simulation simulation, Site site) {
         this.simulation = simulation;
@@ -43,7 +44,7 @@ final class PowerSwitch {
 
     void off(FencingOrder order, Consumer<Boolean> then) {
         offCommands++;
-        lastExecutor = order.executor();
+        lastExecutor = Optional.of(order.executor());
         if (!responds(order)) {
             agenda.after(TIMEOUT_MILLIS, () -> then.accept(false));
             return;

@@ -11,9 +11,11 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.view.OnFail;
 import org.systole.cib.view.Primitive;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord;
 import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.RestartInPlace;
 import org.systole.policy.Plan;
 import org.systole.policy.state.FailCounts;
 
@@ -99,6 +101,19 @@ record FailureBan(ResourceId resource, NodeId node, ResourceRecord record, long 
     boolean isCurrent(ClusterState state) {
         return state.node(node).online()
                 && record.equals(state.node(node).resources().get(resource));
+    }
+
+    /** A cleanup, unless that would erase the stop which allows a {@link RestartInPlace}. */
+    Entry clearing(ClusterState state, long at) {
+        List<Entry.SetAttribute> counts = state.node(node).attributes().keySet().stream()
+                .filter(name -> Forgetting.counts(name, resource.value()))
+                .map(name -> new Entry.SetAttribute(node, name, Optional.empty(), at))
+                .toList();
+        boolean inPlace = state.fencing().demands().keySet().stream()
+                .anyMatch(unclean -> RestartInPlace.ignores(state, resource, node, unclean));
+        return inPlace && !counts.isEmpty()
+                ? new Entry.SetAttributes(counts, at)
+                : new Entry.CleanUp(resource, Optional.of(node), at);
     }
 
     /** The last failure, with the agent's reason. */

@@ -38,7 +38,7 @@ final class Forgetting {
         });
     }
 
-    private static boolean counts(String attribute, String resource) {
+    static boolean counts(String attribute, String resource) {
         return Stream.of("fail-count-", "last-failure-")
                 .map(kind -> kind + resource)
                 .anyMatch(name -> attribute.equals(name) || attribute.startsWith(name + "#"));

@@ -15,7 +15,6 @@ import org.systole.core.controller.RetryForecasts.Attempt;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Entry;
 import org.systole.policy.Plan;
 
 /**
@@ -186,7 +185,7 @@ final class LastResortRecovery {
                 + ", because it can run nowhere else; "
                 + BannedService.latest(attempt.bans()).describe());
         for (FailureBan ban : attempt.bans()) {
-            known.submit(new Entry.CleanUp(ban.resource(), Optional.of(ban.node()), now), result -> {
+            known.submit(ban.clearing(known.state, now), result -> {
                 if (result.how() != Event.Submission.How.ACCEPTED) {
                     outage.evaluated = null;
                     outage.next = Optional.empty();

@@ -168,6 +168,21 @@ class LastResortRecoveryTest {
     }
 
     @Test
+    void aServiceIsRetriedInPlaceWhileTheOtherNodeCannotBeFenced() {
+        create(
+                true,
+                service("web"),
+                "<rsc_location id='l' rsc='web' node='node1' score='9'/>"
+                        + "<rsc_location id='m' rsc='web' node='node3' score='-INFINITY'/>");
+        cluster.cutOff(Members.NODE2).failing.add("start web");
+        cluster.members.monitor("web", Members.NODE1, 1);
+        assertThat(cluster.settle().running()).isEmpty();
+        cluster.failing.clear();
+
+        assertThat(cluster.runFor(15).running()).containsExactly("web on node1");
+    }
+
+    @Test
     void aNewCoordinatorContinues() {
         create(service("web"), "start web");
         cluster.failing.clear();
