@@ -19,7 +19,7 @@ import org.systole.boot.PluginDetails.Setting;
 /** The components of one bundle and their effective settings, as Declarative Services reports them. */
 record ComponentDetails(List<Component> components, List<Setting> settings) {
     /** Properties that the frameworks add, and those that declare a service of the plug-in API. */
-    private static final Pattern NOT_A_SETTING =
+    static final Pattern NOT_A_SETTING =
             Pattern.compile("component\\.(id|name)|service\\.(pid|factoryPid)|osgi\\.ds\\..*|org\\.systole\\..*");
 
     /** A state of {@code ComponentConfigurationDTO}. */
@@ -61,7 +61,8 @@ record ComponentDetails(List<Component> components, List<Setting> settings) {
             case ACTIVE -> new Component(name, "active", "");
             case ComponentStates.UNSATISFIED_REFERENCE -> new Component(
                     name, "unsatisfied", ComponentStates.missingServices(component, instance));
-            case ComponentStates.FAILED_ACTIVATION -> new Component(name, "failed", ComponentStates.failure(instance));
+            case ComponentStates.FAILED_ACTIVATION -> new Component(
+                    name, "failed", ComponentStates.failure(component, instance));
             default -> new Component(name, "satisfied", "");
         };
     }

@@ -63,14 +63,17 @@ record ComponentStates(List<String> failed, List<String> waiting) {
     private void readInstance(String subject, Object component, Object instance) {
         int state = (Integer) field(instance, "state");
         if (state == FAILED_ACTIVATION) {
-            failed.add(subject + " " + failure(instance));
+            failed.add(subject + " " + failure(component, instance));
         } else if (state == UNSATISFIED_REFERENCE) {
             waiting.add(subject + " " + missingServices(component, instance));
         }
     }
 
-    static String failure(Object instance) {
-        return "threw " + RootCause.ofStackTrace(String.valueOf(field(instance, "failure")));
+    static String failure(Object component, Object instance) {
+        String trace = SettingValues.hide(
+                String.valueOf(field(instance, "failure")), (Map<?, ?>) field(instance, "properties"), (Map<?, ?>)
+                        field(component, "properties"));
+        return "threw " + RootCause.ofStackTrace(trace);
     }
 
     static String missingSettings(Object component) {
