@@ -101,7 +101,7 @@ final class Apply {
             session.warn(
                     "Warning: '***' stands for a secret that this cluster has stored. For a file that also works elsewhere, use file:/PATH values.");
         }
-        String yaml = YamlExport.of(configuration);
+        String yaml = YamlExport.of(PluginCrashOption.removeFrom(configuration));
         session.print(yaml);
         session.data("yaml", yaml);
         return ExitCode.OK;
@@ -118,7 +118,7 @@ final class Apply {
             Element next = prune ? present.withChildren(section.children()) : new Apply(section).into(present);
             wanted = base.child(section.name()).isPresent() ? wanted.replacing(next) : wanted.and(next);
         }
-        return wanted;
+        return PluginCrashOption.carryOver(base, wanted);
     }
 
     /** A whole document, a configuration or one section. */

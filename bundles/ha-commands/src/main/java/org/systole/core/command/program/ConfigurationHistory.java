@@ -78,7 +78,8 @@ final class ConfigurationHistory {
     }
 
     ExitCode rollback() throws Refusal, UsageError {
-        ConfigurationEdit.make(session, session.cib().childOrEmpty("configuration"), configuration(2));
+        Element current = session.cib().childOrEmpty("configuration");
+        ConfigurationEdit.make(session, current, PluginCrashOption.carryOver(current, configuration(2)));
         return ExitCode.OK;
     }
 

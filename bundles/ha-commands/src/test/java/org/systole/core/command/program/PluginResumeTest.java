@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.systole.cib.Element;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.status.PluginCrash;
@@ -36,5 +37,34 @@ class PluginResumeTest {
         assertThat(stored()).containsExactly(crash("dba"), crash("web"));
         run("systole", "plugin", "resume", "demo");
         assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void anExportOmitsTheCrashes() {
+        store(crash("ops"));
+
+        assertThat(run("systole", "config", "export")).contains("properties:").doesNotContain(PluginCrash.OPTION);
+    }
+
+    @Test
+    void applyNeitherResumesNorSuspends() {
+        Element never = configuration();
+        store(crash("ops"));
+        Element suspended = configuration();
+        assertThat(Apply.wanted(suspended, never, true)).isEqualTo(suspended);
+
+        run("systole", "plugin", "resume", "ops");
+        Element resumed = configuration();
+        assertThat(Apply.wanted(resumed, suspended, false)).isEqualTo(resumed);
+        assertThat(Apply.wanted(resumed, suspended, true)).isEqualTo(resumed);
+        assertThat(Apply.wanted(never, suspended, false)).isEqualTo(never);
+    }
+
+    private void store(PluginCrash crash) {
+        run("crm_attribute", "-n", PluginCrash.OPTION, "-v", PluginCrash.format(List.of(crash)));
+    }
+
+    private Element configuration() {
+        return cluster.snapshot().cib().childOrEmpty("configuration");
     }
 }
