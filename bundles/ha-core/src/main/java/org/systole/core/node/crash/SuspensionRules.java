@@ -26,6 +26,11 @@ record SuspensionRules(List<PluginCrash> crashes, boolean canLoseNode, long now)
     /** The count of votes may include the crashed node for this long. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
 
+    /** A process that is killed is often in a monitor by chance, so one crash must not end monitoring for good. */
+    private static final Duration MONITOR_PAUSE = Duration.ofMinutes(5);
+
+    private static final Set<String> MONITORS = Set.of("monitor", "liveness");
+
     /** A service is down without these, so they get a second attempt if the cluster can afford it. */
     private static final Set<String> RETRIED = Set.of("start", "promote", "probe");
 
@@ -73,9 +78,14 @@ record SuspensionRules(List<PluginCrash> crashes, boolean canLoseNode, long now)
         }
         return switch (crash.evidence()) {
             case EXIT -> true;
-            case CRASH -> !RETRIED.contains(crash.operation()) || isQuorumAtRisk(crash) || isRepeated(crash);
+            case CRASH -> !isRetryDue(crash) || isQuorumAtRisk(crash) || isRepeated(crash);
             case SILENCE -> isRepeated(crash) && now - crash.time() < SILENCE_PAUSE.toSeconds();
         };
+    }
+
+    private boolean isRetryDue(PluginCrash crash) {
+        boolean monitor = crash.kind().equals(AGENT) && MONITORS.contains(crash.operation());
+        return RETRIED.contains(crash.operation()) || (monitor && now - crash.time() >= MONITOR_PAUSE.toSeconds());
     }
 
     private boolean isRepeated(PluginCrash crash) {
