@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ final class CombinedMembership implements Membership {
     private final Supplier<ClusterState> state;
     private final Map<NodeId, SortedMap<NodeId, Incarnation>> workersByVoter = new ConcurrentHashMap<>();
     private final List<Consumer<View>> listeners = new ArrayList<>();
+    private final List<Consumer<NodeId>> exitListeners = new CopyOnWriteArrayList<>();
     private View withoutWorkers;
     private volatile View view;
 
@@ -92,6 +94,11 @@ final class CombinedMembership implements Membership {
     @Override
     public void onExit(Consumer<NodeId> listener) {
         members.onExit(listener);
+        exitListeners.add(listener);
+    }
+
+    void workerExited(NodeId worker) {
+        exitListeners.forEach(listener -> listener.accept(worker));
     }
 
     @Override

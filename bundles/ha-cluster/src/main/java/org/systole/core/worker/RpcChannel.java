@@ -2,6 +2,7 @@ package org.systole.core.worker;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -50,6 +51,8 @@ final class RpcChannel implements AutoCloseable {
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(MAX_QUEUED_FRAMES),
             DaemonThreads.factory("systole-worker-send"));
+
+    private volatile boolean closedByPeer;
 
     /** Is called on the reading thread, and must not block. */
     interface Handler {
@@ -136,6 +139,7 @@ final class RpcChannel implements AutoCloseable {
             queuedBytes.addAndGet(-frame.length);
         } catch (IOException e) {
             LOG.debug("Cannot write to {}: {}", peer, e.getMessage());
+            noteEnd(e);
             close();
         }
     }
@@ -157,9 +161,21 @@ final class RpcChannel implements AutoCloseable {
             }
         } catch (IOException | RuntimeException e) {
             LOG.debug("The connection to {} has ended: {}", peer, e.toString());
+            noteEnd(e);
         } finally {
             close();
         }
+    }
+
+    private void noteEnd(Exception cause) {
+        if (isOpen() && cause instanceof IOException && !(cause instanceof SocketTimeoutException)) {
+            closedByPeer = true;
+        }
+    }
+
+    /** Whether the other machine has ended the connection, as it does when the process exits. A power cut does not. */
+    boolean isClosedByPeer() {
+        return closedByPeer;
     }
 
     private void respond(Handler handler, byte kind, long number, byte[] request) {

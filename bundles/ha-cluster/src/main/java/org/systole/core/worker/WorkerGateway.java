@@ -210,6 +210,9 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                         kind == WorkerProtocol.HEARTBEAT && Arrays.equals(sentLease.getAndSet(response), response)
                                 ? new byte[0]
                                 : response));
+        if (channel.isClosedByPeer() && channels.containsValue(channel)) {
+            membership.workerExited(channel.peer());
+        }
     }
 
     private CompletableFuture<byte[]> fromWorker(RpcChannel channel, byte kind, byte[] body) throws IOException {

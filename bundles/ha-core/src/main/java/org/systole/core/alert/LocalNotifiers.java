@@ -13,6 +13,7 @@ import org.systole.api.notify.Notifier;
 import org.systole.api.notify.Notifier.Delivery;
 import org.systole.api.notify.Notifier.Request;
 import org.systole.core.registry.CallResult;
+import org.systole.core.registry.MaskedFailure;
 import org.systole.core.registry.Offers;
 import org.systole.support.NetworkFailures;
 
@@ -80,13 +81,16 @@ public final class LocalNotifiers {
                     + request.event().kind().key());
         }
         String reason = "the notifier '" + type + "' " + result.reason();
+        Map<String, String> values = new TreeMap<>(request.parameters());
+        values.put("recipient", request.recipient());
+        Throwable masked = MaskedFailure.of(failure, values);
         if (failure instanceof InterruptedException
                 || failure instanceof OutOfMemoryError
                 || NetworkFailures.isTemporary(failure)) {
-            log.debug("Notifier {} failed; the event is retried.", type, failure);
+            log.debug("Notifier {} failed; the event is retried.", type, masked);
             return new Delivery.TryAgain(reason);
         }
-        log.error("SY-1604 Notifier {} failed; this is a bug in the notifier.", type, failure);
+        log.error("SY-1604 Notifier {} failed; this is a bug in the notifier.", type, masked);
         return new Delivery.Refused(reason);
     }
 }

@@ -27,6 +27,7 @@ import org.systole.api.process.OperationMark;
 import org.systole.api.process.Ticker;
 import org.systole.core.host.Processors;
 import org.systole.core.registry.CallResult;
+import org.systole.core.registry.MaskedFailure;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.Offers.Lease;
 import org.systole.core.registry.PluginCall;
@@ -382,7 +383,11 @@ public final class OperationRunner implements AutoCloseable {
         if (failure == null || failure instanceof InterruptedException) {
             return Said.failed(failure == null ? result.reason() : "");
         }
-        log.error("SY-1404 Agent {} failed in {}.", call.agent, call, failure);
+        log.error(
+                "SY-1404 Agent {} failed in {}.",
+                call.agent,
+                call,
+                MaskedFailure.of(failure, call.request.parameters()));
         String cause =
                 failure instanceof OutOfMemoryError ? ProcessExhaustion.OUT_OF_THREADS : "which is a bug in the agent";
         return Said.failed("agent " + call.agent + " " + result.reason() + ", " + cause + "; see this node's log file");

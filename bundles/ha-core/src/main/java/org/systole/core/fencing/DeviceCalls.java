@@ -28,6 +28,7 @@ import org.systole.core.fencing.config.FencingParameters;
 import org.systole.core.fencing.config.FencingParameters.Problem;
 import org.systole.core.fencing.config.RebootMethod;
 import org.systole.core.registry.CallResult;
+import org.systole.core.registry.MaskedFailure;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.Offers.Lease;
 import org.systole.core.registry.PluginCall;
@@ -159,7 +160,7 @@ final class DeviceCalls implements AutoCloseable {
                         driver -> RebootMethod.of(
                                 device, driver.metadata().traits(), driver instanceof RebootingDriver, onlyPlug))
                 .flatMap(result -> {
-                    result.failure().ifPresent(DeviceCalls::reportBug);
+                    result.failure().ifPresent(cause -> reportBug(cause, Map.of()));
                     return result.value();
                 })
                 .orElse(RebootMethod.OFF_ONLY);
@@ -242,7 +243,7 @@ final class DeviceCalls implements AutoCloseable {
             }
             inProgress.add(guarded);
             try {
-                return outcome(guarded.await(limit, wanted), look);
+                return outcome(guarded.await(limit, wanted), request, look);
             } finally {
                 inProgress.remove(guarded);
             }
@@ -253,13 +254,14 @@ final class DeviceCalls implements AutoCloseable {
     }
 
     /** Only a call that never started has certainly failed. */
-    private static Outcome outcome(CallResult<Outcome> result, boolean look) {
+    private static Outcome outcome(CallResult<Outcome> result, Request request, boolean look) {
         if (look && (result.end() == CallResult.End.CANCELLED || result.end() == CallResult.End.SUSPENDED)) {
             throw new CancellationException(result.reason());
         }
         return switch (result.end()) {
             case RETURNED -> result.value().orElseThrow();
-            case THREW -> new Outcome.Unknown(explain(result), List.of());
+            case THREW -> new Outcome.Unknown(
+                    reportBug(result.failure().orElseThrow(), request.parameters()), List.of());
             case TIMED_OUT, CANCELLED -> new Outcome.Unknown(result.reason(), List.of());
             case SUSPENDED, NOT_STARTED -> new Outcome.Failed("not started: " + result.reason(), List.of());
         };
@@ -314,13 +316,13 @@ final class DeviceCalls implements AutoCloseable {
 
     private static String explain(CallResult<?> result) {
         return result.failure()
-                .map(DeviceCalls::reportBug)
+                .map(cause -> reportBug(cause, Map.of()))
                 .orElseGet(() -> "the driver did not provide its metadata: " + result.reason());
     }
 
     /** Logs a driver's exception, and returns the text for the outcome. */
-    private static String reportBug(Throwable cause) {
-        log.error("SY-1502 A fencing driver failed; this is a bug in the driver.", cause);
+    private static String reportBug(Throwable cause, Map<String, String> parameters) {
+        log.error("SY-1502 A fencing driver failed; this is a bug in the driver.", MaskedFailure.of(cause, parameters));
         return "the driver failed with " + cause.getClass().getName();
     }
 

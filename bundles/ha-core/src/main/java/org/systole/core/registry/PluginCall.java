@@ -112,6 +112,11 @@ public final class PluginCall<T> {
         try {
             counter.started();
             guard.starting(this);
+            // Another node may have crashed in the same call meanwhile.
+            Optional<CallResult<T>> suspended = guard.suspension(this);
+            if (suspended.isPresent()) {
+                return suspended.get();
+            }
             current.setContextClassLoader(provider.getClassLoader());
             return CallResult.returned(Objects.requireNonNull(work.call(), "the plug-in returned null"));
         } catch (Throwable failure) {

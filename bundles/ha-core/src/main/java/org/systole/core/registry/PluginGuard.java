@@ -75,10 +75,13 @@ public final class PluginGuard {
     }
 
     <T> Optional<CallResult<T>> refusal(PluginCall<T> call) {
-        Optional<String> suspension = call.isSitePlugin() ? supervisor.suspension(call.target()) : Optional.empty();
-        return suspension
-                .map(reason -> CallResult.<T>without(End.SUSPENDED, reason))
+        return suspension(call)
                 .or(() -> congestion(call.target()).map(reason -> CallResult.without(End.NOT_STARTED, reason)));
+    }
+
+    <T> Optional<CallResult<T>> suspension(PluginCall<T> call) {
+        Optional<String> reason = call.isSitePlugin() ? supervisor.suspension(call.target()) : Optional.empty();
+        return reason.map(text -> CallResult.without(End.SUSPENDED, text));
     }
 
     /** The pause doubles with each abandoned call, so their number grows only with the logarithm of time. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
+import org.systole.core.registry.CallTarget;
 import org.systole.core.status.PluginCrash;
 import org.systole.core.status.PluginCrash.Evidence;
 
@@ -32,6 +33,15 @@ final class PeerCalls {
                         ? last
                         : next);
         return received.report().crashes();
+    }
+
+    /** Whether the node's latest report lists such a call. That of a node which has crashed stays until it is lost. */
+    synchronized boolean isInProgress(NodeId node, CallTarget target) {
+        return reports.containsKey(node)
+                && reports.get(node).report().calls().stream()
+                        .anyMatch(call -> call.type().equals(target.type())
+                                && call.operation().equals(target.operation())
+                                && call.subject().equals(target.subject()));
     }
 
     /** The node's kernel has closed the connections of its process. */

@@ -69,6 +69,7 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
     private final String process = UUID.randomUUID().toString().substring(0, 8);
     private final CrashRecords records = new CrashRecords();
     private final PeerCalls peers = new PeerCalls();
+    private final FirstCalls firstCalls = new FirstCalls(peers);
     private final CallJournal journal;
     private final CallReporter reporter;
     private final AtomicInteger monitors = new AtomicInteger();
@@ -121,7 +122,12 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
                 .map(call -> call.with(Evidence.CRASH, time()))
                 .toList());
         membership.onExit(node -> peers.exited(node, System.nanoTime()));
-        membership.listen(view -> records.add(peers.viewChanged(view.members(), System.nanoTime(), time())));
+        membership.listen(view -> {
+            // A call that has waited for a lost node must find its crash.
+            synchronized (peers) {
+                records.add(peers.viewChanged(view.members(), System.nanoTime(), time()));
+            }
+        });
         registries.forEach(registry -> registry.guard().superviseWith(this));
         var unused = reporter.publish(); // allocates the journal, and starts the threads while that is possible
     }
@@ -158,6 +164,7 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
 
     @Override
     public void starting(CallTarget target) throws InterruptedException {
+        firstCalls.awaitTurn(target, now.get());
         String operation = target.operation();
         boolean frequent = target.subject().isEmpty()
                 || operation.equals("liveness")
@@ -175,6 +182,7 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
 
     @Override
     public void ended(CallTarget target) {
+        firstCalls.ended(target);
         if (reporter.hasReported(target)) {
             var unused = reporter.publish();
         }

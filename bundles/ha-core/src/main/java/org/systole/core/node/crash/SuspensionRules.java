@@ -53,10 +53,19 @@ record SuspensionRules(List<PluginCrash> crashes, boolean canLoseNode, long now)
      */
     Optional<PluginCrash> cause(CallTarget call, String checksum) {
         return crashes.stream()
-                .filter(crash -> isSameCode(crash, call, checksum))
+                .filter(crash -> isSameCode(crash, call, checksum) || delaysFirstProbe(crash, call, checksum))
                 .filter(crash -> crash.subject().equals(call.subject()) || coversOtherSubjects(crash))
                 .filter(this::suspends)
                 .findFirst();
+    }
+
+    /** The probe follows the validation at once, and would probably end a second node. */
+    private boolean delaysFirstProbe(PluginCrash crash, CallTarget call, String checksum) {
+        return call.operation().equals("probe")
+                && isQuorumAtRisk(crash)
+                && now - crash.time() < MONITOR_PAUSE.toSeconds()
+                && isSameCode(
+                        crash, new CallTarget(call.kind(), call.type(), "validate-all", call.subject()), checksum);
     }
 
     /** Another alert or device check would run the same code, and no service depends on it. */
