@@ -456,6 +456,7 @@ final class Coordinator {
                 .filter(demand ->
                         known.inMaintenance() && demand.cuts() && !demand.how().isEmpty())
                 .forEach(demand -> due.putIfAbsent(demand.target(), new Walk.Fence(demand.how(), demand.reason())));
+        planning.current().ifPresent(plan -> Takeover.complete(known, due));
         due.keySet()
                 .removeIf(n -> known.state.node(n).life() != Life.UNCLEAN || absences.isBack(n) || hasBootedAnew(n));
         due.keySet().removeAll(workerFencing.held(planning.newest()));

@@ -3,7 +3,9 @@ package org.systole.core.controller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeSet;
+import org.systole.api.model.NodeId;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.state.Entry;
@@ -12,6 +14,7 @@ import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
+import org.systole.core.transition.Walk;
 
 /**
  * One attempt to continue without the peer, valid in one view: wait, switch the peer off, become the only voter. The
@@ -55,6 +58,18 @@ final class Takeover {
         Entry.Voters entry =
                 new Entry.Voters(known.leadership.term(), new TreeSet<>(List.of(known.self())), known.at());
         return new TakeoverStep.BecomeSoleVoter(entry, known.view.number(), giveUpPeerLog);
+    }
+
+    /** A plan fences nobody while no resource is managed, but the peer is off until its fencing is complete. */
+    static void complete(Knowledge known, SortedMap<NodeId, Walk.Fence> due) {
+        if (TwoNodeMode.isActive(known.state)
+                && TwoNodeMode.isSoleVoter(known.state, known.self())
+                && known.state.fencingEnabled()
+                && !known.inMaintenance()
+                && known.peer().life() == Life.UNCLEAN) {
+            due.putIfAbsent(
+                    known.peer().node(), new Walk.Fence(known.state.options().fencingAction(), ""));
+        }
     }
 
     private boolean expectsQuorum() {
