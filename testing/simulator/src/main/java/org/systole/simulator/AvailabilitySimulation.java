@@ -33,6 +33,7 @@ final class AvailabilitySimulation {
     final SiteOperator operator;
     private final List<Incident> played = new ArrayList<>();
     private int fencingsForAgents;
+    private List<Incident> choices = List.of(Incident.values());
 
     enum Incident {
         POWER_CUT,
@@ -77,6 +78,12 @@ final class AvailabilitySimulation {
         operator = new SiteOperator(simulation, check);
     }
 
+    /** Plays only the incidents up to this one, so that a seed keeps its meaning when more are added. */
+    AvailabilitySimulation upTo(Incident last) {
+        choices = choices.subList(0, choices.indexOf(last) + 1);
+        return this;
+    }
+
     Simulation.Outcome run() {
         return run(INCIDENTS);
     }
@@ -87,7 +94,7 @@ final class AvailabilitySimulation {
         replicate();
         check.endIncident();
         while (played.size() < incidents && world.violations().isEmpty()) {
-            Incident incident = Incident.values()[agenda.pick(Incident.values().length)];
+            Incident incident = choices.get(agenda.pick(choices.size()));
             NodeId node = simulation.names().get(agenda.pick(simulation.names().size()));
             if (isPossible(incident, node)) {
                 played.add(incident);
@@ -95,7 +102,7 @@ final class AvailabilitySimulation {
                 check.beginIncident();
                 play(incident, node);
                 check.expectServices();
-                if (FIRST_OF_TWO.contains(incident)) {
+                if (FIRST_OF_TWO.contains(incident) && choices.containsAll(SECOND_OF_TWO)) {
                     check.active().ifPresent(active -> playSecond(incident, active));
                 }
                 operator.repair();

@@ -41,6 +41,12 @@ final class ReadinessSimulation {
         changes = new SiteChanges(history);
     }
 
+    /** See {@link AvailabilitySimulation#upTo}. */
+    ReadinessSimulation upTo(AvailabilitySimulation.Incident last) {
+        history.upTo(last);
+        return this;
+    }
+
     Simulation.Outcome run() {
         history.run(simulation.agenda.pick(3));
         Set<Change> chosen = EnumSet.allOf(Change.class);

@@ -9,12 +9,12 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Simulates {@code -Dsimulation.sites=N} seeds, from {@code -Dsimulation.first}. */
 class AvailabilityTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
-    private static final long SEEDS = Seeds.count("simulation.sites", 25, 300);
+    private static final long SEEDS = Seeds.count("simulation.sites", 40, 300);
 
     /** Only the long range of seeds has these. */
     private static final EnumSet<AvailabilitySimulation.Incident> RARE_INCIDENTS = EnumSet.of(
@@ -37,22 +37,26 @@ class AvailabilityTest {
     }
 
     private static List<AvailabilitySimulation.Incident> simulate(long seed) {
-        AvailabilitySimulation simulation = new AvailabilitySimulation(seed);
+        return simulate(new AvailabilitySimulation(seed));
+    }
+
+    private static List<AvailabilitySimulation.Incident> simulate(AvailabilitySimulation simulation) {
         Simulation.Outcome outcome = simulation.run();
         assertThat(outcome.violations())
-                .as(() -> Site.of(seed) + " " + simulation.played() + "\n" + String.join("\n", outcome.story()))
+                .as(() -> simulation.site + " " + simulation.played() + "\n" + String.join("\n", outcome.story()))
                 .isEmpty();
         return simulation.played();
     }
 
-    /**
-     * A switch returns just before a pair's delay ends; a promotion is planned before its node's reprobe; a node is
-     * drained just after it was ordered to fence; a pair's takeover repeats the "off" of a slow reboot; an executor
-     * fails after its "off", and the watchdog confirms instead.
-     */
     @ParameterizedTest
-    @ValueSource(longs = {100_744, 200_117, 300_914, 910_022, 920_289})
-    void alsoWithRareTimings(long seed) {
-        assertThat(simulate(seed)).isNotEmpty();
+    @CsvSource({
+        "100744, REMOVE", // a switch returns just before a pair's delay ends
+        "200117, REMOVE", // a promotion is planned before its node's reprobe
+        "300914, REMOVE", // a node is drained just after it was ordered to fence
+        "910022, FAILED_STOP_WITHOUT_SHUTDOWN", // a pair's takeover repeats the "off" of a slow reboot
+        "920289, FAILED_STOP_WITHOUT_SHUTDOWN" // an executor fails after its "off", and the watchdog confirms
+    })
+    void alsoWithRareTimings(long seed, AvailabilitySimulation.Incident lastKind) {
+        assertThat(simulate(new AvailabilitySimulation(seed).upTo(lastKind))).isNotEmpty();
     }
 }

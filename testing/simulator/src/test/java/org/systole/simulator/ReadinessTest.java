@@ -9,11 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.simulator.AvailabilitySimulation.Incident;
 
 /** Simulates {@code -Dsimulation.forecasts=N} seeds, from {@code -Dsimulation.first}. */
 class ReadinessTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
-    private static final long SEEDS = Seeds.count("simulation.forecasts", 25, 100);
+    private static final long SEEDS = Seeds.count("simulation.forecasts", 40, 100);
 
     @Test
     @Timeout(value = 6, unit = TimeUnit.HOURS)
@@ -37,7 +38,10 @@ class ReadinessTest {
     }
 
     private static String simulate(long seed) {
-        ReadinessSimulation simulation = new ReadinessSimulation(seed);
+        return simulate(seed, new ReadinessSimulation(seed));
+    }
+
+    private static String simulate(long seed, ReadinessSimulation simulation) {
         Simulation.Outcome outcome = simulation.run();
         assertThat(outcome.violations())
                 .as(() -> Site.of(seed) + "\n" + String.join("\n", outcome.story()))
@@ -48,6 +52,7 @@ class ReadinessTest {
     @ParameterizedTest
     @ValueSource(longs = {267, 296})
     void aServiceThatRestartsAfterAnotherKeepsItsNode(long seed) {
-        assertThat(simulate(seed)).isEqualTo("survived");
+        assertThat(simulate(seed, new ReadinessSimulation(seed).upTo(Incident.REMOVE)))
+                .isEqualTo("survived");
     }
 }
