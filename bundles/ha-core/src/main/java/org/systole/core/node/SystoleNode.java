@@ -277,6 +277,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     }
 
     @Override
+    public Element describePlugin(NodeId of, String name) throws IOException, InterruptedException {
+        return node.orElseThrow(() -> new IOException("no node is running")).describePlugin(of, name);
+    }
+
+    @Override
     public Optional<SharedFiles> sharedFiles() {
         return node.flatMap(RunningNode::sharedFiles);
     }
