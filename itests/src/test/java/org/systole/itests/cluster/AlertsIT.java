@@ -83,7 +83,7 @@ class AlertsIT {
             others.stream().filter(node -> !node.equals(next)).forEach(bed::powerCut);
             allAreTold(servers, next + " has no quorum");
             await().atMost(SOON).untilAsserted(() -> assertThat(servers.printed("digest"))
-                    .contains("r0 runs on", "r0 stopped on", "has no quorum"));
+                    .contains("r0 has started on", "r0 has stopped on", "has no quorum"));
 
             // No node is left, and those that come again read the whole log once more.
             bed.powerCut(next);

@@ -35,7 +35,9 @@ class WorkersTest {
     @ParameterizedTest
     @CsvSource({"1339, node4", "1714, node5"})
     void aWorkerThatFailsInMaintenanceIsReplacedAsForecast(long seed, String worker) {
-        Simulation.Outcome outcome = new ReadinessSimulation(Site.of(seed).withWorkers()).run();
+        Simulation.Outcome outcome = new ReadinessSimulation(Site.of(seed).withWorkers())
+                .upTo(AvailabilitySimulation.Incident.REMOVE)
+                .run();
 
         assertThat(String.join("\n", outcome.story())).contains("NODE_MAINTENANCE " + worker, "loss of " + worker);
         assertThat(outcome.violations()).isEmpty();

@@ -1,6 +1,7 @@
 package org.systole.core.controller;
 
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -83,7 +84,7 @@ final class InterruptedReboots {
 
     /** The power switches that a failed executor may have left off. Fabric devices stay off, and SBD only resets. */
     List<Device> devices(NodeRecord node) {
-        SortedSet<String> leftOff = new TreeSet<>();
+        Set<String> leftOff = new TreeSet<>();
         attempts(node).filter(Fencing::switchesOnAgain).forEach(attempt -> {
             if (isInterrupted(attempt)) {
                 leftOff.addAll(attempt.devices());
