@@ -1,6 +1,7 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,10 @@ class LeftAloneIT {
             assertThat(configure(cluster, "<bundle id='store'><podman image='store:1' replicas='2'/></bundle>"))
                     .contains("warning [left-alone] <bundle id=\"store\">");
 
+            // A declared worker may run what another cluster has started, until it joins or is confirmed to be off.
+            await().atMost(TestCluster.LIMIT)
+                    .until(() -> cluster.run("node1", "systole status").text().contains("have not joined"));
+            cluster.require("node1", "stonith_admin --confirm far");
             lamps.change("lamp", "blue");
             lamps.awaitActive("node1:lamp.blue");
             assertThat(cluster.require("node2", "crm_mon -1 -r"))
