@@ -13,7 +13,7 @@ import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.edit.AgentNames;
+import org.systole.core.command.check.AgentNames;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.LocalSubcommands;

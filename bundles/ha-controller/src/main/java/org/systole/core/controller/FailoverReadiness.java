@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
 import org.systole.core.controller.FencingReadiness.Coverage;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
@@ -42,6 +43,11 @@ public final class FailoverReadiness {
         this.presentMembers = new TreeMap<>(view.members());
         presentMembers.keySet().removeIf(state::isWorker);
         this.fencing = new FencingReadiness(state);
+    }
+
+    /** The same cluster with another {@code <configuration>}. */
+    public FailoverReadiness with(Element configuration) {
+        return new FailoverReadiness(state.assuming(configuration), view, at);
     }
 
     public boolean needsFencing(NodeId lost) {

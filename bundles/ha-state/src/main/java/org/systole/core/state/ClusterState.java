@@ -315,6 +315,11 @@ public record ClusterState(
         });
     }
 
+    /** The state with another {@code <configuration>}, for a forecast. */
+    public ClusterState assuming(Element other) {
+        return withConfiguration(clusterId(), other, version(), "");
+    }
+
     ClusterState withTickets(Element now) {
         return changed(next -> next.tickets = now);
     }

@@ -88,6 +88,10 @@ public final class GuardedCluster implements ClusterAccess {
         return seen.whole();
     }
 
+    public boolean readsAll() {
+        return seen().rights().readsAll();
+    }
+
     @Override
     public Snapshot snapshot() {
         return seen().shown();

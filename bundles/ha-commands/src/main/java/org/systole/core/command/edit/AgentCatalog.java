@@ -1,30 +1,21 @@
 package org.systole.core.command.edit;
 
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
-import org.systole.api.fencing.FencingDriver;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.check.AgentDescription;
+import org.systole.core.command.check.AgentNames;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
-import org.systole.core.fencing.config.FencingParameters;
-import org.systole.support.Nearest;
 
-/** The cluster's resource agents and fencing drivers, and the check of parameters against their metadata. */
+/** The cluster's resource agents and fencing drivers. */
 public final class AgentCatalog {
-    static final String STONITH = "stonith:";
-
-    /** Read by the shell library of the OCF agents, which do not declare them. */
-    private static final Set<String> UNDECLARED = Set.of("trace_ra", "trace_file", "trace_dir", "OCF_CHECK_LEVEL");
+    static final String STONITH = AgentNames.STONITH;
 
     private final Session session;
 
@@ -33,9 +24,8 @@ public final class AgentCatalog {
     }
 
     SortedSet<String> names(boolean fenceDevices) {
-        return session.snapshot().agents().values().stream()
-                .flatMap(Set::stream)
-                .filter(agent -> !agent.startsWith("systole:") && agent.startsWith(STONITH) == fenceDevices)
+        return AgentNames.offered(session.snapshot()).stream()
+                .filter(agent -> agent.startsWith(STONITH) == fenceDevices)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -60,19 +50,13 @@ public final class AgentCatalog {
                     name + " is an agent for systole " + (fenceDevice ? "resource" : "stonith") + " create");
         }
         String full = fenceDevice && !name.startsWith(STONITH) ? STONITH + name : name;
-        if (arguments.hasOption("force") && full.contains(":")) {
+        // The review of the change judges a full name, unless no agent is known at all.
+        if (full.contains(":") && (arguments.hasOption("force") || !known.isEmpty())) {
             return full;
         }
-        Collection<String> similar = name.contains(":")
-                ? known
-                : known.stream().map(AgentNames::shortName).toList();
         throw new Refusal(
                 ExitCode.NO_SUCH_OBJECT,
-                "No node has the agent '" + name + "'; "
-                        + Nearest.hint(
-                                name,
-                                similar,
-                                "see " + (fenceDevice ? "stonith_admin --list-installed." : "systole agent list."))
+                AgentNames.whyUnknown(name, known)
                         + " To configure it before it is installed, use its full name and --force.");
     }
 
@@ -85,56 +69,5 @@ public final class AgentCatalog {
             throw new Refusal(
                     ExitCode.DATA, "The metadata of " + agent + " is not valid XML; fix the agent: " + e.getMessage());
         }
-    }
-
-    /** The first unknown or missing parameter among those that the command affects, as a sentence. */
-    Optional<String> problem(String agent, Map<String, String> parameters, Predicate<String> affected) throws Refusal {
-        Optional<AgentDescription> description = describe(agent);
-        if (description.isEmpty()) {
-            return Optional.of("The parameters cannot be checked without the agent " + agent
-                    + "; run the command on a node that has it.");
-        }
-        if (agent.startsWith(STONITH)) {
-            String type = agent.substring(STONITH.length());
-            return session.cluster().fencing().metadata(type).stream()
-                    .flatMap(metadata -> Stream.concat(
-                            FencingParameters.problems(type, metadata, parameters).stream(),
-                            missingAddress(metadata, parameters)))
-                    .filter(problem -> affected.test(problem.parameter()))
-                    .findFirst()
-                    .map(problem -> ("The " + problem).replaceFirst("(?<![.?])$", "."));
-        }
-        SortedSet<String> known = description.get().parameters();
-        String reference = "see systole agent describe " + agent + ".";
-        List<String> missing = description.get().required().stream()
-                .filter(affected)
-                .filter(name -> !parameters.containsKey(name))
-                .toList();
-        return parameters.keySet().stream()
-                .filter(affected)
-                .filter(name -> !known.contains(name) && !UNDECLARED.contains(name))
-                .findFirst()
-                .map(name -> agent + " has no parameter '" + name + "'; " + Nearest.hint(name, known, reference))
-                .or(() -> missing.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(
-                                agent + " requires a value for " + String.join(", ", missing) + "; " + reference));
-    }
-
-    /** Metadata cannot mark the address as required, because it has two names and may come from the node's plug. */
-    private static Stream<FencingParameters.Problem> missingAddress(
-            FencingDriver.Metadata metadata, Map<String, String> parameters) {
-        Map<String, String> values = FencingParameters.told(metadata, parameters);
-        boolean missing = metadata.parameters().stream()
-                                .filter(parameter -> parameter.name().matches("ip|ipaddr"))
-                                .count()
-                        == 2
-                && Stream.of("ip", "ipaddr", "plug", "port")
-                        .allMatch(name -> values.getOrDefault(name, "").isBlank())
-                && !parameters.containsKey("port_as_ip")
-                && !parameters.containsKey("pcmk_host_argument");
-        return missing
-                ? Stream.of(new FencingParameters.Problem("ip", false, "device has no address", "set the parameter ip"))
-                : Stream.empty();
     }
 }

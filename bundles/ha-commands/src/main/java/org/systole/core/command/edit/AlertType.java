@@ -3,7 +3,6 @@ package org.systole.core.command.edit;
 import java.util.List;
 import java.util.Optional;
 import org.systole.cib.Element;
-import org.systole.cib.settings.Scope;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.words.UsageError;
@@ -47,7 +46,7 @@ final class AlertType implements ObjectType {
         Element result = NameValueSets.PARAMETERS.write(draft, alert, arguments.assignments());
         while (true) {
             if (arguments.accept("meta")) {
-                result = NameValueSets.META.write(draft, result, arguments.settings(Scope.ALERT));
+                result = NameValueSets.META.write(draft, result, arguments.assignments());
             } else if (arguments.accept("recipient")) {
                 String address = arguments.nextText("the recipient's address");
                 if (recipient(result, address).isEmpty()) {

@@ -6,12 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.systole.cib.Element;
 import org.systole.cib.XmlCharacters;
-import org.systole.cib.settings.Scope;
-import org.systole.cib.settings.SettingsTable;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
@@ -20,7 +16,6 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.support.InputLimit;
-import org.systole.support.Nearest;
 
 /** Reads a subcommand's operands from left to right. No message repeats a value, which may be a secret. */
 public final class Arguments {
@@ -155,20 +150,6 @@ public final class Arguments {
             throw new UsageError("standard input has no value for " + name);
         }
         return requireLegal(secret);
-    }
-
-    /** As {@link #assignments}, for names in the table of settings. An unknown name can be removed, or forced. */
-    Map<String, String> settings(Scope scope, String... otherNames) throws UsageError, Refusal {
-        Map<String, String> all = assignments();
-        SortedSet<String> known = new TreeSet<>(SettingsTable.names(scope));
-        known.addAll(List.of(otherNames));
-        for (Map.Entry<String, String> setting : all.entrySet()) {
-            if (!known.contains(setting.getKey()) && !setting.getValue().isEmpty()) {
-                refuseUnlessForced("There is no " + scope.noun() + " '" + setting.getKey() + "'; "
-                        + Nearest.hint(setting.getKey(), known, "see docs/reference/options.md."));
-            }
-        }
-        return all;
     }
 
     void refuseUnlessForced(String reason) throws Refusal {

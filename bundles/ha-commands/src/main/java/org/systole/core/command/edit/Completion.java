@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.SettingsTable;
+import org.systole.core.command.check.AgentNames;
 import org.systole.core.command.session.Refusal;
 
 /** What a shell can offer as the next argument of a configuration command. */

@@ -95,16 +95,12 @@ final class ConstraintType implements ObjectType {
             location = location.with(
                     "resource-discovery", entries.remove(entries.size() - 1).split("=", 2)[1]);
         }
-        List<String> nodes = draft.resources().nodes();
         for (String entry : entries) {
             String[] parts = entry.split("=", 2);
             String node = parts[0];
             String score = parts.length == 1 ? "INFINITY" : parts[1];
             if (!score.matches(SCORE)) {
                 throw new UsageError("the score for " + node + " must be a whole number or INFINITY");
-            }
-            if (!nodes.contains(node)) {
-                arguments.refuseUnlessForced("There is no node '" + node + "'." + DidYouMean.hint(node, nodes));
             }
             String signed = (avoids == score.startsWith("-") ? "" : "-") + score.replaceFirst("^[+-]", "");
             add(draft, location.with("node", node).with("score", signed), "location-" + resource + "-" + node);

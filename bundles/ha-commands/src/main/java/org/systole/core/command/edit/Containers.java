@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.systole.cib.Element;
-import org.systole.cib.settings.Scope;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.words.UsageError;
@@ -65,6 +64,6 @@ final class Containers {
     /** Reads {@code [meta] OPTION=VALUE...}. */
     static Element readOptions(Draft draft, Element container, Arguments arguments) throws Refusal, UsageError {
         arguments.accept("meta");
-        return NameValueSets.META.write(draft, container, arguments.settings(Scope.RESOURCE));
+        return NameValueSets.META.write(draft, container, arguments.assignments());
     }
 }

@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 
 /** {@code systole stonith level}. A target is a node, {@code regexp%PATTERN} or {@code attrib%NAME=VALUE}. */
@@ -32,11 +31,6 @@ final class FencingLevels {
 
     private static void add(Draft draft, Arguments arguments) throws Refusal, UsageError {
         Element level = read(arguments);
-        List<String> nodes = draft.resources().nodes();
-        String target = level.attribute("target", "");
-        if (!target.isEmpty() && !nodes.contains(target)) {
-            arguments.refuseUnlessForced("There is no node '" + target + "'." + DidYouMean.hint(target, nodes));
-        }
         if (find(draft, level).isPresent()) {
             throw new Refusal(
                     ExitCode.EXISTS,
@@ -49,7 +43,10 @@ final class FencingLevels {
         draft.append(
                 SECTION,
                 level.with("devices", String.join(",", devices))
-                        .with("id", draft.generateId("level-" + target + "-" + level.attribute("index", ""))));
+                        .with(
+                                "id",
+                                draft.generateId("level-" + level.attribute("target", "") + "-"
+                                        + level.attribute("index", ""))));
     }
 
     private static void delete(Draft draft, Arguments arguments) throws Refusal, UsageError {

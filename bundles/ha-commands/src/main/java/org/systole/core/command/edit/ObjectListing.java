@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
+import org.systole.core.command.check.AgentNames;
 
 /** Formats configuration objects for {@code list} and {@code show}. Secrets are masked. */
 public final class ObjectListing {

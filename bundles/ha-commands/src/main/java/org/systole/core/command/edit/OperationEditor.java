@@ -13,10 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.settings.Literals;
-import org.systole.cib.settings.Scope;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.check.AgentDescription;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 
 /** Edits the operations of one primitive. */
@@ -24,8 +23,6 @@ final class OperationEditor {
     private static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
     private static final Set<String> RECOMMENDED =
             Set.of("start", "stop", "monitor", "promote", "demote", "notify", "migrate_to", "migrate_from");
-    private static final List<String> OTHER_ACTIONS =
-            List.of("reload", "reload-agent", "validate-all", "methods", "meta-data", "status");
 
     private final Draft draft;
     private final Element primitive;
@@ -138,14 +135,7 @@ final class OperationEditor {
     /** Reads {@code ACTION [NAME=VALUE...]}, and updates that operation or adds it. */
     void set(Arguments arguments) throws Refusal, UsageError {
         String name = arguments.next("the operation after 'op'");
-        List<String> known = Stream.concat(RECOMMENDED.stream(), OTHER_ACTIONS.stream())
-                .sorted()
-                .toList();
-        if (!known.contains(name)) {
-            arguments.refuseUnlessForced("There is no operation '" + name + "'." + DidYouMean.hint(name, known));
-        }
-        Map<String, String> values =
-                arguments.settings(Scope.OPERATION, "interval", "role", "description", CHECK_LEVEL);
+        Map<String, String> values = arguments.assignments();
         values.computeIfPresent("role", (key, role) -> role(role));
         String level = values.remove(CHECK_LEVEL);
         Element op = single(matching(name, values)).orElseGet(() -> add(name, Map.of()));

@@ -67,7 +67,7 @@ final class PropertyType implements ObjectType {
     }
 
     private static void set(Draft draft, Arguments arguments) throws Refusal, UsageError {
-        Map<String, String> values = arguments.settings(Scope.CLUSTER);
+        Map<String, String> values = arguments.assignments();
         if (values.isEmpty()) {
             throw new UsageError("OPTION=VALUE is missing");
         }

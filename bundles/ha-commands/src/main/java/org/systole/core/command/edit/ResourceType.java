@@ -4,12 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
-import org.systole.cib.settings.Scope;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.check.AgentNames;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.words.UsageError;
 import org.systole.policy.Action;
@@ -77,11 +76,11 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
                                         new Subcommand(
                                                 "defaults [OPTION=VALUE...]",
                                                 "show or set the defaults of resources",
-                                                defaults("rsc_defaults", Scope.RESOURCE)),
+                                                defaults("rsc_defaults")),
                                         new Subcommand(
                                                 "op defaults [OPTION=VALUE...]",
                                                 "show or set the defaults of operations",
-                                                defaults("op_defaults", Scope.OPERATION))))
+                                                defaults("op_defaults"))))
                 .toList();
     }
 
@@ -93,12 +92,12 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
         };
     }
 
-    private static Action defaults(String section, Scope scope) {
+    private static Action defaults(String section) {
         return (draft, arguments) -> {
             if (arguments.peek().isEmpty()) {
                 arguments.show(draft.section(section).children());
             } else {
-                draft.setSection(NameValueSets.META.write(draft, draft.section(section), arguments.settings(scope)));
+                draft.setSection(NameValueSets.META.write(draft, draft.section(section), arguments.assignments()));
             }
         };
     }
@@ -127,8 +126,6 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
         }
         operations.ensureMonitor(arguments.peek().equals(Optional.of("promotable")));
         place(draft, operations.applyTo(primitive), arguments);
-        arguments.end();
-        check(agent, primitive, name -> true, arguments);
     }
 
     private static Element readClauses(Draft draft, Element resource, OperationEditor operations, Arguments arguments)
@@ -136,7 +133,7 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
         Element result = resource;
         while (true) {
             if (arguments.accept("meta")) {
-                result = NameValueSets.META.write(draft, result, arguments.settings(Scope.RESOURCE));
+                result = NameValueSets.META.write(draft, result, arguments.assignments());
             } else if (resource.name().equals("primitive") && arguments.accept("op")) {
                 do {
                     operations.set(arguments);
@@ -162,14 +159,6 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
         }
     }
 
-    private void check(String agent, Element primitive, Predicate<String> affected, Arguments arguments)
-            throws Refusal {
-        Optional<String> problem = agents.problem(agent, NameValueSets.PARAMETERS.read(primitive), affected);
-        if (problem.isPresent()) {
-            arguments.refuseUnlessForced(problem.get());
-        }
-    }
-
     private void update(Draft draft, Arguments arguments) throws Refusal, UsageError {
         Element resource = next(draft, arguments);
         Map<String, String> parameters = arguments.assignments();
@@ -177,12 +166,7 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
         OperationEditor operations = new OperationEditor(draft, resource);
         draft.update(operations.applyTo(readClauses(draft, changed, operations, arguments)));
         arguments.end();
-        if (parameters.isEmpty()) {
-            return;
-        }
-        if (resource.name().equals("primitive")) {
-            check(agentOf(draft, resource), changed, parameters::containsKey, arguments);
-        } else {
+        if (!parameters.isEmpty() && !resource.name().equals("primitive")) {
             arguments.refuseUnlessForced(
                     resource.id() + " is a " + resource.name() + " and has no agent; write 'meta' before its options.");
         }

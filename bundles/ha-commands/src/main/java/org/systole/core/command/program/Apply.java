@@ -7,12 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.systole.cib.Element;
-import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Secrets;
-import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.ChangeReview;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Texts;
@@ -55,10 +53,7 @@ final class Apply {
         Element given = isXml ? configuration(file, session.parse(source, text)) : YamlImport.read(source, text, base);
         refuseDuplicates(given);
         Element wanted = wanted(base, given, session.words().has("prune"));
-        if (!isXml && !wanted.equals(base)) {
-            verify(session, session.cib().replacing(base), session.cib().replacing(wanted));
-        }
-        boolean changed = ConfigurationEdit.make(session, base, wanted);
+        boolean changed = ConfigurationEdit.make(session, ChangeReview.Policy.FILE, base, wanted);
         return changed && session.words().has("exit-code") ? ExitCode.INVALID : ExitCode.OK;
     }
 
@@ -74,22 +69,6 @@ final class Apply {
                             object.location() + ": '" + name + "' is defined twice; rename or remove one.");
                 }
             }
-        }
-    }
-
-    /** A patch no longer knows the lines of the file. */
-    private static void verify(Session session, Element before, Element after) throws Refusal {
-        List<Finding> errors = Verifier.added(Finding.Severity.ERROR, Verifier.verify(after), Verifier.verify(before));
-        if (!errors.isEmpty()) {
-            throw new Refusal(
-                    ExitCode.CONFIGURATION,
-                    errors.stream()
-                            .limit(20)
-                            .map(Finding::toString)
-                            .collect(Collectors.joining("\n  ", "Nothing was changed:\n  ", "")));
-        }
-        if (!session.words().has("force")) {
-            DraftSubmitter.refuseNewDuplicates(before, after);
         }
     }
 

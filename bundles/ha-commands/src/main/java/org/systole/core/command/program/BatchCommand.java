@@ -6,6 +6,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.check.Mistake;
+import org.systole.core.command.check.Mistakes;
+import org.systole.core.command.check.ProposedChange;
+import org.systole.core.command.check.ServiceImpact;
 import org.systole.core.command.edit.Draft;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
@@ -52,7 +56,7 @@ final class BatchCommand {
         }
     }
 
-    /** Adds the resources that a line with {@code --force} deletes to {@code forced}. */
+    /** Adds the mistakes of the lines with {@code --force}, and the resources that they delete, to {@code forced}. */
     private static Element edit(Session session, Element cib, String prefix, List<String> lines, Set<String> forced)
             throws Refusal {
         Draft draft = new Draft(cib.childOrEmpty("configuration"));
@@ -66,9 +70,7 @@ final class BatchCommand {
                     Systole.check(session, parsed);
                     Element before = cib.replacing(draft.configuration());
                     new ObjectCommand(session, parsed).edit(draft, Optional.empty());
-                    if (parsed.has("force")) {
-                        forced.addAll(DraftSubmitter.deleted(before, cib.replacing(draft.configuration())));
-                    }
+                    check(session, new ProposedChange(before, cib.replacing(draft.configuration())), parsed, forced);
                 }
             } catch (UsageError e) {
                 throw new Refusal(ExitCode.USAGE, prefix + number + ": " + e.getMessage());
@@ -77,6 +79,17 @@ final class BatchCommand {
             }
         }
         return cib.replacing(draft.configuration());
+    }
+
+    /** The review of the whole change would find the same, but not know the line. */
+    private static void check(Session session, ProposedChange line, Parsed parsed, Set<String> forced) throws Refusal {
+        List<Mistake> mistakes = Mistakes.inNames(line, session.cluster());
+        if (parsed.has("force")) {
+            mistakes.forEach(mistake -> forced.add(mistake.key()));
+            forced.addAll(ServiceImpact.deleted(line));
+        } else if (!session.words().has("force")) {
+            new DraftSubmitter(session).review().refuse(mistakes, Set.of());
+        }
     }
 
     private static Parsed parse(List<String> arguments) throws UsageError {

@@ -2,6 +2,7 @@ package org.systole.core.command.program;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
@@ -9,7 +10,13 @@ import org.systole.cib.change.Alterations;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.patch.CibPatch;
+import org.systole.cib.verify.Finding;
+import org.systole.cib.verify.Secrets;
+import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.check.ProposedChange;
+import org.systole.core.command.session.ChangeReview;
+import org.systole.core.command.session.ChangeReview.Policy;
 import org.systole.core.command.session.ChangeSubmitter;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
@@ -21,21 +28,28 @@ import org.systole.core.command.session.Session;
 final class ConfigurationEdit {
     private ConfigurationEdit() {}
 
+    /** A change that has passed its review, and the session in which to submit it. */
+    record Approved(Session session, Element patch) {
+        void submit() throws Refusal {
+            session.change(Operation.PATCH, patch);
+        }
+    }
+
     /**
      * @param base the {@code <configuration>} that the other was made of
      * @param wanted what it should be
      * @return whether anything was different
      */
-    static boolean make(Session session, Element base, Element wanted) throws Refusal {
-        Optional<Element> patch = prepare(session, base, wanted);
-        if (patch.isPresent()) {
-            session.change(Operation.PATCH, patch.get());
+    static boolean make(Session session, Policy policy, Element base, Element wanted) throws Refusal {
+        Optional<Approved> change = prepare(session, policy, base, wanted);
+        if (change.isPresent()) {
+            change.get().submit();
         }
-        return patch.isPresent();
+        return change.isPresent();
     }
 
-    /** Shows and checks the difference like {@link #make}, but returns the patch; empty if nothing is different. */
-    static Optional<Element> prepare(Session session, Element base, Element wanted) throws Refusal {
+    /** Shows and checks the difference like {@link #make}, but does not submit it; empty if nothing is different. */
+    static Optional<Approved> prepare(Session session, Policy policy, Element base, Element wanted) throws Refusal {
         Element now = session.cib();
         Element before = now.replacing(base);
         Element changed = now.replacing(wanted);
@@ -45,27 +59,35 @@ final class ConfigurationEdit {
             session.println("Nothing to do: the configuration is already up to date.");
             return Optional.empty();
         }
-        lines.forEach(session::println);
         Element patch = patch(before, changed);
         CibRequest request = new CibRequest(
                 Operation.PATCH, "", Optional.of(patch), session.terminal().user(), session.program(), "");
         Outcome outcome = CibChanges.apply(now, request);
         if (outcome instanceof Outcome.Refused refused) {
+            refuseErrors(before, changed);
             throw new Refusal(
                     ExitCode.of(refused.exitCode()).orElse(ExitCode.ERROR),
                     refused.sentence() + new ChangeSubmitter(session).overtaken(refused.exitCode(), request));
         }
-        List<Outage> outages = outcome instanceof Outcome.Changed made ? Outage.of(session, made.cib()) : List.of();
-        if (!outages.isEmpty()) {
-            session.println("This change stops running resources:");
-            outages.forEach(o -> session.println("  " + o));
-            if (!session.words().has("yes") && !session.words().has("dry-run")) {
-                throw new Refusal(
-                        ExitCode.UNSAFE,
-                        "Nothing was changed, because resources would stop. To proceed anyway, add --yes.");
-            }
+        // A patch does not know the lines of the file, so its result is used only if others have made changes.
+        Element after = outcome instanceof Outcome.Changed made && !before.equals(now)
+                ? made.cib()
+                : Secrets.restored(now, changed);
+        return Optional.of(
+                new Approved(new ChangeReview(session, policy).approve(new ProposedChange(now, after)), patch));
+    }
+
+    /** Names the lines of the errors, which the refusal of a patch cannot. */
+    private static void refuseErrors(Element before, Element after) throws Refusal {
+        List<Finding> errors = Verifier.added(Finding.Severity.ERROR, Verifier.verify(after), Verifier.verify(before));
+        if (!errors.isEmpty()) {
+            throw new Refusal(
+                    ExitCode.CONFIGURATION,
+                    errors.stream()
+                            .limit(20)
+                            .map(Finding::toString)
+                            .collect(Collectors.joining("\n  ", "Nothing was changed:\n  ", "")));
         }
-        return Optional.of(patch);
     }
 
     static Element patch(Element before, Element after) throws Refusal {

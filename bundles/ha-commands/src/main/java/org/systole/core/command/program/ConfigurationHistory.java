@@ -11,6 +11,7 @@ import org.systole.cib.report.Show;
 import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.command.ConfigurationVersions.Version;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.ChangeReview;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
@@ -79,7 +80,11 @@ final class ConfigurationHistory {
 
     ExitCode rollback() throws Refusal, UsageError {
         Element current = session.cib().childOrEmpty("configuration");
-        ConfigurationEdit.make(session, current, PluginCrashOption.carryOver(current, configuration(2)));
+        ConfigurationEdit.make(
+                session,
+                ChangeReview.Policy.EARLIER_VERSION,
+                current,
+                PluginCrashOption.carryOver(current, configuration(2)));
         return ExitCode.OK;
     }
 

@@ -16,6 +16,10 @@ import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ConfigurationVersions.Version;
+import org.systole.core.command.check.Mistake;
+import org.systole.core.command.check.Mistakes;
+import org.systole.core.command.check.ProposedChange;
+import org.systole.core.command.session.ChangeReview;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.console.Insight.Change;
 import org.systole.core.console.Insight.Finding;
@@ -77,10 +81,20 @@ public final class ConfigurationReview {
             boolean alone = made.equals(now.childOrEmpty("configuration"));
             List<Finding> findings = new ArrayList<>(alone ? List.of() : conflicts(now, before, after));
             findings.addAll(found(snapshot, after));
+            Mistakes.inNames(new ProposedChange(before, after), cluster).stream()
+                    .filter(ChangeReview.Policy.FILE::refuses)
+                    .forEach(mistake -> replace(findings, mistake));
             return new Review(findings, Alterations.lines(before, after));
         } catch (Refusal e) {
             return new Review(List.of(error("unusable", e.getMessage())), List.of());
         }
+    }
+
+    /** What {@code apply} refuses is an error, also where the verifier only warns of it. */
+    private static void replace(List<Finding> findings, Mistake mistake) {
+        Element.Location at = mistake.location();
+        findings.removeIf(other -> !other.error() && other.line() == at.line() && other.column() == at.column());
+        findings.add(new Finding(at.line(), at.column(), true, "mistake", mistake.sentence(), ""));
     }
 
     private Element base(String version) throws Refusal {

@@ -20,6 +20,8 @@ import org.systole.cib.view.RuleZone;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
+import org.systole.core.command.check.MissingAgents;
+import org.systole.core.command.check.Outage;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -145,7 +147,7 @@ public final class PlanForecast implements Session.Forecast {
                         plan(now, now.cib()), plan(now, planned.edit().apply().cib()))
                 .stream()
                 .filter(o -> !(o.moves() && named.contains(o.where())))
-                .filter(o -> resources.path(o.resource().replaceFirst(":\\d+$", "")).stream()
+                .filter(o -> resources.path(o.primitive()).stream()
                         .flatMap(List::stream)
                         .noneMatch(r -> named.contains(r.id())))
                 .map(Outage::toString)
@@ -154,7 +156,7 @@ public final class PlanForecast implements Session.Forecast {
 
     @Override
     public Plan plan(Snapshot now, Element cib) {
-        return planner.apply(input(now, cib));
+        return planner.apply(input(now, MissingAgents.banned(now, cib)));
     }
 
     @Override

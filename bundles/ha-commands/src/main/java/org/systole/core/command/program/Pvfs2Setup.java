@@ -16,6 +16,7 @@ import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Pvfs2Server;
 import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.check.ProposedChange;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.DidYouMean;
@@ -52,9 +53,7 @@ record Pvfs2Setup(Session session) {
         Optional<Pvfs2SetupRollout> rollout = Pvfs2SetupRollout.of(session, file, before, after);
         review.requireSafe(
                 after, rollout.map(Pvfs2SetupRollout::runningVersions).orElse(List.of()));
-        if (!session.words().has("force")) {
-            DraftSubmitter.refuseNewDuplicates(before, after);
-        }
+        new DraftSubmitter(session).review().refuseMistakes(new ProposedChange(before, after), Set.of());
         print(commands.stream().map(command -> "systole " + command).toList());
         if (!commands.isEmpty() && !session.words().has("dry-run")) {
             printPlan(before, after);

@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.systole.cib.CibRequest.Operation;
-import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SetAsideLogs.Log;
+import org.systole.core.command.session.ChangeReview;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.request.Verb;
@@ -57,14 +56,17 @@ final class SetAsideCommand {
                     "Nothing was changed, because these would be replaced or removed permanently: "
                             + String.join(", ", overwritten) + ". To proceed anyway, add --yes.");
         }
-        Optional<Element> patch =
-                ConfigurationEdit.prepare(session, session.cib().childOrEmpty("configuration"), wanted.configuration());
+        Optional<ConfigurationEdit.Approved> patch = ConfigurationEdit.prepare(
+                session,
+                ChangeReview.Policy.EARLIER_VERSION,
+                session.cib().childOrEmpty("configuration"),
+                wanted.configuration());
         // The secrets come first, because agents are called as soon as the configuration changes.
         for (Verb request : secrets) {
             session.submit(request);
         }
         if (patch.isPresent()) {
-            session.change(Operation.PATCH, patch.get());
+            patch.get().submit();
         }
         for (Verb request : users) {
             session.submit(request);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.CibRequest;
@@ -19,8 +20,15 @@ import org.systole.core.request.Verb;
 /** Submits the changes of a command: checks {@code --safe}, makes the dry run, and writes the audit record. */
 public record ChangeSubmitter(Session session) {
     ExitCode submit(Verb verb) throws Refusal {
+        Supplier<List<String>> warnings = List::of;
+        if (verb instanceof Verb.ChangeConfiguration change) {
+            warnings = session.reviewWarnings().isPresent()
+                    ? session.reviewWarnings().get()
+                    : ChangeReview.ofRequest(session, change.request());
+        }
         boolean changes = changesSomething(verb);
         ExitCode code = execute(verb);
+        ChangeReview.warn(session, warnings.get());
         if (changes) {
             session.data("changed", true);
         }

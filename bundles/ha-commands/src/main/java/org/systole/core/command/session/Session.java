@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
@@ -39,6 +40,7 @@ public final class Session {
     private final Terminal terminal;
     private final List<String> line;
     private final Parsed words;
+    private final Optional<Supplier<List<String>>> reviewWarnings;
 
     /**
      * What all sessions of a node share.
@@ -96,6 +98,16 @@ public final class Session {
      * @param words its options and operands
      */
     public Session(Surroundings surroundings, Terminal terminal, List<String> line, Parsed words) {
+        this(surroundings, terminal, line, words, Optional.empty());
+    }
+
+    private Session(
+            Surroundings surroundings,
+            Terminal terminal,
+            List<String> line,
+            Parsed words,
+            Optional<Supplier<List<String>>> reviewWarnings) {
+        this.reviewWarnings = reviewWarnings;
         this.surroundings = surroundings.seenBy(terminal.caller());
         this.terminal = terminal;
         this.line = List.copyOf(line);
@@ -105,6 +117,21 @@ public final class Session {
     /** The same command with its arguments in another form. */
     public Session with(Parsed other) {
         return new Session(surroundings, terminal, line, other);
+    }
+
+    /** The same command, for submitting a change that has passed its {@link ChangeReview}. */
+    Session reviewed(Supplier<List<String>> warnings) {
+        return new Session(surroundings, terminal, line, words, Optional.of(warnings));
+    }
+
+    /** Empty unless the change has passed its review. To be computed once the cluster has accepted the change. */
+    Optional<Supplier<List<String>>> reviewWarnings() {
+        return reviewWarnings;
+    }
+
+    /** Whether ACLs hide a part of the configuration, so that the caller gets no plan. */
+    boolean readsPart() {
+        return surroundings.cluster() instanceof GuardedCluster guarded && !guarded.readsAll();
     }
 
     public Parsed words() {

@@ -8,9 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.command.ClusterAccess;
@@ -85,6 +89,9 @@ final class EditedCluster implements ClusterAccess {
     @Override
     public Snapshot snapshot() {
         Snapshot now = cluster.snapshot();
+        SortedMap<NodeId, SortedSet<String>> offered = new TreeMap<>();
+        Stream.concat(Stream.of(now.self()), now.present().stream())
+                .forEach(node -> offered.put(node, new TreeSet<>(agents.keySet())));
         return new Snapshot(
                 now.self(),
                 now.cib(),
@@ -92,7 +99,7 @@ final class EditedCluster implements ClusterAccess {
                 true,
                 now.present(),
                 now.plan(),
-                new TreeMap<>(Map.of(now.self(), new TreeSet<>(agents.keySet()))),
+                offered,
                 List.of(),
                 List.of());
     }
@@ -108,6 +115,10 @@ final class EditedCluster implements ClusterAccess {
     }
 
     ExitCode execute(String line, FakeTerminal terminal) {
+        return executeProgram("systole " + line, terminal);
+    }
+
+    ExitCode executeProgram(String line, FakeTerminal terminal) {
         Session.Surroundings surroundings = new Session.Surroundings(
                 this,
                 entry -> audit.add(entry.toString()),
@@ -116,7 +127,7 @@ final class EditedCluster implements ClusterAccess {
         return new Commands(surroundings, (program, bug) -> {
                     throw new AssertionError(line, bug);
                 })
-                .run(List.of(("systole " + line).split(" ", -1)), terminal);
+                .run(List.of(line.split(" ", -1)), terminal);
     }
 
     /** Returns the output of the last line. All must succeed. */

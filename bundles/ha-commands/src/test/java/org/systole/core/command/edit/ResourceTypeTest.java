@@ -45,7 +45,7 @@ class ResourceTypeTest {
                 "create d unit clone --group g | cannot contain a clone",
                 "update a meta prority=1 | did you mean 'priority'?",
                 "update a meta priority=high | priority",
-                "update a op moniter | Did you mean 'monitor'?",
+                "update a op moniter | did you mean 'monitor'?",
                 "update a op monitor timeout=soon | soon",
                 "update a --group g | --group does not apply",
                 "delete a b | unexpected argument 'b'",

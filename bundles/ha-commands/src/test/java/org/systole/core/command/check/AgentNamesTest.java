@@ -1,4 +1,4 @@
-package org.systole.core.command.edit;
+package org.systole.core.command.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,11 @@
-package org.systole.core.command.program;
+package org.systole.core.command.check;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
-import org.systole.cib.Element;
-import org.systole.core.command.session.Session;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -17,23 +16,23 @@ import org.systole.policy.Plan;
  * @param where it runs now
  * @param then what becomes of it
  */
-record Outage(String resource, String where, String then) {
+public record Outage(String resource, String where, String then) {
     private static final String STOPS = "stops";
 
-    /** What would stop if the document were this one. */
-    static List<Outage> of(Session session, Element changed) {
-        return between(session.planFor(session.cib()), session.planFor(changed));
-    }
-
     /** What stops by the second plan and would not by the first. */
-    static List<Outage> between(Plan before, Plan after) {
+    public static List<Outage> between(Plan before, Plan after) {
         SortedSet<String> anyway = new TreeSet<>();
         stops(before).forEach(o -> anyway.add(o.resource + " " + o.where));
         List<Outage> out = new ArrayList<>(stops(after).stream()
                 .filter(o -> !anyway.contains(o.resource + " " + o.where))
                 .toList());
+        // An instance gets another id when its resource is put into a clone, or taken out of one.
+        Set<String> placed = new TreeSet<>();
+        after.placement()
+                .forEach((id, places) -> places.forEach(node -> placed.add(primitive(id.value()) + " " + node)));
         before.placement().forEach((id, places) -> {
-            boolean lost = after.placement().getOrDefault(id, new TreeSet<>()).isEmpty(); // with its node
+            boolean lost = after.placement().getOrDefault(id, new TreeSet<>()).isEmpty() // with its node
+                    && places.stream().noneMatch(node -> placed.contains(primitive(id.value()) + " " + node));
             if (lost && !places.isEmpty() && out.stream().noneMatch(o -> o.resource.equals(id.value()))) {
                 out.add(new Outage(id.value(), places.iterator().next().value(), STOPS));
             }
@@ -41,8 +40,17 @@ record Outage(String resource, String where, String then) {
         return out;
     }
 
+    /** The resource's id without the number of an instance. */
+    public String primitive() {
+        return primitive(resource);
+    }
+
+    private static String primitive(String instance) {
+        return instance.replaceFirst(":\\d+$", "");
+    }
+
     /** Whether it goes on elsewhere. */
-    boolean moves() {
+    public boolean moves() {
         return then.startsWith("moves");
     }
 

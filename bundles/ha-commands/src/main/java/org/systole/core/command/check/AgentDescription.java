@@ -1,4 +1,4 @@
-package org.systole.core.command.edit;
+package org.systole.core.command.check;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +17,12 @@ import org.systole.support.XmlParsers;
  * @param required the parameters that must be set, because they have no default
  * @param actions the {@code <action>} elements
  */
-record AgentDescription(SortedSet<String> parameters, SortedSet<String> required, List<Element> actions) {
+public record AgentDescription(SortedSet<String> parameters, SortedSet<String> required, List<Element> actions) {
     static AgentDescription empty() {
         return new AgentDescription(new TreeSet<>(), new TreeSet<>(), new ArrayList<>());
     }
 
-    static AgentDescription parse(String xml) throws XMLStreamException {
+    public static AgentDescription parse(String xml) throws XMLStreamException {
         XMLStreamReader reader = XmlParsers.forMetadata(xml);
         AgentDescription description = empty();
         String parameter = "";

@@ -1,0 +1,83 @@
+package org.systole.core.command.check;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.systole.cib.Element;
+
+/** Two whole CIBs, and the top-level objects in which their configurations differ. Most checks read only those. */
+public final class ProposedChange {
+    private final Element before;
+    private final Element after;
+    private final Element oldObjects;
+    private final Element newObjects;
+
+    public ProposedChange(Element before, Element after) {
+        this.before = before;
+        this.after = after;
+        this.oldObjects = onlyIn(before.childOrEmpty("configuration"), after.childOrEmpty("configuration"));
+        this.newObjects = onlyIn(after.childOrEmpty("configuration"), before.childOrEmpty("configuration"));
+    }
+
+    public Element before() {
+        return before;
+    }
+
+    public Element after() {
+        return after;
+    }
+
+    /** A {@code <configuration>} with the objects that are changed or deleted, as they were. */
+    Element oldObjects() {
+        return oldObjects;
+    }
+
+    /** A {@code <configuration>} with the objects that are changed or created. */
+    Element newObjects() {
+        return newObjects;
+    }
+
+    boolean touches(String... sections) {
+        return List.of(sections).stream()
+                .anyMatch(section -> oldObjects.child(section).isPresent()
+                        || newObjects.child(section).isPresent());
+    }
+
+    /** What the check finds in the new objects, but not in the old ones: an old mistake blocks no other change. */
+    List<Mistake> introduced(Function<Element, List<Mistake>> check) {
+        List<Mistake> found = check.apply(newObjects);
+        if (found.isEmpty()) {
+            return found;
+        }
+        Set<String> old = check.apply(oldObjects).stream().map(Mistake::key).collect(Collectors.toSet());
+        return found.stream().filter(mistake -> !old.contains(mistake.key())).toList();
+    }
+
+    private static Element onlyIn(Element configuration, Element other) {
+        return configuration.mapChildren(section -> {
+            List<Element> objects = onlyIn(
+                    section.children(), other.childOrEmpty(section.name()).children());
+            return objects.isEmpty() ? null : section.withChildren(objects);
+        });
+    }
+
+    /** Skips the equal ends first, because most changes affect one object of many, and hashing reads all of one. */
+    private static List<Element> onlyIn(List<Element> objects, List<Element> others) {
+        int common = Math.min(objects.size(), others.size());
+        int start = 0;
+        while (start < common && objects.get(start).equals(others.get(start))) {
+            start++;
+        }
+        int end = 0;
+        while (start + end < common
+                && objects.get(objects.size() - 1 - end).equals(others.get(others.size() - 1 - end))) {
+            end++;
+        }
+        List<Element> rest = new ArrayList<>(objects.subList(start, objects.size() - end));
+        rest.removeIf(new HashSet<>(others.subList(start, others.size() - end))::contains);
+        return rest;
+    }
+}

@@ -1,0 +1,240 @@
+package org.systole.core.command.check;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.cib.report.ClusterReport;
+import org.systole.cib.settings.Scope;
+import org.systole.cib.settings.SettingsTable;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.controller.FailoverReadiness;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.status.PlacementForecast;
+import org.systole.policy.Action;
+import org.systole.policy.Plan;
+
+/**
+ * What a change does to running services and to their failover. A plan is made only where the change can have the
+ * effect in question, because agents make changes too.
+ */
+public final class ServiceImpact {
+    /** Each node whose loss is tried costs a plan or two. */
+    private static final int MAX_TRIED_NODES = 8;
+
+    private final Snapshot now;
+    private final ProposedChange change;
+    private final Function<Element, Plan> planner;
+    private final boolean mayPlan;
+    private final Map<Boolean, Plan> plans = new HashMap<>();
+
+    /** The caller must be allowed to read the snapshot's status. Plans need the right to read everything. */
+    public ServiceImpact(Snapshot now, ProposedChange change, Function<Element, Plan> planner, boolean mayPlan) {
+        this.mayPlan = mayPlan;
+        this.now = now;
+        this.change = change;
+        this.planner = planner;
+    }
+
+    static boolean isActive(Snapshot now, String primitive) {
+        return !now.source().isRefused()
+                && now.report().instances().stream()
+                        .anyMatch(instance ->
+                                instance.active() && instance.primitive().equals(primitive));
+    }
+
+    private Plan plan(boolean after) {
+        return plans.computeIfAbsent(after, key -> planner.apply(after ? change.after() : change.before()));
+    }
+
+    /** The resources that would stop, restart, move or be demoted. */
+    public List<Outage> outages() {
+        List<Outage> all = new ArrayList<>(Outage.between(plan(false), plan(true)));
+        Set<String> stopped = all.stream().map(Outage::resource).collect(Collectors.toSet());
+        caused(Action.Operation.DEMOTE)
+                .filter(step -> !stopped.contains(step.instance().value()))
+                .forEach(step ->
+                        all.add(new Outage(step.instance().value(), step.node().value(), "is demoted")));
+        return all;
+    }
+
+    /** The deleted primitives that are active, each with a node. Nothing depends on a running fence device. */
+    public Map<String, String> deletedWhileActive() {
+        Set<String> deleted = deleted(change);
+        Map<String, String> active = new LinkedHashMap<>();
+        if (!deleted.isEmpty()) {
+            for (ClusterReport.Instance instance : now.report().instances()) {
+                if (instance.active()
+                        && !instance.agent().startsWith("stonith")
+                        && deleted.contains(instance.primitive())) {
+                    active.putIfAbsent(
+                            instance.primitive(), instance.places().get(0).node());
+                }
+            }
+        }
+        return active;
+    }
+
+    public static Set<String> deleted(ProposedChange change) {
+        Set<String> deleted = primitives(change.oldObjects()).map(Element::id).collect(Collectors.toSet());
+        primitives(change.newObjects()).map(Element::id).forEach(deleted::remove);
+        return deleted;
+    }
+
+    private static Stream<Element> primitives(Element configuration) {
+        return configuration.childOrEmpty("resources").descendants().filter(element -> element.name()
+                .equals("primitive"));
+    }
+
+    /** A sentence for each promotion, and for each failure that is survived now but not after the change. */
+    public List<String> warnings() {
+        return mayPlan
+                ? Stream.concat(promotions().stream(), lostFailover().stream()).toList()
+                : List.of();
+    }
+
+    private List<String> promotions() {
+        boolean promotable = change.touches("resources", "constraints", "rsc_defaults")
+                && change.after().childOrEmpty("configuration").childOrEmpty("resources").children().stream()
+                        .anyMatch(resource -> resource.name().matches("clone|master"));
+        return !promotable
+                ? List.of()
+                : caused(Action.Operation.PROMOTE)
+                        .map(step -> "This change promotes " + step.resource() + " on " + step.node() + ".")
+                        .toList();
+    }
+
+    private Stream<Action.ResourceAction> caused(Action.Operation operation) {
+        return steps(plan(true), operation).filter(step -> steps(plan(false), operation)
+                .noneMatch(other ->
+                        other.resource().equals(step.resource()) && other.node().equals(step.node())));
+    }
+
+    private static Stream<Action.ResourceAction> steps(Plan plan, Action.Operation operation) {
+        return plan.steps().stream()
+                .filter(step -> step.blocked().isEmpty())
+                .flatMap(
+                        step -> step.action() instanceof Action.ResourceAction action && action.operation() == operation
+                                ? Stream.of(action)
+                                : Stream.empty());
+    }
+
+    private List<String> lostFailover() {
+        List<String> lost = new ArrayList<>();
+        // Agents keep records of their own among the cluster options.
+        if (changesOption(name -> SettingsTable.find(Scope.CLUSTER, name).isPresent())
+                || change.touches("fencing-topology")
+                || changesFenceDevices()) {
+            lost.addAll(lostQuorumOrFencing());
+        }
+        boolean all = changesOption("symmetric-cluster"::equals);
+        if (lost.isEmpty() && (all || change.touches("constraints"))) {
+            lost.addAll(lostTargets(all));
+        }
+        return lost;
+    }
+
+    private boolean changesOption(Predicate<String> name) {
+        Function<Element, List<Element>> pairs = objects -> objects.childOrEmpty("crm_config")
+                .descendants()
+                .filter(pair -> name.test(pair.attribute("name", "")))
+                .toList();
+        return !pairs.apply(change.oldObjects()).equals(pairs.apply(change.newObjects()));
+    }
+
+    private boolean changesFenceDevices() {
+        return Stream.concat(primitives(change.oldObjects()), primitives(change.newObjects()))
+                .anyMatch(primitive -> primitive.attribute("class", "").equals("stonith"));
+    }
+
+    /** Maintenance mode is meant to suspend the failover. */
+    private List<String> lostQuorumOrFencing() {
+        FailoverReadiness live = now.status().readiness();
+        FailoverReadiness before = live.with(change.before().childOrEmpty("configuration"));
+        FailoverReadiness after = live.with(change.after().childOrEmpty("configuration"));
+        Map<String, List<String>> nodesByCause = new LinkedHashMap<>();
+        for (String node : now.status().onlineNodes()) {
+            after.ifLost(new NodeId(node))
+                    .obstacle()
+                    .filter(problem -> problem.code() != ProblemCode.MAINTENANCE
+                            && before.ifLost(new NodeId(node)).obstacle().isEmpty())
+                    .ifPresent(problem -> nodesByCause
+                            .computeIfAbsent(problem.cause(), cause -> new ArrayList<>())
+                            .add(node));
+        }
+        return nodesByCause.entrySet().stream()
+                .limit(MAX_TRIED_NODES)
+                .map(entry -> "After this change, nothing fails over from " + String.join(" or ", entry.getValue())
+                        + ": " + entry.getKey() + ".")
+                .toList();
+    }
+
+    /** Tries the nodes of the resources that the changed constraints name, or of all resources. */
+    private List<String> lostTargets(boolean all) {
+        Set<String> named = constrained();
+        SortedSet<NodeId> nodes = new TreeSet<>();
+        plan(true).placement().forEach((id, places) -> {
+            if (all || named.contains(id.value())) {
+                nodes.addAll(places);
+            }
+        });
+        Map<NodeId, Plan> earlier = new HashMap<>();
+        List<String> sentences = new ArrayList<>();
+        for (NodeId node : nodes.stream().limit(MAX_TRIED_NODES).toList()) {
+            Plan without = planner.apply(PlacementForecast.withNodeDown(change.after(), node.value()));
+            List<String> stranded = services()
+                    .filter(id -> places(plan(true), id).contains(node)
+                            && places(without, id).isEmpty())
+                    .filter(id -> places(plan(false), id).stream()
+                            .map(old -> earlier.computeIfAbsent(
+                                    old,
+                                    key -> planner.apply(PlacementForecast.withNodeDown(change.before(), old.value()))))
+                            .anyMatch(plan -> !places(plan, id).isEmpty()))
+                    .map(ResourceId::value)
+                    .toList();
+            if (!stranded.isEmpty()) {
+                sentences.add("After this change, " + String.join(", ", stranded) + " would not be recovered if " + node
+                        + " failed.");
+            }
+        }
+        return sentences;
+    }
+
+    /** The primitives of the resources that a changed constraint refers to. */
+    private Set<String> constrained() {
+        Set<String> names = Stream.of(change.oldObjects(), change.newObjects())
+                .flatMap(objects -> objects.childOrEmpty("constraints").descendants())
+                .flatMap(element -> element.attributes().values().stream())
+                .collect(Collectors.toSet());
+        return change.after().childOrEmpty("configuration").childOrEmpty("resources").children().stream()
+                .filter(resource -> resource.descendants().anyMatch(part -> names.contains(part.id())))
+                .flatMap(Element::descendants)
+                .map(Element::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** The primitives outside clones. An instance of a clone is not meant to move. */
+    private Stream<ResourceId> services() {
+        return change.after().childOrEmpty("configuration").childOrEmpty("resources").children().stream()
+                .filter(resource -> resource.name().matches("primitive|group"))
+                .flatMap(Element::descendants)
+                .filter(element -> element.name().equals("primitive")
+                        && !element.attribute("class", "").equals("stonith"))
+                .map(primitive -> new ResourceId(primitive.id()));
+    }
+
+    private static Set<NodeId> places(Plan plan, ResourceId id) {
+        return plan.placement().getOrDefault(id, new TreeSet<>());
+    }
+}

@@ -1,0 +1,182 @@
+package org.systole.core.command.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.systole.cib.CibRequest;
+import org.systole.cib.Element;
+import org.systole.cib.change.Alterations;
+import org.systole.cib.change.CibChanges;
+import org.systole.cib.verify.Secrets;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.check.Mistake;
+import org.systole.core.command.check.Mistake.Certainty;
+import org.systole.core.command.check.Mistakes;
+import org.systole.core.command.check.Outage;
+import org.systole.core.command.check.ProposedChange;
+import org.systole.core.command.check.ServiceImpact;
+import org.systole.core.request.NotAllowed;
+
+/**
+ * The checks and the preview that every change of the configuration passes. The policy only decides whether a finding
+ * is a warning or refuses the change.
+ */
+public record ChangeReview(Session session, Policy policy) {
+    private static final int MAX_LISTED = 20;
+
+    /** What each kind of command refuses. Released commands refuse no less than they did, and only outages more. */
+    public enum Policy {
+        /** A command names each setting, so an unknown name is refused, as is the deletion of an active resource. */
+        COMMAND(Set.of(Certainty.HIGH, Certainty.MEDIUM)),
+        /** A file may have names for other programs. An outage needs {@code --yes}. */
+        FILE(Set.of(Certainty.HIGH)),
+        /** An earlier version was accepted once. An outage needs {@code --yes}. */
+        EARLIER_VERSION(Set.of()),
+        /** Pacemaker's commands accept what Pacemaker accepts. */
+        WARN(Set.of());
+
+        private final Set<Certainty> refused;
+
+        Policy(Set<Certainty> refused) {
+            this.refused = refused;
+        }
+
+        private boolean needsYes() {
+            return this == FILE || this == EARLIER_VERSION;
+        }
+
+        public boolean refuses(Mistake mistake) {
+            return refused.contains(mistake.certainty());
+        }
+    }
+
+    /** The warnings for a request that no command has had approved, such as those of Pacemaker's commands. */
+    static Supplier<List<String>> ofRequest(Session session, CibRequest request) {
+        Snapshot now = session.snapshot();
+        ChangeReview review = new ChangeReview(session, Policy.WARN);
+        return () -> {
+            Element draft = Secrets.restored(now.cib(), CibChanges.draft(now.cib(), request));
+            ProposedChange change = new ProposedChange(now.cib(), draft);
+            return warnings(Mistakes.inNames(change, session.cluster()), review.impact(now, change), true);
+        };
+    }
+
+    /** Prints the preview, or refuses. Returns the session in which to submit the change. */
+    public Session approve(ProposedChange change) throws Refusal {
+        return approve(change, Set.of());
+    }
+
+    /** The same, without refusing the mistakes with these keys, or the deletion of these resources. */
+    public Session approve(ProposedChange change, Set<String> forced) throws Refusal {
+        List<Mistake> mistakes = refuseMistakes(change, forced);
+        Optional<ServiceImpact> impact = impact(session.snapshot(), change);
+        if (policy.needsYes()) {
+            Alterations.lines(change.before(), change.after()).forEach(session::println);
+            warn(session, warnings(mistakes, impact, false));
+            confirm(impact.orElseThrow(
+                    () -> new NotAllowed("permission denied: this requires read access to the whole configuration.")));
+            return session.reviewed(List::of);
+        }
+        if (impact.isPresent() && !session.words().has("force")) {
+            refuseDeletion(impact.get().deletedWhileActive(), forced);
+        }
+        if (session.words().has("dry-run")) {
+            Alterations.lines(change.before(), change.after()).forEach(session::println);
+        }
+        // No plan is made for a configuration that the cluster has not found valid.
+        return session.reviewed(() -> warnings(mistakes, impact, true));
+    }
+
+    /** Empty if ACLs hide a part of the cluster's state. */
+    private Optional<ServiceImpact> impact(Snapshot now, ProposedChange change) {
+        return now.source().isRefused()
+                ? Optional.empty()
+                : Optional.of(new ServiceImpact(now, change, session::planFor, !session.readsPart()));
+    }
+
+    private static List<String> warnings(List<Mistake> mistakes, Optional<ServiceImpact> impact, boolean deletions) {
+        List<String> warnings = new ArrayList<>();
+        mistakes.stream()
+                .filter(mistake -> !mistake.kind().isInAnswer())
+                .forEach(mistake -> warnings.add(mistake.toString()));
+        impact.filter(any -> deletions).ifPresent(known -> known.deletedWhileActive()
+                .forEach((resource, node) ->
+                        warnings.add("This change deletes " + resource + ", which is active on " + node + ".")));
+        impact.ifPresent(known -> warnings.addAll(known.warnings()));
+        return warnings;
+    }
+
+    /** Returns the mistakes that it lets pass. Prints nothing, so it can precede the preparation of a change. */
+    public List<Mistake> refuseMistakes(ProposedChange change, Set<String> forced) throws Refusal {
+        List<Mistake> all = new ArrayList<>(Mistakes.inNames(change, session.cluster()));
+        if (!policy.refused.isEmpty() && !session.words().has("force")) {
+            refuse(all, forced);
+            refuse(Mistakes.duplicates(change), forced);
+        }
+        return all;
+    }
+
+    /** Throws if the policy refuses one of the mistakes. */
+    public void refuse(List<Mistake> mistakes, Set<String> forced) throws Refusal {
+        List<Mistake> refused = mistakes.stream()
+                .filter(mistake -> policy.refuses(mistake) && !forced.contains(mistake.key()))
+                .toList();
+        if (!refused.isEmpty()) {
+            throw new Refusal(
+                    refused.get(0).kind().exitCode(),
+                    refused.stream().limit(MAX_LISTED).map(Mistake::toString).collect(Collectors.joining("\n"))
+                            + " Nothing was changed; --force skips this check.");
+        }
+    }
+
+    /** A deleted resource has lost its constraints, so it would stop while its dependents still use it. */
+    private void refuseDeletion(Map<String, String> active, Set<String> forced) throws Refusal {
+        for (Map.Entry<String, String> resource : active.entrySet()) {
+            if (!forced.contains(resource.getKey())) {
+                String named =
+                        session.words().operands().stream().skip(2).findFirst().orElse(resource.getKey());
+                throw new Refusal(
+                        ExitCode.UNSAFE,
+                        resource.getKey() + " is active on " + resource.getValue() + ", so nothing was deleted. Stop it"
+                                + " in order with systole resource disable " + named + ", or add --force.");
+            }
+        }
+    }
+
+    private void confirm(ServiceImpact impact) throws Refusal {
+        List<Outage> planned = impact.outages();
+        List<Outage> outages = new ArrayList<>(planned);
+        Set<String> listed = planned.stream().map(Outage::primitive).collect(Collectors.toSet());
+        impact.deletedWhileActive().forEach((resource, node) -> {
+            if (!listed.contains(resource)) {
+                outages.add(new Outage(resource, node, "is deleted while it runs"));
+            }
+        });
+        if (outages.isEmpty()) {
+            return;
+        }
+        session.println("This change stops running resources:");
+        outages.forEach(outage -> session.println("  " + outage));
+        if (session.words().has("yes")) {
+            return;
+        }
+        if (!session.words().has("dry-run")) {
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed, because resources would stop. To proceed anyway, add --yes.");
+        }
+        session.println("To make this change, add --yes.");
+    }
+
+    static void warn(Session session, List<String> warnings) {
+        warnings.stream().limit(MAX_LISTED).forEach(warning -> session.warn("Warning: " + warning));
+        if (warnings.size() > MAX_LISTED) {
+            session.warn("Warning: there are " + (warnings.size() - MAX_LISTED) + " more findings.");
+        }
+    }
+}
