@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import javax.management.openmbean.KeyAlreadyExistsException;
 import org.systole.core.command.ExitCode;
 import org.systole.core.console.Console;
@@ -45,7 +46,16 @@ final class Operator {
         if (reply.exitCode() != 0) {
             throw failure(reply.errors() + reply.output(), reply.exitCode());
         }
-        return reply.output();
+        // A document for programs has the warnings in it, or must stay as it is.
+        boolean document = reply.output().matches("(?s)\\s*[<{].*");
+        return document ? reply.output() : reply.output() + warnings(reply.errors());
+    }
+
+    private static String warnings(String errors) {
+        return errors.lines()
+                .filter(line -> line.startsWith("Warning: ") || line.contains("warning ["))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
     }
 
     /** Jolokia derives its status from the type. Other clients keep the type that they have always caught. */

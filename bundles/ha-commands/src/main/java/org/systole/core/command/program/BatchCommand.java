@@ -27,9 +27,9 @@ final class BatchCommand {
 
     private BatchCommand() {}
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
-        String file = session.words().value("file").orElse("-");
-        List<String> lines = Texts.read(session.terminal(), file, InputLimit.SETTINGS)
+    static ExitCode run(Session given) throws Refusal, UsageError {
+        String file = given.words().value("file").orElse("-");
+        List<String> lines = Texts.read(given.terminal(), file, InputLimit.SETTINGS)
                 .lines()
                 .limit(MAX_LINES + 1)
                 .toList();
@@ -37,10 +37,22 @@ final class BatchCommand {
             throw new Refusal(
                     ExitCode.DATA, "A batch has at most " + MAX_LINES + " lines; split it, or use systole apply.");
         }
+        Session session = forcesAll(lines) ? given.with(given.words().with("force", "")) : given;
         Element before = session.cib();
         Set<String> forced = new TreeSet<>();
         Element after = edit(session, before, file.equals("-") ? "Line " : file + ":", lines, forced);
         return new DraftSubmitter(session).submit(before, after, forced);
+    }
+
+    /** The agents validate the batch as a whole, so one line cannot overrule them for the others. */
+    private static boolean forcesAll(List<String> lines) {
+        try {
+            return lines.stream()
+                    .map(CommandLines::split)
+                    .allMatch(arguments -> arguments.isEmpty() || arguments.contains("--force"));
+        } catch (IllegalArgumentException e) {
+            return false; // editing reports the line
+        }
     }
 
     /** Returns the CIB after all lines. An error begins with the prefix and the line number. */
