@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.testbed.Bed;
 
-/** Valid commands with one realistic error each, and what an operator would type to undo them. */
+/** Valid changes with one realistic error each. */
 final class MistakeGenerator {
     static final List<List<String>> FAULTY_UPDATES = List.of(
             List.of("\"file\"", "\"path\""),
@@ -18,8 +17,6 @@ final class MistakeGenerator {
 
     private final Random random;
     private final Bed bed;
-
-    record Mistake(String command, String undo) {}
 
     /** Each kind has a running resource with the first parameters. The second are free for a new one. */
     record Kind(String id, String agent, String running, String free, List<String> taken) {}
@@ -33,7 +30,7 @@ final class MistakeGenerator {
         return List.of(
                 new Kind(
                         "vip",
-                        "IPaddr2",
+                        "ocf:heartbeat:IPaddr2",
                         "ip=" + bed.addresses().virtual(1) + " cidr_netmask=24",
                         "ip=" + bed.addresses().virtual(2) + " cidr_netmask=24",
                         List.of(
@@ -44,7 +41,7 @@ final class MistakeGenerator {
                                 "ip=" + bed.addresses().virtual(0))),
                 new Kind(
                         "files",
-                        "Filesystem",
+                        "ocf:heartbeat:Filesystem",
                         "device=scratch directory=/run/files fstype=tmpfs",
                         "device=/dev/disk/by-label/new directory=/run/new fstype=ext4",
                         List.of(
@@ -62,28 +59,54 @@ final class MistakeGenerator {
                         List.of("file=relative", "file=/missing/file")));
     }
 
-    Mistake next() {
-        Kind kind = pick(kinds());
-        int choice = random.nextInt(10);
-        if (choice == 0) {
-            return new Mistake(
-                    "systole plugin install /var/tmp/faulty" + random.nextInt(FAULTY_UPDATES.size()) + ".jar",
-                    "systole plugin rollback demo.site");
-        }
-        if (choice < 4) {
-            return new Mistake(
-                    "systole resource update " + kind.id() + " " + withError(kind.running(), kind),
-                    "systole resource update " + kind.id() + " " + kind.running());
-        }
-        String options = pick(List.of("", "", " --disabled", " --force"));
-        return new Mistake(
-                "systole resource create new " + kind.agent() + " " + withError(kind.free(), kind) + options,
-                "systole resource delete new --force");
+    boolean oneIn(int chances) {
+        return random.nextInt(chances) == 0;
     }
 
-    private String withError(String parameters, Kind kind) {
+    String faultyUpdate() {
+        return "/var/tmp/faulty" + random.nextInt(FAULTY_UPDATES.size()) + ".jar";
+    }
+
+    MistakenChange next() {
+        Kind kind = pick(kinds());
+        Map<String, String> meta = oneIn(4) ? Map.of("target-role", "Stopped") : Map.of();
+        return switch (random.nextInt(14)) {
+            case 0 -> new MistakenChange.Option(misspell("stonith-enabled"), "true");
+            case 1 -> new MistakenChange.Option("no-quorum-policy", misspell("freeze"));
+            case 2 -> new MistakenChange.Location(kind.id(), misspell("node2"));
+            case 3 -> new MistakenChange.Alert(misspell("webhook"));
+            case 4 -> created(misspell(kind.agent()), parse(kind.free()), meta);
+            case 5 -> created(kind.agent(), parse(kind.free()), Map.of(misspell("target-role"), "Stopped"));
+            case 6, 7, 8 -> updated(kind);
+            default -> created(kind.agent(), withError(kind.free(), kind), meta);
+        };
+    }
+
+    private static MistakenChange created(String agent, Map<String, String> parameters, Map<String, String> meta) {
+        return new MistakenChange.Resource(
+                MistakenChange.Resource.NEW, agent, parameters, meta, "systole resource delete new --force");
+    }
+
+    /** A file replaces all parameters, and a command only those that it names. So both name the old ones too. */
+    private MistakenChange updated(Kind kind) {
+        Map<String, String> parameters = parse(kind.running());
+        parameters.putAll(withError(kind.running(), kind));
+        return new MistakenChange.Resource(
+                kind.id(),
+                kind.agent(),
+                parameters,
+                Map.of(),
+                "systole resource update " + kind.id() + " " + kind.running());
+    }
+
+    private static Map<String, String> parse(String parameters) {
         Map<String, String> values = new TreeMap<>();
         Stream.of(parameters.split(" ")).forEach(pair -> put(values, pair));
+        return values;
+    }
+
+    private Map<String, String> withError(String parameters, Kind kind) {
+        Map<String, String> values = parse(parameters);
         String name = pick(List.copyOf(values.keySet()));
         String other = pick(values.keySet().stream()
                 .filter(key -> values.size() == 1 || !key.equals(name))
@@ -96,7 +119,7 @@ final class MistakeGenerator {
             case 4 -> values.put(name, values.get(name).repeat(2));
             default -> put(values, pick(kind.taken()));
         }
-        return values.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+        return values;
     }
 
     private static void put(Map<String, String> values, String pair) {

@@ -3,6 +3,7 @@ package org.systole.itests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,9 +19,11 @@ import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.SiteBundles;
-import org.systole.testbed.Programs;
 
-/** Makes seeded mistakes on three nodes under a client. The kernel shows whether anything else was touched. */
+/**
+ * Makes seeded mistakes on three nodes under a client, each through every way in. The kernel shows whether anything
+ * else was touched.
+ */
 @Tag("cluster")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class MistakesIT {
@@ -37,11 +40,14 @@ class MistakesIT {
             List<String> before = untouchable();
             for (int i = 0; i < Integer.getInteger("mistakes", 200); i++) {
                 long since = System.nanoTime();
-                MistakeGenerator.Mistake mistake = generator.next();
-                makeAndUndo("node" + (1 + i % 3), mistake);
-                assertThat(cluster.fencings()).as(mistake.command()).isEmpty();
-                assertThat(untouchable()).as(mistake.command()).isEqualTo(before);
-                assertThat(cluster.longestOutage(since)).as(mistake.command()).isLessThan(Duration.ofSeconds(3));
+                String node = "node" + (1 + i % 3);
+                String mistake = generator.oneIn(10)
+                        ? installAndRollBack(node, generator.faultyUpdate())
+                        : makeAndUndo(node, generator, WayIn.values()[i / 3 % WayIn.values().length]);
+                awaitHealthy(node, mistake);
+                assertThat(cluster.fencings()).as(mistake).isEmpty();
+                assertThat(untouchable()).as(mistake).isEqualTo(before);
+                assertThat(cluster.longestOutage(since)).as(mistake).isLessThan(Duration.ofSeconds(3));
             }
             refuseALocalUpdate();
             blockAndAdopt();
@@ -71,24 +77,55 @@ class MistakesIT {
                 .forEach(kind -> cluster.require(
                         "node1", "systole resource create " + kind.id() + " " + kind.agent() + " " + kind.running()));
         awaitHealthy("node1", "the set-up");
+        cluster.bed().nodes().forEach(node -> WayIn.logIn(cluster, node));
     }
 
-    private void makeAndUndo(String node, MistakeGenerator.Mistake mistake) {
-        Programs.Ended dryRun = cluster.run(node, mistake.command() + " --dry-run");
-        Programs.Ended real = cluster.run(node, mistake.command());
-        System.out.println(
-                mistake.command() + " -> " + real.exit() + " " + real.text().strip());
-        if (mistake.command().contains("plugin install")) {
-            assertThat(real.text()).contains("rolled back", "resource site");
-        } else {
-            assertThat(dryRun.exit())
-                    .as("%s: %s", mistake.command(), dryRun.text())
-                    .isEqualTo(real.exit());
+    private String installAndRollBack(String node, String jar) {
+        assertThat(cluster.run(node, "systole plugin install " + jar).text()).contains("rolled back", "resource site");
+        return jar;
+    }
+
+    /** Tries the mistake through every way in, and then makes it through one. */
+    private String makeAndUndo(String node, MistakeGenerator generator, WayIn chosen) throws IOException {
+        MistakenChange change = generator.next();
+        boolean created = change.command().startsWith("resource create");
+        boolean force = created && generator.oneIn(5);
+        String mistake = change.command() + (force ? " --force" : "");
+        WayIn.Verdict expected = WayIn.COMMAND.send(cluster, node, change, force, true);
+        for (WayIn way : WayIn.values()) {
+            WayIn.Verdict verdict = way.send(cluster, node, change, force, true);
+            assertThat(verdict.exit())
+                    .as("%s by %s: %s%nbut as a command: %s", mistake, way, verdict.text(), expected.text())
+                    .isEqualTo(expected.exit());
+            // Only a command warns of a secret among its arguments.
+            if (expected.exit() == 0 && expected.text().matches("(?s).*Warning: (?!other users).*")) {
+                assertThat(verdict.text()).as("%s by %s", mistake, way).contains("Warning: ");
+            }
         }
-        if (real.exit() == 0) {
-            cluster.require(node, "crm_resource --wait --timeout=30s; " + mistake.undo());
+        if (expected.exit() != 0) {
+            String how = change.command().startsWith("resource update") ? "--replace" : "--modify --allow-create";
+            WayIn.Verdict pacemaker = WayIn.shell(cluster, node, "cibadmin --dry-run --xml-pipe " + how, change.xml());
+            assertThat(pacemaker.exit() != 0 || pacemaker.text().matches("(?is).*warning.*"))
+                    .as("cibadmin objects to %s: %s", mistake, pacemaker.text())
+                    .isTrue();
         }
-        awaitHealthy(node, mistake.command());
+
+        String configuration = cluster.require(node, "systole config export");
+        WayIn.Verdict real = chosen.send(cluster, node, change, force, false);
+        System.out.println(mistake + " by " + chosen + " -> " + real.exit() + " " + expected.text());
+        assertThat(real.exit()).as("%s by %s: %s", mistake, chosen, real.text()).isEqualTo(expected.exit());
+        if (real.exit() != 0) {
+            assertThat(cluster.require(node, "systole config export"))
+                    .as(mistake)
+                    .isEqualTo(configuration);
+            return mistake;
+        }
+        cluster.run(node, "crm_resource --wait --timeout=30s");
+        if (created && !expected.text().contains("start new on")) {
+            assertThat(cluster.require(node, "crm_mon -1 -r")).as(mistake).doesNotContainPattern("\\* new\\s.*Started");
+        }
+        cluster.require(node, change.undo());
+        return mistake;
     }
 
     private void blockAndAdopt() {

@@ -66,7 +66,9 @@ record StatusInterfaces(TestCluster cluster) {
     }
 
     private List<String> console() {
-        String parts = read("curl -sN -m 0.7 127.0.0.1:7630/api/live | grep -m1 -o '\"problems\":.*'");
+        // The stream does not end, so the command waits for its first message only.
+        String parts =
+                read("bash -c 'grep -m1 -o \\\"problems\\\":.* < <(" + CURL + "-N 127.0.0.1:7630/api/live 2>&1)'");
         assertThat(parts).isNotEmpty();
         return find(
                 parts.replace("\"critical\":true", "critical").replace("\"critical\":false", "warning"),
