@@ -196,6 +196,30 @@ class LiveOperationsIT {
         assertThat(cluster.doublings()).isEmpty();
     }
 
+    @Test
+    void aGroupMigratesWithoutARestartAndReloadsAfterwards() {
+        String member = "<primitive id='%1$s' class='ocf' provider='test' type='Recorder'><operations>"
+                + "<op id='%1$s-m' name='monitor' interval='1s' timeout='20s'/></operations></primitive>";
+        create("<group id='guests'><meta_attributes id='guests-t'>"
+                + "<nvpair id='guests-g' name='allow-migrate' value='true'/></meta_attributes>"
+                + member.formatted("front") + member.formatted("back") + "</group>");
+        String first = awaitRunning("back");
+        awaitCall(first, "monitor back colour=");
+
+        ask("crm_standby", "-N", first, "-v", "on");
+        awaitCall(first, "stop front colour=");
+        String second = awaitRunning("back");
+        awaitCall(second, "monitor back colour=");
+        ask("crm_resource", "-r", "front", "--set-parameter", "colour", "-v", "blue");
+        awaitCall(second, "monitor front colour=blue");
+
+        String way = first + "-" + second;
+        assertThat(calls(second))
+                .filteredOn(c -> c.matches("(?!monitor)\\S+ (front|back) .*"))
+                .containsExactly(
+                        "migrate_from front " + way, "migrate_from back " + way, "reload-agent front colour=blue");
+    }
+
     /** It arrives in a boot that the cluster has heard nothing of: that machine is fenced again before it starts. */
     @Test
     void whatArrivesOnAFencedNodeIsFencedAgain() {

@@ -136,7 +136,9 @@ final class OrderingUpdates {
             return false; // it is sent once that has come
         }
         if (relation.renewal() != Ordering.Renewal.NEARBY) {
-            boolean acts = first.renews(relation.firstAct()) || relation.firstAct() == Act.START && first.tidied();
+            // A migration in progress also leaves a second node, but the resource was not active twice.
+            boolean tidied = relation.firstAct() == Act.START && first.tidied() && !first.migrates();
+            boolean acts = first.renews(relation.firstAct()) || tidied;
             // A group or clone stops and starts as a whole, even if its members migrate.
             boolean collective = relation.event().is(Event.What.RUNNING) && first.migrates() && !then.migrates();
             return relation.renewal() == Ordering.Renewal.ALWAYS && (acts || collective);
