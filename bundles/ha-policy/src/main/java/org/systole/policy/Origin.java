@@ -38,6 +38,14 @@ public record Origin(boolean systole) {
         return systole;
     }
 
+    /**
+     * A node lists its missing agents apart from the history, so the status "not installed" of an operation other than
+     * a probe is the agent's own result. In Pacemaker's history, it means that the agent is missing.
+     */
+    public boolean recordsOnlyAgentResults() {
+        return systole;
+    }
+
     /** Nothing starts before every node has probed it, so {@code enable-startup-probes=false} is ignored. */
     public boolean alwaysProbes() {
         return systole;

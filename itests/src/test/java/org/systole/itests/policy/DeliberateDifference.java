@@ -23,6 +23,8 @@ enum DeliberateDifference {
     DUPLICATE_ORDER(DeliberateDifference::withoutOptionalDuplicates),
     ANY_OF_STOPPED_GROUP(DeliberateDifference::withoutAnyOfGroups),
     GROUP_MIGRATION(DeliberateDifference::withoutGroupMigration),
+    MIGRATION_WITH_GROUP(DeliberateDifference::withoutMigrationWithGroup),
+    ORDERED_STOP(DeliberateDifference::withOptionalStopOrders),
     ACTIVE_IN_MAINTENANCE(DeliberateDifference::withoutNodeMaintenance),
     ABANDONED_MIGRATION(c -> ours(c, "Stop .*")
             ? c.cib()
@@ -181,6 +183,28 @@ enum DeliberateDifference {
                 .flatMap(g -> g.all("primitive").limit(1))
                 .anyMatch(p -> ours(comparison, "Move " + Pattern.quote(p.get("id")) + " .* unmigrateable .*"));
         return refused ? without(comparison.cib(), "allow-migrate") : comparison.cib();
+    }
+
+    private static Tag withoutMigrationWithGroup(PlanComparison comparison) {
+        boolean refused = comparison
+                .cib()
+                .all("group")
+                .map(group -> Pattern.quote(group.get("id")))
+                .anyMatch(id -> theirs(comparison, "Move .* due to un(migrateable|runnable) " + id + " stop"));
+        return refused && ours(comparison, "Migrate .*")
+                ? without(comparison.cib(), "allow-migrate")
+                : comparison.cib();
+    }
+
+    private static Tag withOptionalStopOrders(PlanComparison comparison) {
+        Tag cib = comparison.cib().copy();
+        if (comparison.differences(PlanComparison.Level.ACTIONS).stream()
+                .allMatch(line -> line.matches("\\w+: (Restart|Move|Migrate) .*"))) {
+            cib.all("rsc_order")
+                    .filter(order -> order.get("first-action").equals("stop") && !weak(order))
+                    .forEach(order -> order.with("kind", "Optional"));
+        }
+        return cib;
     }
 
     private static boolean ours(PlanComparison comparison, String pattern) {

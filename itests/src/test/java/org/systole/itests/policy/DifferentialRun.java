@@ -30,20 +30,23 @@ final class DifferentialRun {
     /**
      * Exits with 1 if the actions differ, without a deliberate reason, for more than 1% of the inputs.
      *
-     * @param arguments the reference program; the output directory; "generated", "dense" or a folder of CIBs to mutate;
+     * @param arguments the reference program; the output directory; "generated", "dense", "situations" or a folder of CIBs to mutate;
      *     the first seed; the number of seeds; how many differences to shrink; and the features of generated CIBs
      */
     public static void main(String[] arguments) throws IOException {
         Path directory = Path.of(arguments[1]);
         Path cache = Files.createDirectories(directory.resolve("cache"));
         DifferentialRun run = new DifferentialRun(new Schedulers(new ReferenceScheduler(arguments[0], cache)));
-        List<Path> files =
-                Set.of("generated", "dense").contains(arguments[2]) ? List.of() : CibFiles.list(Path.of(arguments[2]));
+        List<Path> files = Set.of("generated", "dense", "situations").contains(arguments[2])
+                ? List.of()
+                : CibFiles.list(Path.of(arguments[2]));
         List<Feature> named = Stream.of(arguments).skip(6).map(Feature::valueOf).toList();
         Set<Feature> features = named.isEmpty() ? EnumSet.allOf(Feature.class) : EnumSet.copyOf(named);
         int first = Integer.parseInt(arguments[3]);
         for (int seed = first; seed < first + Integer.parseInt(arguments[4]); seed++) {
-            if (files.isEmpty()) {
+            if (arguments[2].equals("situations")) {
+                run.compare(SituationCib.name(seed), SituationCib.of(seed));
+            } else if (files.isEmpty()) {
                 run.compare(
                         arguments[2] + "-" + seed,
                         arguments[2].equals("dense") ? DenseCib.of(seed) : RandomCib.of(seed, features));

@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -61,13 +62,11 @@ final class Histories {
     }
 
     /** Records what has ended; what failed is recorded twice, as the last of its kind and as the last failure. */
-    void ended(Done done) {
+    List<Tag> ended(Done done) {
         int call = calls.merge(done.of.node, 1, Integer::sum);
         String id = done.interval == 0 ? "_last_0" : "_" + done.task + "_" + done.interval;
-        record(done, id, call, "0");
-        if (done.bad()) {
-            record(done, "_last_failure_0", call, "0");
-        }
+        Tag last = record(done, id, call, "0");
+        return done.bad() ? List.of(last, record(done, "_last_failure_0", call, "0")) : List.of(last);
     }
 
     /** Records what has begun and not ended. */
@@ -75,12 +74,17 @@ final class Histories {
         record(begun, "_last_0", -1, "-1");
     }
 
-    private void record(Done done, String suffix, int call, String status) {
+    private Tag record(Done done, String suffix, int call, String status) {
         Tag resource = resource(done);
         String id = done.of.resource + suffix;
         resource.children().removeIf(op -> op.get("id").equals(id));
         String key = Math.max(call, 1) + String.format(KEY, done.target);
-        resource.add("lrm_rsc_op", "id", id, "operation_key", done.of.resource + "_" + done.task + "_" + done.interval)
+        return resource.add(
+                        "lrm_rsc_op",
+                        "id",
+                        id,
+                        "operation_key",
+                        done.of.resource + "_" + done.task + "_" + done.interval)
                 .with("operation", done.task)
                 .with("crm_feature_set", "3.16.1")
                 .with("transition-key", key)
@@ -117,6 +121,10 @@ final class Histories {
         if (done.interval > 0) {
             parameters.put("CRM_meta_timeout", "20000");
         }
+        return digest(parameters);
+    }
+
+    static String digest(SortedMap<String, String> parameters) {
         StringBuilder text = new StringBuilder(" <parameters");
         parameters.forEach((name, value) ->
                 text.append(' ').append(name).append("=\"").append(value).append('"'));

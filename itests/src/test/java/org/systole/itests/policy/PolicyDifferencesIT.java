@@ -42,6 +42,17 @@ class PolicyDifferencesIT {
     }
 
     @Test
+    void plansTheSameActionsInRareSituations() {
+        DifferentialRun run = new DifferentialRun(schedulers());
+        for (int seed = 1; seed <= 210; seed++) {
+            run.compare(SituationCib.name(seed), SituationCib.of(seed));
+        }
+
+        assertThat(run.compared()).isEqualTo(210);
+        assertThat(run.unexplained()).isEmpty();
+    }
+
+    @Test
     void noDeliberateDifferenceExplainsAnArbitraryAction() {
         Schedulers schedulers = schedulers();
         PlanComparison same = schedulers.compare(DenseCib.of(2)).orElseThrow();

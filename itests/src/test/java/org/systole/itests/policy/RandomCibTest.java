@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 class RandomCibTest {
     private static String generate(long seed) {
         return RandomCib.of(seed, EnumSet.allOf(Feature.class)).xml()
-                + ChangedCib.of(DenseCib.of(seed), seed).xml();
+                + ChangedCib.of(DenseCib.of(seed), seed).xml()
+                + SituationCib.of((int) seed).xml();
     }
 
     @Test

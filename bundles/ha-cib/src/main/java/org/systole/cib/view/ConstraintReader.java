@@ -303,7 +303,9 @@ final class ConstraintReader {
 
     private static void after(Element c, Set first, Set then, List<Order> all) {
         int size = first.members.size();
-        List<ResourceId> ends = first.sequential ? first.members.subList(size - 1, size) : first.members;
+        // The last member of a sequential set stands for all of them, unless any one is enough.
+        List<ResourceId> ends =
+                first.sequential && first.requireAll ? first.members.subList(size - 1, size) : first.members;
         List<ResourceId> starts = then.sequential ? then.members.subList(0, 1) : then.members;
         for (ResourceId start : starts) {
             if (first.requireAll) {

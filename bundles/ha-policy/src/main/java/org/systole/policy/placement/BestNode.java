@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Score;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
@@ -126,7 +127,7 @@ final class BestNode {
 
     /** With {@code balanced} the node with the most left comes before what else decides, but for staying. */
     private NodeStatus first(Instance instance, List<NodeStatus> equal, int high, boolean crowded) {
-        boolean stays = high > 0 && equal.stream().anyMatch(n -> home(instance, n));
+        boolean stays = prefersCurrentNode(instance, high) && equal.stream().anyMatch(n -> home(instance, n));
         if (stays || !crowded && capacity.strategy() != Capacity.Strategy.BALANCED) {
             return equal.stream().min(order(instance, high)).orElseThrow();
         }
@@ -167,9 +168,23 @@ final class BestNode {
             order = burdened.thenComparing(order);
         }
         boolean stays = outOfService && homes.stream().anyMatch(n -> table.otherServices(n, instance) == 0);
-        return score > 0 || stays || instance.primitive().connection() && homes.size() > 1
+        return prefersCurrentNode(instance, score)
+                        || stays
+                        || instance.primitive().connection() && homes.size() > 1
                 ? away.thenComparing(order)
                 : order;
+    }
+
+    /**
+     * Whether the current node wins a tie before the load counts. {@link CloneAssigner} has already kept as many
+     * instances of a unique clone as are the node's share, so the others spread. Members of a cloned group do not.
+     */
+    private static boolean prefersCurrentNode(Instance instance, int score) {
+        Primitive primitive = instance.primitive();
+        return score > 0
+                && !(primitive.unique()
+                        && primitive.parent().equals(Optional.of(instance.top()))
+                        && primitive.cloned());
     }
 
     /**

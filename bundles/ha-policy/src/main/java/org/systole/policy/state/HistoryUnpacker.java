@@ -278,7 +278,7 @@ final class HistoryUnpacker {
             return;
         }
         switch (entry.operation()) {
-            case "start" -> {
+            case "start", "migrate_from" -> {
                 role = Role.STARTED;
                 settle();
             }
@@ -299,7 +299,6 @@ final class HistoryUnpacker {
                     settleByStop();
                 }
             }
-            case "migrate_from" -> role = Role.STARTED;
             case "monitor" -> found(entry);
             default -> role = role == Role.STOPPED ? Role.STARTED : role; // it was there to answer
         }
@@ -361,8 +360,12 @@ final class HistoryUnpacker {
                 .map(p -> p.operation(entry.operation(), entry.interval()).onFail())
                 .orElse(entry.operation().equals("stop") ? unstopped : OnFail.RESTART);
         if (wish == OnFail.IGNORE) {
-            ignored(entry);
-            return;
+            boolean missing = entry.status() == AGENT_MISSING && !origin.recordsOnlyAgentResults();
+            if (!missing || entry.operation().equals("stop")) {
+                ignored(entry);
+                return;
+            }
+            wish = OnFail.RESTART; // on-fail=ignore is about the agent's results, and here no agent ran
         }
         boolean connection = primitive.map(Primitive::connection).orElse(false);
         failure = entry;
