@@ -13,6 +13,7 @@ import org.systole.cib.Xml;
 import org.systole.cli.backup.BackupArchive;
 import org.systole.cli.backup.BackupCollector;
 import org.systole.cli.backup.BackupRestorer;
+import org.systole.cli.backup.BackupWriter;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Terminal;
 
@@ -43,7 +44,7 @@ record BackupCommand(Path base, Terminal terminal) {
         terminal.err(errors.toString(UTF_8));
         if (code == 0) {
             BackupCollector collector = new BackupCollector(base, Path.of("/"));
-            BackupArchive archive = collector.collect(Xml.parseStored("the node's state", state.toString(UTF_8)));
+            BackupWriter archive = collector.collect(Xml.parseStored("the node's state", state.toString(UTF_8)));
             collector.omissions().forEach(omission -> terminal.err("Warning: " + omission + "\n"));
             archive.write(file);
             terminal.out("Saved " + archive.size() + " files in " + file + ". It contains keys and secrets.\n");

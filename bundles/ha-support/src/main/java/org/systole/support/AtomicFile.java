@@ -65,6 +65,21 @@ public final class AtomicFile {
         rename(temporary, file, durability);
     }
 
+    /** Writes the content of a new file, and leaves the channel open. */
+    public interface Content {
+        void writeTo(FileChannel channel) throws IOException;
+    }
+
+    /** As {@link #writeOwnerOnly} with {@link Durability#FILE_AND_DIRECTORY}, for content that is not in memory. */
+    public static void streamOwnerOnly(Path file, Path temporary, Content content) throws IOException {
+        Files.deleteIfExists(temporary);
+        try (FileChannel out = FileChannel.open(temporary, Set.of(CREATE_NEW, WRITE), OWNER_ONLY)) {
+            content.writeTo(out);
+            out.force(true);
+        }
+        rename(temporary, file, Durability.FILE_AND_DIRECTORY);
+    }
+
     private static void writeAndSync(Path file, byte[] content, Set<OpenOption> options, FileAttribute<?>... attributes)
             throws IOException {
         try (FileChannel out = FileChannel.open(file, options, attributes)) {

@@ -2,9 +2,7 @@ package org.systole.cli.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
@@ -34,7 +32,7 @@ public final class BackupCollector {
 
     private final Path base;
     private final Path root;
-    private final BackupArchive archive = new BackupArchive();
+    private final BackupWriter archive = new BackupWriter();
     private final List<String> omissions = new ArrayList<>();
 
     public BackupCollector(Path base, Path root) {
@@ -43,7 +41,7 @@ public final class BackupCollector {
     }
 
     /** Takes the CIB that contains the {@link BackupState}. */
-    public BackupArchive collect(Element state) throws IOException {
+    public BackupWriter collect(Element state) throws IOException {
         Element configuration = state.childOrEmpty("configuration");
         Element cib = state.withChildren(List.of(configuration, Element.of("status")))
                 .with("validate-with", LegacyImport.SCHEMA);
@@ -110,11 +108,10 @@ public final class BackupCollector {
         for (String name : plugins.installed().keySet()) {
             for (PluginJar current : plugins.current(name).stream().toList()) {
                 Path jar = jar(current.sha256());
-                byte[] content = Files.exists(jar) ? Files.readAllBytes(jar) : new byte[0];
-                if (!BackupArchive.sha256(new ByteArrayInputStream(content)).equals(current.sha256())) {
+                if (Files.notExists(jar) || !BackupArchive.sha256(jar).equals(current.sha256())) {
                     throw new IOException("this node has no intact copy of the plug-in " + name + "; use another node");
                 }
-                archive.add("base/var/plugins/" + name + ".jar", OWNER_ONLY, new ByteArrayInputStream(content));
+                archive.add("base/var/plugins/" + name + ".jar", OWNER_ONLY, jar);
             }
         }
     }
@@ -132,7 +129,7 @@ public final class BackupCollector {
         if (excess.isPresent()) {
             throw new IOException(excess.get());
         }
-        archive.add("base/" + name, OWNER_ONLY, new ByteArrayInputStream(xml));
+        archive.add("base/" + name, OWNER_ONLY, xml);
     }
 
     private void addAll(Path start, int depth, String names) throws IOException {
@@ -142,12 +139,10 @@ public final class BackupCollector {
     }
 
     private void add(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            archive.add(
-                    file.startsWith(base) ? "base/" + base.relativize(file) : "root/" + root.relativize(file),
-                    PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
-                    in);
-        }
+        archive.add(
+                file.startsWith(base) ? "base/" + base.relativize(file) : "root/" + root.relativize(file),
+                PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
+                file);
     }
 
     private static List<Path> find(Path start, int depth, String names) throws IOException {

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.systole.core.state.BackupState;
 
 /** Writes the files of a backup to a machine that has no cluster data. It overwrites nothing. */
@@ -39,18 +39,20 @@ public final class BackupRestorer {
         try {
             createDirectory(base.resolve("deploy"));
             // A node cannot start without ha.cf, so an interrupted restore leaves none that starts incomplete.
-            for (String name : archive.files().keySet().stream()
-                    .sorted(Comparator.comparing(SETTINGS::equals))
-                    .toList()) {
-                Path file = target(name);
-                if (differs(archive, name)) {
-                    kept.add(file);
-                } else if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-                    createDirectory(file.getParent());
-                    BackupArchive.writeOwnerOnly(file, archive.files().get(name));
-                    created.push(file);
-                    Files.setPosixFilePermissions(file, archive.mode(name));
-                }
+            Map<Boolean, List<String>> names =
+                    archive.names().stream().collect(Collectors.partitioningBy(SETTINGS::equals));
+            for (List<String> some : List.of(names.get(false), names.get(true))) {
+                archive.extract(some, (name, content) -> {
+                    Path file = target(name);
+                    if (differs(archive, name)) {
+                        kept.add(file);
+                    } else if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                        createDirectory(file.getParent());
+                        BackupArchive.writeOwnerOnly(file, content);
+                        created.push(file);
+                        Files.setPosixFilePermissions(file, archive.mode(name));
+                    }
+                });
             }
         } catch (IOException e) {
             for (Path path : created) {
@@ -62,10 +64,7 @@ public final class BackupRestorer {
     }
 
     private boolean differs(BackupArchive archive, String name) throws IOException {
-        byte[] content = archive.files().getOrDefault(name, new byte[0]);
-        Path file = target(name);
-        return Files.exists(file)
-                && (Files.size(file) != content.length || !Arrays.equals(Files.readAllBytes(file), content));
+        return Files.exists(target(name)) && !archive.matches(name, target(name));
     }
 
     private Path target(String name) {

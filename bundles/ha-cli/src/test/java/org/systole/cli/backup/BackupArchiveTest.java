@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,9 +18,9 @@ class BackupArchiveTest {
     private Path directory;
 
     private Path write(String... names) throws IOException {
-        BackupArchive archive = new BackupArchive();
+        BackupWriter archive = new BackupWriter();
         for (String name : names) {
-            archive.add(name, "rwx------", new ByteArrayInputStream(name.getBytes(UTF_8)));
+            archive.add(name, "rwx------", name.getBytes(UTF_8));
         }
         archive.write(directory.resolve("backup"));
         return directory.resolve("backup");
@@ -65,5 +65,40 @@ class BackupArchiveTest {
     void aFailedRestoreLeavesNothing() {
         assertThatThrownBy(() -> restore("base/cib.xml", "root/backup/x")).isInstanceOf(IOException.class);
         assertThat(directory.resolve("node")).doesNotExist();
+    }
+
+    @Test
+    void refusesABackupThatChangesAfterItsVerification() throws IOException {
+        BackupArchive archive = BackupArchive.read(write("base/a", "base/b"));
+        BackupWriter other = new BackupWriter();
+        other.add("base/a", "rwx------", "base/a".getBytes(UTF_8));
+        other.add("base/b", "rwx------", "other".getBytes(UTF_8));
+        other.write(directory.resolve("backup"));
+
+        assertThatThrownBy(() -> new BackupRestorer(directory.resolve("node"), directory).restore(archive))
+                .hasMessageContaining("was changed during the restore");
+        assertThat(directory.resolve("node")).doesNotExist();
+    }
+
+    @Test
+    void restoresABackupOfTheVersionThatDidNotStream() throws IOException {
+        String stored =
+                """
+                c3lzdG9sZS1iYWNrdXAgMSAyMTUzNzgyNzAxODgxNzZmZWJkODM5ZTZkZmMwYjI1M2I4YjQwZWFlODVjOTZlMDlmNWVmOTUzMmNi
+                Yjk4ODdhClBLAwQUAAgICABARiReAAAAAAAAAAAAAAAAEAAAAG1vZGVzLnByb3BlcnRpZXNT9s3PU/BKzFMwMFEwsLAyNbAyMFII
+                DXFWMDIwMudKSixO1c9I1EtOsy0q1y3SBSGuovz8Ev3E9NS8EqBghS4YcAEAUEsHCLwk57JDAAAASAAAAFBLAwQUAAgICABBRiRe
+                AAAAAAAAAAAAAAAACgAAAGJhc2UvaGEuY2bLy09JVchPzOYCAFBLBwikOO7RCwAAAAkAAABQSwMEFAAICAgAQUYkXgAAAAAAAAAA
+                AAAAAAoAAAByb290L2FnZW50S63ILOECAFBLBwgQIvvVBwAAAAUAAABQSwECFAAUAAgICABARiRevCTnskMAAABIAAAAEAAAAAAA
+                AAAAAAAAAAAAAAAAbW9kZXMucHJvcGVydGllc1BLAQIUABQACAgIAEFGJF6kOO7RCwAAAAkAAAAKAAAAAAAAAAAAAAAAAIEAAABi
+                YXNlL2hhLmNmUEsBAhQAFAAICAgAQUYkXhAi+9UHAAAABQAAAAoAAAAAAAAAAAAAAAAAxAAAAHJvb3QvYWdlbnRQSwUGAAAAAAMA
+                AwCuAAAAAwEAAAAA
+                """;
+        Path file =
+                Files.write(directory.resolve("backup"), Base64.getMimeDecoder().decode(stored));
+
+        new BackupRestorer(directory.resolve("node"), directory).restore(BackupArchive.read(file));
+
+        assertThat(directory.resolve("node/ha.cf")).hasContent("node oak");
+        assertThat(directory.resolve("agent")).hasContent("exit").isExecutable();
     }
 }

@@ -18,13 +18,13 @@ class BackupCollectorTest {
         Path deploy = Files.createDirectories(root.resolve("node/deploy"));
         Files.writeString(deploy.resolve("a.jar"), "a");
         Element state = Element.of("cib").and(Element.of("configuration").and(Element.of("crm_config")));
-        assertThat(new BackupCollector(deploy.getParent(), root).collect(state).files())
-                .containsKey("base/deploy/a.jar");
+        assertThat(new BackupCollector(deploy.getParent(), root).collect(state).names())
+                .contains("base/deploy/a.jar");
 
         Files.setPosixFilePermissions(deploy, PosixFilePermissions.fromString("rwxrwxrwx"));
         BackupCollector collector = new BackupCollector(deploy.getParent(), root);
 
-        assertThat(collector.collect(state).files()).doesNotContainKey("base/deploy/a.jar");
+        assertThat(collector.collect(state).names()).doesNotContain("base/deploy/a.jar");
         assertThat(collector.omissions()).singleElement().asString().contains("a.jar is not in the backup");
     }
 
