@@ -13,14 +13,15 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Lists of node names in the notation of pdsh and Slurm, such as {@code io[001-003,007],mds1}. */
+/** Lists of node names in the notation of pdsh and Slurm, such as {@code io[001-003,007],r[1-2]n[1-8],mds1}. */
 public final class NodeRanges {
     public static final int MAX_NAMES = 1024;
     public static final int MAX_UNFOLDED = 16;
 
     private static final Pattern ITEM =
-            Pattern.compile("\\G([\\w.-]*+)(?:\\[([0-9,-]++)]([\\w.-]*+))?(?:,(?!\\z)|\\z)");
+            Pattern.compile("\\G([\\w.-]*+(?:\\[[0-9,-]++](?!\\[)[\\w.-]*+){0,8}+)(?:,(?!\\z)|\\z)");
     private static final Pattern RANGE = Pattern.compile("(\\d{1,9})(?:-(\\d{1,9}))?");
     private static final Pattern NUMBERED = Pattern.compile("(.*?)(\\d{1,9})(\\D*)");
     private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
@@ -28,11 +29,14 @@ public final class NodeRanges {
     private NodeRanges() {}
 
     /**
-     * Returns the names in the order in which they are written.
+     * Returns the names in the order in which they are written. White space at the ends and around commas is ignored.
      *
      * @throws IllegalArgumentException with a message for the user
      */
-    public static List<String> expand(String text) {
+    public static List<String> expand(String written) {
+        String text = Stream.of(written.replaceAll("\\h", " ").split(",", -1))
+                .map(String::strip)
+                .collect(Collectors.joining(","));
         Set<String> names = new LinkedHashSet<>();
         Matcher item = ITEM.matcher(text);
         do {
@@ -40,15 +44,22 @@ public final class NodeRanges {
                 throw new IllegalArgumentException(
                         "'" + text + "' is not a list of nodes; write it as io[001-016],spare1");
             }
-            if (item.group(2) == null) {
-                add(names, item.group(1));
-            } else {
-                for (String range : item.group(2).split(",", -1)) {
-                    addRange(names, item.group(1), range, item.group(3));
-                }
-            }
+            addAll(names, item.group(1));
         } while (item.end() < text.length());
         return List.copyOf(names);
+    }
+
+    /** Expands the first bracket, and the others recursively. Each name counts towards the limit at once. */
+    private static void addAll(Set<String> names, String item) {
+        int open = item.indexOf('[');
+        if (open < 0) {
+            add(names, item);
+            return;
+        }
+        int close = item.indexOf(']');
+        for (String range : item.substring(open + 1, close).split(",", -1)) {
+            addRange(names, item.substring(0, open), range, item.substring(close + 1));
+        }
     }
 
     private static void addRange(Set<String> names, String prefix, String text, String suffix) {
@@ -58,7 +69,7 @@ public final class NodeRanges {
             throw new IllegalArgumentException("'" + text + "' is not an ascending range of numbers, such as 001-016");
         }
         for (int number = Integer.parseInt(range.group(1)); number <= last; number++) {
-            add(names, prefix + padded(number, range.group(1).length()) + suffix);
+            addAll(names, prefix + padded(number, range.group(1).length()) + suffix);
         }
     }
 

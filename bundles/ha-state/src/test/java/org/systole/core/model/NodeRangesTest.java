@@ -38,4 +38,19 @@ class NodeRangesTest {
             assertThat(NodeRanges.expand(NodeRanges.fold(names))).containsExactlyInAnyOrderElementsOf(names);
         }
     }
+
+    @Test
+    void severalRangesInANameGiveAllCombinations() {
+        assertThat(NodeRanges.expand("r[1-2]n[01,03]-ib,mds"))
+                .containsExactly("r1n01-ib", "r1n03-ib", "r2n01-ib", "r2n03-ib", "mds");
+        assertThat(NodeRanges.expand("r[1-32]n[1-32]")).hasSize(NodeRanges.MAX_NAMES);
+        assertThatThrownBy(() -> NodeRanges.expand("n[1-1000]".repeat(8))).hasMessageContaining("more than 1024");
+        assertThatThrownBy(() -> NodeRanges.expand("n[1]".repeat(20_000))).hasMessageContaining("not a list");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a,b[1,2] ", "a,b[1,2]\r", "a\r,b[1,2]\r\n", " a, b[1, 2]", "a,b[1,2]\u00a0"})
+    void whiteSpaceAroundNamesIsIgnored(String text) {
+        assertThat(NodeRanges.expand(text)).containsExactly("a", "b1", "b2");
+    }
 }
