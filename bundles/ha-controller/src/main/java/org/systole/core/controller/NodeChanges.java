@@ -49,6 +49,11 @@ final class NodeChanges {
 
     /** Only on the coordinator. */
     void add(long ticket, Verb.AddNode verb) {
+        Optional<String> conflict = NodeNames.conflict(known.state.nodes().keySet(), List.of(verb.node()));
+        if (conflict.isPresent()) {
+            known.effect(NodeController.refuse(ticket, INVALID_CONFIGURATION, conflict.get()));
+            return;
+        }
         afterRollCall(ticket, () -> {
             boolean covered = covers(known.state, verb.node());
             Entry entry =
@@ -87,6 +92,11 @@ final class NodeChanges {
     void change(long ticket, Verb.ChangeNodes verb) {
         if (known.state.level() < LogLevel.NODES_CHANGE) {
             known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, EARLIER));
+            return;
+        }
+        Optional<String> conflict = NodeNames.conflict(known.state, verb.change());
+        if (conflict.isPresent()) {
+            known.effect(NodeController.refuse(ticket, INVALID_CONFIGURATION, conflict.get()));
             return;
         }
         Optional<String> refusal = leaving(verb.change())

@@ -80,7 +80,9 @@ final class WorkerRegistration {
             unregistered = WorkerDeclarations.declared(configuration).stream()
                     .filter(node -> !state.nodes().containsKey(node))
                     .toList();
-            refusal = unregistered.isEmpty() ? Optional.empty() : NodesChanges.refusal(state, change());
+            refusal = unregistered.isEmpty()
+                    ? Optional.empty()
+                    : NodesChanges.refusal(state, change()).or(() -> NodeNames.conflict(state, change()));
         }
         if (!unregistered.isEmpty() && refusal.isEmpty()) {
             holdStartsUntil = known.nowMillis + 2 * known.me().deadtime().toMillis();

@@ -257,4 +257,24 @@ class NodeChangesTest {
                 .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.code())
                         .isEqualTo(78));
     }
+
+    @Test
+    void aNameThatDiffersFromAnotherOnlyInCaseIsRefused() {
+        members = new Members(NAMED, LogLevel.WORD + LogLevel.NEWEST);
+        changes = new NodeChanges(members.known);
+        NodeId upper = new NodeId("NODE1");
+        isGone(NODE2);
+
+        assertThat(List.of(
+                        answer(add(upper)),
+                        change(new NodesChange.AddWorkers(List.of(upper), false)),
+                        change(new NodesChange.AddWorkers(List.of(NODE4, new NodeId("Node4")), false)),
+                        change(replace(NODE2, upper, "10.0.0.4"))))
+                .allSatisfy(answer -> assertThat(answer)
+                        .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.sentence())
+                                .contains("only in letter case")));
+
+        assertThat(state().nodes()).containsOnlyKeys(NODE1, NODE2, SELF);
+        assertThat(change(replace(NODE2, new NodeId("NODE2"), "10.0.0.4"))).isInstanceOf(Answer.Done.class);
+    }
 }

@@ -76,4 +76,13 @@ class UnjoinedWorkerTest {
     void nothingWaitsForOneThatIsDeclaredIdle() {
         assertThat(added(false, "stonith-enabled=true").running()).anyMatch(service -> service.startsWith("disk"));
     }
+
+    @Test
+    void aDeclaredWorkerWhoseNameDiffersFromAVoterOnlyInCaseIsNotRegistered() {
+        CoordinatedCluster cluster = new CoordinatedCluster(CoordinatedCluster.options("stonith-enabled=false")
+                + "<nodes><node id='w' uname='NODE1' type='remote'/></nodes><resources/><constraints/>");
+
+        assertThat(cluster.runFor(200).state().roll().workers()).isEmpty();
+        assertThat(cluster.problems()).anyMatch(cause -> cause.contains("only in letter case"));
+    }
 }
