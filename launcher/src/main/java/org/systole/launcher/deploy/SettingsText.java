@@ -1,6 +1,7 @@
 package org.systole.launcher.deploy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.systole.support.SettingLine.isEscaped;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -13,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.systole.support.SettingLine;
 
 /**
  * The content of a {@code .cfg} file: Java properties without unescaped white space at the end of a value. Messages
@@ -39,15 +41,17 @@ record SettingsText(SortedMap<String, String> values, Optional<String> ambiguity
         int next = 0;
         while (next < lines.size()) {
             int number = ++next;
-            StringBuilder entry = new StringBuilder(lines.get(number - 1).stripLeading());
+            StringBuilder entry = new StringBuilder(
+                    lines.get(number - 1).replaceFirst("^[\\h\\s]+", "").stripLeading());
             if (entry.isEmpty() || "#!".indexOf(entry.charAt(0)) >= 0) {
                 continue;
             }
             while (isEscaped(entry, entry.length()) && next < lines.size()) {
                 entry.append('\n').append(lines.get(next++));
             }
-            int end = entry.toString().stripTrailing().length();
-            String text = entry.substring(0, isEscaped(entry, end) ? Math.min(end + 1, entry.length()) : end);
+            String line = SettingLine.normalizeSpaces(entry.toString());
+            int end = line.stripTrailing().length();
+            String text = line.substring(0, isEscaped(line, end) ? Math.min(end + 1, line.length()) : end);
             Properties one = new Properties();
             one.load(new StringReader(text));
             all.putAll(one);
@@ -69,14 +73,6 @@ record SettingsText(SortedMap<String, String> values, Optional<String> ambiguity
         return Stream.of(" #", "\t#").anyMatch(mark -> value.contains(mark) && text.contains(mark))
                 ? Optional.of("has a comment, which is part of the value; give it a line of its own, or write \\#")
                 : Optional.empty();
-    }
-
-    private static boolean isEscaped(CharSequence text, int position) {
-        int start = position;
-        while (start > 0 && text.charAt(start - 1) == '\\') {
-            start--;
-        }
-        return (position - start) % 2 == 1;
     }
 
     /** Editors on Windows begin the file with a byte order mark. */

@@ -50,4 +50,25 @@ class SettingsTextTest {
             assertThat(parse(text.toString()).values()).isEqualTo(written);
         }
     }
+
+    @Test
+    void treatsNoBreakSpacesAroundKeysAndValuesAsWhiteSpace() throws IOException {
+        String text = "a =~1\n~b~=~ 2~\n~# comment\n~\nc~3\nd = x~y\ne = \\~x\\~~\nf = 1,\\\n~~2";
+        for (char space : "\u00a0\u2007\u202f".toCharArray()) {
+            assertThat(parse(text.replace('~', space)).values())
+                    .isEqualTo(Map.of(
+                            "a",
+                            "1",
+                            "b",
+                            "2",
+                            "c",
+                            "3",
+                            "d",
+                            "x" + space + "y",
+                            "e",
+                            space + "x" + space,
+                            "f",
+                            "1,2"));
+        }
+    }
 }

@@ -72,7 +72,8 @@ record Settings(
         try {
             List<String> lines = FileText.lines(InputLimit.SETTINGS.read(file));
             for (int i = 0; i < lines.size(); i++) {
-                String line = lines.get(i).split("#", 2)[0].strip();
+                String line =
+                        lines.get(i).split("#", 2)[0].replaceAll("\\h", " ").strip();
                 if (!line.isEmpty()) {
                     take(line, file + ":" + (i + 1) + ": ", values, problems);
                 }

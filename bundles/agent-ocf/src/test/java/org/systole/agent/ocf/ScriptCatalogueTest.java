@@ -45,7 +45,7 @@ class ScriptCatalogueTest {
     private void settings(String nativeTypes, String... more) throws Exception {
         List<String> lines = new ArrayList<>(List.of(
                 "# where",
-                "ocf_root = " + scripts.root,
+                "ocf_root =\u00a0" + scripts.root,
                 "lsb_directory = " + dir.resolve("init.d") + "  # here",
                 "systemctl = " + dir.resolve("systemctl"),
                 "systemd_units = " + dir.resolve("units"),

@@ -21,6 +21,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.fencing.config.FencingParameters;
 import org.systole.core.fencing.config.FencingParameters.Problem;
 import org.systole.support.InputLimit;
+import org.systole.support.SettingLine;
 
 /**
  * The parameters of the device as they were given: words, files, and the standard input. Later ones win over earlier
@@ -48,7 +49,7 @@ record Parameters(SortedMap<String, String> values, List<String> warnings) {
         for (String file : order.files()) {
             List<String> lines = lines(file, input);
             for (int i = 0; i < lines.size(); i++) {
-                String line = lines.get(i).strip();
+                String line = SettingLine.normalizeSpaces(lines.get(i)).strip();
                 if (!line.isEmpty() && !line.startsWith("#")) {
                     put(line, file + ":" + (i + 1), values);
                 }

@@ -149,7 +149,7 @@ class FenceDeviceTest {
         input = "four\n";
         run("demo", "--param", "ip=x", "--param", "password=-", "monitor");
         assertThat(out()).contains("MONITOR with 4 characters");
-        Path file = Files.writeString(directory.resolve("params"), "# the strip\n\n ip = x\npassword=seven==\n");
+        Path file = Files.writeString(directory.resolve("params"), "# the strip\n\n ip = x\npassword=\u00a0seven==\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         assertThat(run("demo", "--param-file", file.toString(), "--param", "snmp_port=99", "monitor"))
                 .isZero();

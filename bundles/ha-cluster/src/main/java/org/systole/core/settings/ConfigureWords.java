@@ -141,6 +141,10 @@ record ConfigureWords(
                 if (nodes.putIfAbsent(name, address) != null) {
                     throw new Wrong("node " + name + " is listed twice");
                 }
+                if (nodes.keySet().stream().filter(name::equalsIgnoreCase).count() > 1) {
+                    throw new Wrong(name + " differs from another node only in letter case, which constraints and"
+                            + " fence devices ignore; give it another name");
+                }
                 if (unicast && addresses.contains(address)) {
                     throw new Wrong("address " + address + " is assigned to two nodes");
                 }

@@ -2,10 +2,8 @@ package org.systole.core.settings;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,10 +39,9 @@ final class HaCfParser {
 
     void line(int number, String text) {
         where = file + ":" + number + ": ";
-        String content = text.split("#", 2)[0].strip();
-        if (!content.isEmpty()) {
-            List<String> words = Arrays.asList(content.split("\\s+"));
-            directive(words.get(0).toLowerCase(Locale.ROOT), words.subList(1, words.size()));
+        List<String> words = NodeLines.words(text);
+        if (!words.isEmpty()) {
+            directive(words.get(0), words.subList(1, words.size()));
         }
     }
 
@@ -75,6 +72,11 @@ final class HaCfParser {
             } else if (nodes.contains(new NodeId(name))) {
                 problem("node " + name + " is listed twice; remove one");
             } else {
+                // Earlier versions accepted such a pair, and their clusters must still start.
+                nodes.stream()
+                        .filter(other -> other.value().equalsIgnoreCase(name))
+                        .forEach(other -> notes.add(where + name + " differs from the node " + other
+                                + " only in letter case, which constraints and fence devices ignore; rename one"));
                 nodes.add(new NodeId(name));
             }
         }

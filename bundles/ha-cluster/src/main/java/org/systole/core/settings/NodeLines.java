@@ -68,9 +68,9 @@ public final class NodeLines {
         return directive.equals("mcast") || directive.equals("ucast");
     }
 
-    /** Without the comment; the directive in lower case. */
-    private static List<String> words(String line) {
-        String content = line.split("#", 2)[0].strip();
+    /** Without the comment; the directive in lower case. A no-break space separates words too. */
+    static List<String> words(String line) {
+        String content = line.split("#", 2)[0].replaceAll("\\h", " ").strip();
         if (content.isEmpty()) {
             return List.of();
         }

@@ -3,7 +3,6 @@ package org.systole.core.settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.model.Times;
 
@@ -22,11 +21,11 @@ public final class TimeLines {
         List<String> next = new ArrayList<>();
         boolean found = false;
         for (String old : lines) {
-            String[] words = old.split("#", 2)[0].strip().split("\\s+");
-            boolean isIt = words[0].toLowerCase(Locale.ROOT).equals(name);
+            List<String> words = NodeLines.words(old);
+            boolean isIt = !words.isEmpty() && words.get(0).equals(name);
             boolean same = isIt
-                    && words.length == 2
-                    && Times.parse(words[1])
+                    && words.size() == 2
+                    && Times.parse(words.get(1))
                             .filter(Duration.ofMillis(millis)::equals)
                             .isPresent();
             next.add(isIt && !same ? line : old);

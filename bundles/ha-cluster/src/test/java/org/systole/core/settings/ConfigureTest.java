@@ -346,4 +346,13 @@ class ConfigureTest {
         assertThat(Files.exists(base.resolve("cib.xml"))).isEqualTo(imported);
         assertThat(err).contains("haresources");
     }
+
+    @Test
+    void refusesNamesThatDifferOnlyInCase() {
+        assertThat(configure(base.toString(), "239.192.0.1", "-", "oak", "elm", "OAK"))
+                .isNotZero();
+
+        assertThat(err).contains("OAK differs from another node only in letter case");
+        assertThat(base).doesNotExist();
+    }
 }

@@ -256,4 +256,15 @@ class HaCfTest {
                 .contains("FENCING IS NOT CONFIGURED HERE")
                 .doesNotContain("10.0.0.9");
     }
+
+    @Test
+    void aNoBreakSpaceSeparatesWords() throws BadSettings {
+        assertThat(parse(GOOD.replace(' ', '\u00a0'))).isEqualTo(parse(GOOD));
+    }
+
+    @Test
+    void warnsOfNamesThatDifferOnlyInCase() throws BadSettings {
+        assertThat(parse(GOOD + "node NODE2").notes())
+                .anyMatch(note -> note.startsWith("ha.cf:12: NODE2 differs from the node node2 only in letter case"));
+    }
 }

@@ -10,8 +10,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.systole.api.text.FileText;
 import org.systole.support.InputLimit;
+import org.systole.support.SettingLine;
 
 /**
  * Reads {@code management.conf}, which may be missing. Each accessor validates its setting, records a problem for an
@@ -35,7 +37,9 @@ public final class ManagementConfig {
         ManagementConfig config = new ManagementConfig(file);
         if (!Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
             try {
-                config.values.load(new StringReader(String.join("\n", FileText.lines(InputLimit.SETTINGS.read(file)))));
+                config.values.load(new StringReader(FileText.lines(InputLimit.SETTINGS.read(file)).stream()
+                        .map(SettingLine::normalizeSpaces)
+                        .collect(Collectors.joining("\n"))));
             } catch (IOException | IllegalArgumentException e) {
                 config.unreadable = true;
                 config.problems.add(file + " cannot be read: " + e.getMessage());

@@ -68,4 +68,13 @@ class ManagementConfigTest {
         assertThat(empty.port("a.port", 80)).isEqualTo(80);
         assertThat(empty.problems()).isEmpty();
     }
+
+    @Test
+    void aNoBreakSpaceAroundAValueIsWhiteSpace() throws IOException {
+        ManagementConfig config =
+                ManagementConfig.read(Files.writeString(file, "~a.port~=~81~\na.key=~k~k".replace('~', '\u00a0')));
+
+        assertThat(config.port("a.port", 80)).isEqualTo(81);
+        assertThat(config.text("a.key", "")).isEqualTo("k\u00a0k");
+    }
 }
