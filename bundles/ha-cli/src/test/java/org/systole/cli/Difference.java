@@ -18,6 +18,7 @@ enum Difference {
             "advice for people is given in our own words; lines of shell to copy are the same",
             b -> b.part == Part.OUTPUT
                     && b.of("crm_shadow", "crm_ticket", "crm_resource")
+                    && !b.asked.line().matches("crm_resource .*-[LOo]( .*)?")
                     && b.shell(b.theirs).equals(b.shell(b.ours))),
     VERSIONS(
             "every change of the configuration raises the epoch, and a change of the status num_updates alone",
@@ -66,14 +67,19 @@ enum Difference {
                     && b.asked.words().contains("-g")
                     && b.ours.code() == 105),
     LISTS_FOR_PEOPLE(
-            "lists of resources, operations and constraints have the layout that scripts written for us read",
+            "lists of ids, nodes and constraints, and the XML of a resource, have the layout that scripts written for us read",
             b -> b.part == Part.OUTPUT
                     && b.of("crm_resource")
-                    && b.asked.line().matches(".* (-[LlOoaqwW]|--list-standards)")),
-    PROGRAMS_READ_LESS(
-            "the XML of crm_mon leaves out feature sets, target roles, tickets, empty lists and the options in milliseconds",
+                    && b.asked.line().matches(".* (-[laqwW]|--list-standards)")),
+    OPERATIONS_OF_CLONES(
+            "an operation is listed with the role on its node, not that of the first instance; agents have one spelling",
             b -> b.part == Part.OUTPUT
-                    && b.of("crm_mon")
+                    && b.of("crm_resource")
+                    && b.theirs.out().replace("::", ":").equals(b.ours.out().replace(" Unpromoted: ", " Promoted: "))),
+    PROGRAMS_READ_LESS(
+            "the XML of a status leaves out feature sets, target roles that restrict nothing, and empty lists",
+            b -> b.part == Part.OUTPUT
+                    && b.of("crm_mon", "crm_resource")
                     && b.documented(b.theirs).equals(b.documented(b.ours))),
     DETAILS(
             "crm_mon --show-detail adds ids, and leaves the layout of failures as it is",
@@ -152,6 +158,7 @@ enum Difference {
                     .replaceFirst("(?s)\nRemarks:\n.*", "")
                     .replaceAll("\n(Migration Summary|Operations):\n(?=\n|$)", "")
                     .replaceAll("(?<=Stack: )\\S+|(?<=\\(version )[^)]*|(?<=<stack type=\")[^\"]*", "any")
+                    .replaceAll("(?<=<crm_mon version=\")[^\"]*", "any")
                     .replaceAll("(?<=<current_dc present=\"true\" version=\")[^\"]*", "any");
         }
 
@@ -175,10 +182,8 @@ enum Difference {
 
         String documented(Answer answer) {
             return state(answer)
-                    .replaceAll(
-                            " (feature_set|target_role|stonith-timeout-ms|priority-fencing-delay-ms)=\"[^\"]*\"", "")
-                    .replace("  <node_history/>\n", "")
-                    .replaceAll("(?s)  <tickets>.*</tickets>\n", "");
+                    .replaceAll(" feature_set=\"[^\"]*\"| target_role=\"(Started|Promoted)\"", "")
+                    .replace("  <node_history/>\n", "");
         }
 
         String sorted(Answer answer) {

@@ -19,7 +19,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.status.StatusModel;
 import org.systole.core.status.StatusModel.Forecast;
-import org.systole.policy.state.FailureEffects;
+import org.systole.policy.state.ClusterReports;
 import org.systole.simulator.SiteChanges.Change;
 
 /** Reads the status after a random history, cuts the power of one node, and compares the machines with the forecast. */
@@ -83,9 +83,8 @@ final class ReadinessSimulation {
                         .toList(),
                 new TreeMap<>(),
                 Optional.of(() -> new FailoverReadiness(state, node.view(), node.time())));
-        ClusterReport.Surroundings surroundings = new ClusterReport.Surroundings(
-                "systole", "", agent -> "", List.of(), new FailureEffects(input.cib(), input.time()));
-        return new StatusModel(input, ClusterReport.of(input.cib(), surroundings, input.time()));
+        ClusterReport.Surroundings surroundings = new ClusterReport.Surroundings("systole", "", agent -> "", List.of());
+        return new StatusModel(input, ClusterReports.of(input.cib(), surroundings, input.time()));
     }
 
     private void failOneNode() {

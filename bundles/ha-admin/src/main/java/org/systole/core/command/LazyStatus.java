@@ -10,10 +10,13 @@ import org.systole.core.command.ClusterAccess.FencingRecord;
 import org.systole.core.console.ProductVersion;
 import org.systole.core.request.NotAllowed;
 import org.systole.core.status.StatusModel;
-import org.systole.policy.state.FailureEffects;
+import org.systole.policy.state.ClusterReports;
 
 /** Computes the status of a snapshot when it is first needed, once for all interfaces. Thread-safe. */
 public final class LazyStatus {
+    /** Successive snapshots of a node share their configuration and most of their histories. */
+    private static final ClusterReports.Cache REPORTS = new ClusterReports.Cache();
+
     private final StatusModel.Input input;
     private final List<FencingRecord> fencing;
     private final Element shown;
@@ -73,14 +76,9 @@ public final class LazyStatus {
                             f.started(),
                             f.ended()))
                     .toList();
-            report = ClusterReport.of(
+            report = REPORTS.report(
                     shown,
-                    new ClusterReport.Surroundings(
-                            "systole",
-                            ProductVersion.VALUE,
-                            this::note,
-                            lines,
-                            new FailureEffects(shown, input.time())),
+                    new ClusterReport.Surroundings("systole", ProductVersion.VALUE, this::note, lines),
                     input.time());
         }
         return report;

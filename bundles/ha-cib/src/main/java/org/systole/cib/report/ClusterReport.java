@@ -3,15 +3,14 @@ package org.systole.cib.report;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import org.systole.cib.Element;
-import org.systole.cib.view.EvaluationTime;
 
 /**
  * The cluster as one document tells it: nodes, resources where they are, failures, fencing. Every list is in the
- * order in which it is shown.
+ * order in which it is shown. The scheduler's {@code ClusterReports} builds it.
  *
  * @param summary what stands at the top
  * @param nodes the configured nodes, in the order of the configuration
@@ -49,33 +48,12 @@ public record ClusterReport(
      * @param notes remarks on resources that are not running, by their agent, such as {@code agent missing}
      * @param fencing fencings, oldest first
      */
-    public record Surroundings(
-            String stack,
-            String version,
-            UnaryOperator<String> notes,
-            List<FencingLine> fencing,
-            FailureEffect.Lookup effects) {
+    public record Surroundings(String stack, String version, UnaryOperator<String> notes, List<FencingLine> fencing) {
         public static final Surroundings NONE = new Surroundings("unknown", "unknown", agent -> "", List.of());
 
-        /** Without a scheduler, failures are read from the history alone. */
-        public Surroundings(String stack, String version, UnaryOperator<String> notes, List<FencingLine> fencing) {
-            this(stack, version, notes, fencing, (node, resource) -> Optional.empty());
-        }
-
         public Surroundings {
-
             fencing = List.copyOf(fencing);
         }
-    }
-
-    /** Reads the report out of a whole {@code <cib>}. */
-    public static ClusterReport of(Element cib, Surroundings surroundings) {
-        return of(cib, surroundings, EvaluationTime.recordedIn(cib));
-    }
-
-    /** The same, with date rules evaluated at the given time. */
-    public static ClusterReport of(Element cib, Surroundings surroundings, EvaluationTime time) {
-        return new ReportReader(cib, surroundings, time).read();
     }
 
     /** The line for a node. */
@@ -199,6 +177,9 @@ public record ClusterReport(
 
         boolean disabled();
 
+        /** Whether maintenance is the reason why it is not managed. */
+        boolean maintenance();
+
         /** The primitive instances in it, in order. */
         List<Instance> instances();
 
@@ -220,6 +201,8 @@ public record ClusterReport(
             R group(Group group);
 
             R clone(Clone clone);
+
+            R bundle(Bundle bundle);
         }
     }
 
@@ -243,20 +226,33 @@ public record ClusterReport(
             boolean blocked,
             List<Place> places,
             String note,
-            String lockedTo)
+            String lockedTo,
+            Set<Flag> flags)
             implements Item {
         public Instance {
             places = List.copyOf(places);
+            flags = Set.copyOf(flags);
         }
 
-        /** What was started as a copy that can be promoted is not promoted yet. */
-        Instance asCopy(boolean promotable) {
-            List<Place> there = places.stream()
-                    .map(p -> promotable && p.role().equals("Started")
-                            ? new Place(p.node(), "Unpromoted", p.failed(), p.unclean(), p.task())
-                            : p)
-                    .toList();
-            return new Instance(id, agent, managed, disabled, orphaned, blocked, there, note, lockedTo);
+        /** Rare properties of an instance. */
+        public enum Flag {
+            MAINTENANCE,
+            /** {@code target-role} keeps it from being promoted. */
+            KEPT_UNPROMOTED,
+            /** An operation with {@code on-fail=ignore} has failed. */
+            FAILURE_IGNORED,
+            /** The connection to its remote node or guest is broken, so it has failed even if it is not active. */
+            DISCONNECTED
+        }
+
+        /** The same at other places. */
+        public Instance withPlaces(List<Place> others) {
+            return new Instance(id, agent, managed, disabled, orphaned, blocked, others, note, lockedTo, flags);
+        }
+
+        @Override
+        public boolean maintenance() {
+            return flags.contains(Flag.MAINTENANCE);
         }
 
         @Override
@@ -279,7 +275,7 @@ public record ClusterReport(
         }
 
         public boolean failed() {
-            return places.stream().anyMatch(Place::failed);
+            return flags.contains(Flag.DISCONNECTED) || places.stream().anyMatch(Place::failed);
         }
 
         /** The role: of the first place, or {@code Stopped}. */
@@ -291,16 +287,43 @@ public record ClusterReport(
     /**
      * A resource on a node.
      *
-     * @param role Started, Promoted, Unpromoted, Starting, Stopping, Promoting, Demoting
-     * @param unclean whether the node is unclean, so that nobody knows
+     * @param role Started, Promoted, Unpromoted, Starting, Stopping, Promoting, Demoting, Migrating
      * @param task a recurring task under way there, such as {@code Monitoring}; mostly empty
      */
-    public record Place(String node, String role, boolean failed, boolean unclean, String task) {}
+    public record Place(String node, String role, boolean failed, Contact contact, String task) {
+        /** The state of the node. */
+        public enum Contact {
+            ONLINE,
+            OFFLINE,
+            UNCLEAN,
+            LOST_GUEST
+        }
 
-    /** A group. */
-    public record Group(String id, boolean managed, boolean disabled, List<Instance> members) implements Item {
+        /** Whether the node is unclean, so that nobody knows. */
+        public boolean unclean() {
+            return contact == Contact.UNCLEAN;
+        }
+    }
+
+    /**
+     * A group, or one copy of a clone.
+     *
+     * @param number {@code :N} for a copy of a cloned group, else empty
+     */
+    public record Group(
+            String id, String number, boolean managed, boolean disabled, boolean maintenance, List<Instance> members)
+            implements Item {
+        public Group(String id, boolean managed, boolean disabled, List<Instance> members) {
+            this(id, "", managed, disabled, false, members);
+        }
+
         public Group {
             members = List.copyOf(members);
+        }
+
+        /** The same with other members. */
+        public Group withMembers(List<Instance> others) {
+            return new Group(id, number, managed, disabled, maintenance, others);
         }
 
         @Override
@@ -320,7 +343,8 @@ public record ClusterReport(
      * @param child id of what is cloned
      * @param ofGroup whether a group is cloned
      * @param restrained whether {@code target-role} keeps its copies from being promoted
-     * @param copies one entry per instance, active ones first in order of node; each holds the members of that copy
+     * @param copies one entry per instance; each holds the members of that copy
+     * @param idleNodes the nodes without a copy, each with the reason why it cannot run one, which is mostly empty
      */
     public record Clone(
             String id,
@@ -330,12 +354,15 @@ public record ClusterReport(
             boolean unique,
             boolean managed,
             boolean disabled,
+            boolean maintenance,
             boolean restrained,
             boolean needsPrimary,
-            List<Group> copies)
+            List<Group> copies,
+            SortedMap<String, String> idleNodes)
             implements Item {
         public Clone {
             copies = List.copyOf(copies);
+            idleNodes = Collections.unmodifiableSortedMap(new TreeMap<>(idleNodes));
         }
 
         @Override
@@ -346,6 +373,42 @@ public record ClusterReport(
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.clone(this);
+        }
+    }
+
+    /**
+     * A bundle in a document of Pacemaker.
+     *
+     * @param runtime such as {@code podman}
+     */
+    public record Bundle(
+            String id, String runtime, String image, boolean managed, boolean maintenance, List<Replica> replicas)
+            implements Item {
+        public Bundle {
+            replicas = List.copyOf(replicas);
+        }
+
+        /**
+         * One container.
+         *
+         * @param summary the state of the resource inside, placed on the container's host
+         * @param members the address, the container, the connection and the resource inside
+         */
+        public record Replica(Instance summary, List<Instance> members) {}
+
+        @Override
+        public boolean disabled() {
+            return !replicas.isEmpty() && instances().stream().allMatch(Instance::disabled);
+        }
+
+        @Override
+        public List<Instance> instances() {
+            return replicas.stream().flatMap(r -> r.members().stream()).toList();
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.bundle(this);
         }
     }
 

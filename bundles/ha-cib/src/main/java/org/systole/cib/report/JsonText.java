@@ -21,6 +21,7 @@ public final class JsonText {
             "failures",
             "fence_history",
             "bans",
+            "tickets",
             "modifications",
             "allocations",
             "utilizations",
@@ -29,7 +30,7 @@ public final class JsonText {
             "transition");
 
     private static final Set<String> HOLDERS =
-            Set.of("resource", "group", "clone", "node", "resource_history", "object");
+            Set.of("resource", "group", "clone", "bundle", "replica", "node", "resource_history", "object");
 
     private JsonText() {}
 

@@ -2,12 +2,13 @@ package org.systole.cib.report;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.NodeLine;
@@ -24,28 +25,17 @@ final class NodeReader {
     private final Element cib;
     private final Set<String> workers;
     private final Map<String, Element> states = new LinkedHashMap<>();
-    private final Map<String, List<String>> nodesWithHistory = new LinkedHashMap<>();
     private final AttributeLookup lookup;
-    private final FailureEffect.Lookup effects;
     private final Map<String, String> options;
     private final List<Node> nodes = new ArrayList<>();
-    /** Every resource asks for every node, so what it asks is looked up. */
     private final Map<String, Node> byName = new LinkedHashMap<>();
 
-    private final Set<String> counting = new LinkedHashSet<>();
     private final Map<String, String> thresholds = new LinkedHashMap<>();
     /** The configured primitives, each with what it lies in, the outermost first. */
     private final Map<String, List<Element>> paths = new TreeMap<>();
 
-    /**
-     * A configured node with its state; the state is an empty element for one that was never seen. Histories are looked
-     * up for each resource, so they are kept by its id.
-     */
-    private record Node(
-            Element configured,
-            Element state,
-            TreeMap<String, String> attributes,
-            Map<String, List<OperationLine>> histories) {
+    /** A configured node with its state; the state is an empty element for one that was never seen. */
+    private record Node(Element configured, Element state, TreeMap<String, String> attributes) {
         String name() {
             return configured.attribute("uname", configured.id());
         }
@@ -66,11 +56,6 @@ final class NodeReader {
             return truth(state.attribute("in_ccm", "false")) && !online();
         }
 
-        /** Whether a node of Systole has shut down. Its history has only what it has left running, or locked. */
-        boolean drained() {
-            return truth(state.attribute("drained", "false"));
-        }
-
         boolean has(String attribute) {
             return Booleans.isTrue(attributes.getOrDefault(attribute, "false"));
         }
@@ -81,8 +66,7 @@ final class NodeReader {
         }
     }
 
-    NodeReader(Element cib, Map<String, String> options, AttributeLookup lookup, FailureEffect.Lookup effects) {
-        this.effects = effects;
+    NodeReader(Element cib, Map<String, String> options, AttributeLookup lookup) {
         this.cib = cib;
         this.lookup = lookup;
         this.options = options;
@@ -97,12 +81,6 @@ final class NodeReader {
                 .filter(n -> !n.leftAlone() || workers.contains(n.name()))
                 .forEach(nodes::add);
         nodes.forEach(n -> byName.putIfAbsent(n.name(), n));
-        byName.forEach((name, node) -> node.histories().keySet().forEach(id -> nodesWithHistory
-                .computeIfAbsent(id, key -> new ArrayList<>())
-                .add(name)));
-        byName.values().stream()
-                .filter(n -> n.online() || n.pending() || unclean(n) || n.drained())
-                .forEach(n -> counting.add(n.name()));
         collectPaths(cib.childOrEmpty("configuration").childOrEmpty("resources"), List.of());
     }
 
@@ -124,26 +102,17 @@ final class NodeReader {
         state.children("transient_attributes")
                 .flatMap(t -> t.children("instance_attributes"))
                 .forEach(set -> collect(set, attributes));
-        Map<String, List<OperationLine>> histories = new LinkedHashMap<>();
-        resources(state).forEach(resource -> resource.children("lrm_rsc_op")
-                .map(OperationLine::of)
-                .forEach(histories.computeIfAbsent(resource.id(), id -> new ArrayList<>())::add));
-        return new Node(configured, state, attributes, histories);
+        return new Node(configured, state, attributes);
     }
 
     private static void collect(Element set, Map<String, String> into) {
         set.children("nvpair").forEach(p -> into.put(p.attribute("name", ""), p.attribute("value", "")));
     }
 
-    List<String> names() {
-        return nodes.stream().map(Node::name).toList();
+    Set<String> uncleanNames() {
+        return nodes.stream().filter(this::unclean).map(Node::name).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    List<String> withHistoryOf(String resource) {
-        return nodesWithHistory.getOrDefault(resource, List.of());
-    }
-
-    /** The coordinator, if this is a worker that is online. Its connection resource is shown as started there. */
     Optional<String> connectionHost(String worker) {
         return workers.contains(worker) && online(worker)
                 ? nodes.stream()
@@ -153,21 +122,8 @@ final class NodeReader {
                 : Optional.empty();
     }
 
-    boolean online(String name) {
+    private boolean online(String name) {
         return byName.containsKey(name) && byName.get(name).online();
-    }
-
-    boolean unclean(String name) {
-        return byName.containsKey(name) && unclean(byName.get(name));
-    }
-
-    boolean inMaintenance(String name) {
-        return byName.containsKey(name) && byName.get(name).has("maintenance");
-    }
-
-    /** Nodes whose history says what may be running: members, and those that may still run something. */
-    boolean counts(String name) {
-        return counting.contains(name);
     }
 
     private boolean unclean(Node node) {
@@ -187,25 +143,6 @@ final class NodeReader {
                 : node.state().attribute("expected", "").equals("member");
     }
 
-    /** The history of a resource on a node; empty when there is none. */
-    List<OperationLine> history(String node, String resource) {
-        return byName.containsKey(node) ? byName.get(node).histories().getOrDefault(resource, List.of()) : List.of();
-    }
-
-    /** Empty unless an operation other than a probe has failed, and the same call has no successful result. */
-    Optional<FailureEffect> failureEffect(String node, String resource) {
-        List<OperationLine> lines = history(node, resource);
-        return lines.stream().filter(line -> line.failed() && !line.probe()).anyMatch(failure -> lines.stream()
-                        .noneMatch(line -> line.call() == failure.call() && !line.failed()))
-                ? effects.of(node, resource)
-                : Optional.empty();
-    }
-
-    /** Elements {@code <lrm_resource>} of a node. */
-    List<Element> resources(String node) {
-        return byName.containsKey(node) ? resources(byName.get(node).state()) : List.of();
-    }
-
     private static List<Element> resources(Element state) {
         return state.childOrEmpty("lrm")
                 .childOrEmpty("lrm_resources")
@@ -213,16 +150,27 @@ final class NodeReader {
                 .toList();
     }
 
-    List<NodeLine> lines(List<Instance> instances) {
+    List<NodeLine> lines(List<Instance> instances, Set<String> standbyOnFail) {
         String coordinator = cib.attribute("dc-uuid", "");
         Map<String, Integer> running = new LinkedHashMap<>();
-        instances.forEach(i -> i.places().forEach(p -> running.merge(p.node(), 1, Integer::sum)));
+        Set<String> unclean = uncleanNames();
+        instances.stream().flatMap(i -> i.places().stream()).forEach(place -> {
+            running.merge(place.node(), 1, Integer::sum);
+            if (place.unclean()) {
+                unclean.add(place.node()); // it has left without stopping the resource
+            }
+        });
         return nodes.stream()
-                .map(n -> line(n, running.getOrDefault(n.name(), 0), coordinator))
+                .map(n -> line(
+                        n,
+                        running.getOrDefault(n.name(), 0),
+                        coordinator,
+                        unclean.contains(n.name()),
+                        n.online() && standbyOnFail.contains(n.name())))
                 .toList();
     }
 
-    private NodeLine line(Node node, int running, String coordinator) {
+    private NodeLine line(Node node, int running, String coordinator, boolean unclean, boolean standbyOnFail) {
         Map<String, String> shown = new TreeMap<>(node.attributes());
         shown.replaceAll(Secrets::shown);
         shown.keySet()
@@ -233,18 +181,13 @@ final class NodeReader {
                         || name.equals("shutdown")
                         || name.startsWith("#"));
         String shutdown = node.attributes().getOrDefault("shutdown", "0");
-        boolean standbyOnFail = node.online()
-                && !node.has("maintenance")
-                && node.histories().keySet().stream().anyMatch(id -> failureEffect(node.name(), id)
-                        .filter(FailureEffect::standby)
-                        .isPresent());
         return new NodeLine(
                 node.configured().id(),
                 node.name(),
                 node.configured().attribute("type", "member").replace("normal", "member"),
                 node.online(),
                 node.pending(),
-                unclean(node),
+                unclean,
                 node.has("standby") || standbyOnFail,
                 standbyOnFail,
                 node.online() && node.has("maintenance"),
@@ -259,9 +202,13 @@ final class NodeReader {
     private List<ResourceHistory> histories(Node node) {
         List<ResourceHistory> out = new ArrayList<>();
         for (Element resource : resources(node.state())) {
-            List<OperationLine> operations = node.histories().get(resource.id()).stream()
-                    .sorted(OperationLine.OLDEST_FIRST)
-                    .toList();
+            List<OperationLine> operations = new ArrayList<>();
+            for (Element operation : resource.children()) {
+                if (operation.name().equals("lrm_rsc_op")) {
+                    operations.add(OperationLine.of(operation));
+                }
+            }
+            operations.sort(OperationLine.OLDEST_FIRST);
             out.add(new ResourceHistory(
                     resource.id(),
                     thresholds.computeIfAbsent(resource.id(), this::threshold),
@@ -273,8 +220,8 @@ final class NodeReader {
     }
 
     private String threshold(String resource) {
-        String plain = resource.replaceFirst(":[0-9]+$", "");
-        String value = Meta.of(lookup, paths.getOrDefault(plain, List.of())).get("migration-threshold", "1000000");
+        String plain = resource.indexOf(':') < 0 ? resource : resource.replaceFirst(":[0-9]+$", "");
+        String value = lookup.meta(paths.getOrDefault(plain, List.of())).getOrDefault("migration-threshold", "1000000");
         return value.equals("INFINITY") ? "1000000" : value;
     }
 

@@ -114,7 +114,7 @@ public record OperationLine(
     }
 
     /** The exit code, with a degraded resource counted as running or promoted. */
-    int effectiveCode() {
+    private int effectiveCode() {
         return !degraded() ? rc : rc == 190 ? 0 : 8;
     }
 

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Ban;
@@ -19,8 +21,8 @@ import org.systole.cib.view.AttributeLookup;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.EvaluationTime;
 
-/** Reads a {@link ClusterReport} out of a document. */
-final class ReportReader {
+/** Reads the parts of a {@link ClusterReport} that do not depend on the states of resources. */
+public final class ReportReader {
     private static final List<String> LEFT_BY_MOVE = List.of("cli-prefer-", "cli-ban-", "cli-standby-");
     private static final List<String> ALWAYS_SHOWN = List.of(
             "stonith-enabled",
@@ -34,24 +36,36 @@ final class ReportReader {
     private final Element configuration;
     private final ClusterReport.Surroundings surroundings;
     private final Map<String, String> options;
-    private final AttributeLookup attributes;
     private final NodeReader nodes;
 
-    ReportReader(Element cib, ClusterReport.Surroundings surroundings, EvaluationTime time) {
+    public ReportReader(Element cib, ClusterReport.Surroundings surroundings, EvaluationTime time) {
         this.cib = cib;
         this.configuration = cib.childOrEmpty("configuration");
         this.surroundings = surroundings;
         this.options = options(ClusterOptions.of(configuration, time));
-        this.attributes = new AttributeLookup(configuration, time);
-        this.nodes = new NodeReader(cib, options, attributes, surroundings.effects());
+        this.nodes = new NodeReader(cib, options, new AttributeLookup(configuration, time));
     }
 
-    ClusterReport read() {
-        ResourceReader reader = new ResourceReader(configuration, attributes, options, nodes, surroundings.notes());
-        List<Item> resources = reader.read();
+    /** The nodes that may still run resources although they cannot be reached. */
+    public Set<String> uncleanNodes() {
+        return nodes.uncleanNames();
+    }
+
+    /** The coordinator, if this is a worker that is online. Its connection resource is shown as started there. */
+    public Optional<String> connectionHost(String worker) {
+        return nodes.connectionHost(worker);
+    }
+
+    /**
+     * Completes the report.
+     *
+     * @param resources as the scheduler reads them
+     * @param standbyOnFail the nodes that a failure keeps in standby
+     */
+    public ClusterReport read(List<Item> resources, Set<String> standbyOnFail) {
         List<Instance> instances =
                 resources.stream().flatMap(r -> r.instances().stream()).toList();
-        List<NodeLine> lines = nodes.lines(instances);
+        List<NodeLine> lines = nodes.lines(instances, standbyOnFail);
         List<FencingLine> fencing = surroundings.fencing().stream()
                 .sorted(Comparator.comparingLong(FencingLine::started).reversed())
                 .toList();

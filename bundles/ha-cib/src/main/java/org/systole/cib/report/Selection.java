@@ -3,7 +3,10 @@ package org.systole.cib.report;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.systole.cib.report.ClusterReport.Bundle;
 import org.systole.cib.report.ClusterReport.Clone;
 import org.systole.cib.report.ClusterReport.Group;
 import org.systole.cib.report.ClusterReport.Instance;
@@ -85,18 +88,18 @@ public record Selection(Optional<Set<String>> nodes, Optional<Set<String>> resou
             @Override
             public Optional<Item> group(Group group) {
                 List<Instance> members = members(group, named(group.id()));
-                return members.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(new Group(group.id(), group.managed(), group.disabled(), members));
+                return members.isEmpty() ? Optional.empty() : Optional.of(group.withMembers(members));
             }
 
             @Override
             public Optional<Item> clone(Clone c) {
                 boolean whole = named(c.id()) || named(c.child());
                 List<Group> copies = c.copies().stream()
-                        .map(g -> new Group(g.id(), g.managed(), g.disabled(), members(g, whole)))
+                        .map(g -> g.withMembers(members(g, whole)))
                         .filter(g -> !g.members().isEmpty())
                         .toList();
+                SortedMap<String, String> idle = new TreeMap<>(c.idleNodes());
+                nodes.ifPresent(idle.keySet()::retainAll);
                 return copies.isEmpty()
                         ? Optional.empty()
                         : Optional.of(new Clone(
@@ -107,9 +110,18 @@ public record Selection(Optional<Set<String>> nodes, Optional<Set<String>> resou
                                 c.unique(),
                                 c.managed(),
                                 c.disabled(),
+                                c.maintenance(),
                                 c.restrained(),
                                 c.needsPrimary(),
-                                copies));
+                                copies,
+                                idle));
+            }
+
+            @Override
+            public Optional<Item> bundle(Bundle bundle) {
+                return named(bundle.id()) || bundle.instances().stream().anyMatch(i -> named(i.id()))
+                        ? Optional.of(bundle)
+                        : Optional.empty();
             }
         });
     }
@@ -122,17 +134,8 @@ public record Selection(Optional<Set<String>> nodes, Optional<Set<String>> resou
     }
 
     private Instance there(Instance i) {
-        return new Instance(
-                i.id(),
-                i.agent(),
-                i.managed(),
-                i.disabled(),
-                i.orphaned(),
-                i.blocked(),
-                i.places().stream()
-                        .filter(p -> nodes.isEmpty() || nodes.get().contains(p.node()))
-                        .toList(),
-                i.note(),
-                i.lockedTo());
+        return i.withPlaces(i.places().stream()
+                .filter(p -> nodes.isEmpty() || nodes.get().contains(p.node()))
+                .toList());
     }
 }

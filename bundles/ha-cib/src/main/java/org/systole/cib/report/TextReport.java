@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.systole.cib.report.ClusterReport.Failure;
 import org.systole.cib.report.ClusterReport.FencingLine;
@@ -25,19 +26,12 @@ public final class TextReport {
     private TextReport(ClusterReport report, Show show) {
         this.report = report;
         this.show = show;
-        this.resources = new ResourceText(report, show);
+        this.resources = new ResourceText(ResourceText.Style.CRM_MON, show.parts());
     }
 
     /** The whole text; every line ends with a line feed. */
     public static String of(ClusterReport report, Show show) {
         return new TextReport(report, show).print();
-    }
-
-    /** The resource section alone, each line indented by two blanks. */
-    public static String resources(ClusterReport report, Show show) {
-        TextReport text = new TextReport(report, show);
-        report.resources().forEach(r -> text.resources.lines(r, true).forEach(l -> text.line(1, l)));
-        return text.out.toString();
     }
 
     /** Node attributes, and fail counts with failed operations, as far as shown; for a status within another text. */
@@ -217,11 +211,22 @@ public final class TextReport {
     }
 
     private void nodeWithResources(NodeLine node) {
+        if (show.has(Part.BRIEF) && node.running() == 0) {
+            return;
+        }
         line(1, "* Node " + name(node.name(), node.id()) + ": " + node.state() + ":");
         line(2, "* Resources:");
+        if (show.has(Part.BRIEF)) {
+            Map<String, Integer> byAgent = new TreeMap<>();
+            report.instances().stream()
+                    .filter(i -> i.nodes().contains(node.name()))
+                    .forEach(i -> byAgent.merge(i.agent(), 1, Integer::sum));
+            byAgent.forEach((agent, count) -> line(3, "* " + count + "\t(" + agent + "):\tActive "));
+            return;
+        }
         report.instances().forEach(i -> i.places().stream()
                 .filter(p -> p.node().equals(node.name()))
-                .forEach(p -> line(3, resources.onNode(i, p))));
+                .forEach(p -> line(3, ResourceText.onNode(i, p))));
     }
 
     private List<String> list(boolean withInactive) {

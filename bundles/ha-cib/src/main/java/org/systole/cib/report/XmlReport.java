@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.systole.cib.Element;
+import org.systole.cib.report.ClusterReport.Bundle;
 import org.systole.cib.report.ClusterReport.Clone;
 import org.systole.cib.report.ClusterReport.Group;
 import org.systole.cib.report.ClusterReport.Instance;
@@ -40,18 +41,46 @@ public final class XmlReport {
         parts.add(xml.summary());
         parts.add(Element.of("nodes")
                 .withChildren(report.nodes().stream().map(XmlReport::node).toList()));
-        parts.add(Element.of("resources")
-                .withChildren(report.resources().stream().map(xml::item).toList()));
+        parts.add(xml.resources());
         parts.add(xml.attributes());
         parts.add(xml.history());
         parts.add(xml.failures());
         parts.add(xml.fencing());
+        parts.add(xml.tickets());
         parts.add(xml.bans());
         parts.removeIf(p ->
                 p.children().isEmpty() && !p.name().equals("nodes") && !p.name().equals("resources"));
         parts.add(Element.of("status", "code", "0", "message", "OK"));
         return Element.of("pacemaker-result", "api-version", API_VERSION, "request", request)
                 .withChildren(parts);
+    }
+
+    /** The element {@code <resources>} alone. */
+    public static Element resources(ClusterReport report, Show show) {
+        return new XmlReport(report, show).resources();
+    }
+
+    /** The same document in the form of {@code crm_mon --as-xml}, which has its own root and no status. */
+    public static Element legacy(Element document, String version) {
+        return Element.of("crm_mon", "version", version)
+                .withChildren(document.children().stream()
+                        .filter(child -> !child.name().equals("status"))
+                        .toList());
+    }
+
+    private Element resources() {
+        return Element.of("resources")
+                .withChildren(report.resources().stream().map(this::item).toList());
+    }
+
+    private Element tickets() {
+        List<Element> tickets = new ArrayList<>();
+        for (ClusterReport.Ticket t : report.tickets()) {
+            Element ticket = Element.of("ticket", "id", t.id(), "status", t.granted() ? "granted" : "revoked")
+                    .with("standby", text(t.standby()));
+            tickets.add(t.lastGranted() == 0 ? ticket : ticket.with("last-granted", show.time(t.lastGranted())));
+        }
+        return Element.of("tickets").withChildren(tickets);
     }
 
     private static String text(boolean value) {
@@ -135,18 +164,26 @@ public final class XmlReport {
             public Element clone(Clone clone) {
                 return XmlReport.this.clone(clone);
             }
+
+            @Override
+            public Element bundle(Bundle bundle) {
+                return XmlReport.this.bundle(bundle);
+            }
         });
     }
 
     private Element instance(Instance i) {
         Element element = Element.of("resource", "id", i.id(), "resource_agent", i.agent())
-                .with("role", i.role())
-                .with("active", text(i.active()))
+                .with("role", i.role());
+        if (i.disabled() || i.flags().contains(Instance.Flag.KEPT_UNPROMOTED)) {
+            element = element.with("target_role", i.disabled() ? "Stopped" : "Unpromoted");
+        }
+        element = element.with("active", text(i.active()))
                 .with("orphaned", text(i.orphaned()))
                 .with("blocked", text(i.blocked()))
                 .with("managed", text(i.managed()))
                 .with("failed", text(i.failed()))
-                .with("failure_ignored", "false")
+                .with("failure_ignored", text(i.flags().contains(Instance.Flag.FAILURE_IGNORED)))
                 .with("nodes_running_on", String.valueOf(i.places().size()));
         element = i.lockedTo().isEmpty() ? element : element.with("locked_to", i.lockedTo());
         return element.withChildren(i.places().stream()
@@ -179,6 +216,19 @@ public final class XmlReport {
                         c.ofGroup()
                                 ? c.copies().stream().map(this::group).toList()
                                 : c.instances().stream().map(this::instance).toList());
+    }
+
+    private Element bundle(Bundle b) {
+        List<Element> replicas = new ArrayList<>();
+        for (Bundle.Replica replica : b.replicas()) {
+            replicas.add(Element.of("replica", "id", String.valueOf(replicas.size()))
+                    .withChildren(replica.members().stream().map(this::instance).toList()));
+        }
+        return Element.of("bundle", "id", b.id(), "type", b.runtime(), "image", b.image())
+                .with("unique", text(b.instances().stream().anyMatch(i -> !i.id().equals(i.primitive()))))
+                .with("managed", text(b.managed()))
+                .with("failed", text(b.instances().stream().anyMatch(Instance::failed)))
+                .withChildren(replicas);
     }
 
     private Element attributes() {

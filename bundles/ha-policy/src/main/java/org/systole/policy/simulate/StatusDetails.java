@@ -12,7 +12,7 @@ import org.systole.cib.report.TextReport;
 import org.systole.cib.report.XmlReport;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.RuleZone;
-import org.systole.policy.state.FailureEffects;
+import org.systole.policy.state.ClusterReports;
 
 /** What a status shows beside nodes and resources, as {@code crm_mon} shows it. */
 final class StatusDetails {
@@ -57,9 +57,6 @@ final class StatusDetails {
 
     private ClusterReport report() {
         EvaluationTime time = new EvaluationTime(now, RuleZone.UTC);
-        return ClusterReport.of(
-                cib,
-                new ClusterReport.Surroundings("systole", "", agent -> "", List.of(), new FailureEffects(cib, time)),
-                time);
+        return ClusterReports.of(cib, new ClusterReport.Surroundings("systole", "", agent -> "", List.of()), time);
     }
 }

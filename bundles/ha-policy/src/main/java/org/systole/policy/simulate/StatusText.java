@@ -2,17 +2,20 @@ package org.systole.policy.simulate;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.systole.cib.report.ClusterReport;
+import org.systole.cib.report.ResourceText;
 import org.systole.policy.Scheduler;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeHealthScore;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.RemoteNodeState;
+import org.systole.policy.state.ReportedResources;
 import org.systole.policy.state.ResourceState;
-import org.systole.policy.state.RuntimeResource;
 
-/** The status of nodes and resources as {@code crm_simulate} and {@code crm_mon} print it. */
+/** The status of nodes and resources as {@code crm_simulate} prints it. */
 final class StatusText {
     private final Scheduler.Outcome outcome;
     private final StringBuilder out = new StringBuilder();
@@ -117,10 +120,18 @@ final class StatusText {
 
     private void resources() {
         line(1, "Full List of Resources:");
-        ResourceText text = new ResourceText(outcome, underWay);
-        for (RuntimeResource unit : outcome.instances().units()) {
-            text.unit(unit, 2, out);
-        }
-        outcome.instances().orphans().forEach(o -> text.orphan(o, 2, out));
+        ResourceText text = new ResourceText(ResourceText.Style.CRM_SIMULATE, Set.of());
+        ReportedResources.of(outcome.snapshot(), outcome.instances(), outcome.health(), underWay).stream()
+                .filter(item -> !isHidden(item))
+                .flatMap(item -> text.lines(item, true).stream())
+                .forEach(line -> out.append("    ").append(line).append('\n'));
+    }
+
+    /** Pacemaker omits an unmanaged group or clone that runs only on nodes that are gone. */
+    private static boolean isHidden(ClusterReport.Item item) {
+        return (item instanceof ClusterReport.Group || item instanceof ClusterReport.Clone)
+                && !item.nodes().isEmpty()
+                && item.instances().stream().allMatch(i -> i.places().stream()
+                        .allMatch(p -> !i.managed() && p.contact() != ClusterReport.Place.Contact.ONLINE));
     }
 }

@@ -12,6 +12,7 @@ import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
+import org.systole.policy.state.ReportedInstances;
 import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.Role;
 import org.systole.policy.steps.Change;
@@ -151,7 +152,7 @@ final class TransitionText {
 
     /** What runs in several places comes from that listed first; a fence device rather from a node that stays. */
     private Optional<NodeStatus> from(Change change) {
-        List<NodeStatus> places = ResourceText.places(change.instance(), outcome);
+        List<NodeStatus> places = ReportedInstances.nodes(change.instance(), outcome.snapshot(), outcome.health());
         for (ResourceState sender : change.instance().active()) {
             if (change.starts()
                     && (!change.startable() || !change.unmovable().isEmpty())

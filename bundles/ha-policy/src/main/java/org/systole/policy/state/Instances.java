@@ -79,6 +79,12 @@ public final class Instances {
                 : new Instances(before, readings, sightings, news);
     }
 
+    /** For a status, not for a plan: the histories of these absent nodes count too. */
+    static Instances including(ClusterSnapshot snapshot, Set<NodeId> absent) {
+        MemberResourceStates readings = MemberResourceStates.including(snapshot, absent);
+        return new Instances(snapshot, readings, ResourceStates.of(snapshot, readings), null);
+    }
+
     /** The same without some units of the top level, as if they were not configured. */
     public Instances without(Set<ResourceId> left) {
         return left.isEmpty() ? this : new Instances(this, left);

@@ -43,6 +43,9 @@ final class MemberResourceStates {
     /** Names of which something was sent to another node. */
     private final Set<String> sent = new LinkedHashSet<>();
 
+    /** Absent nodes whose histories are read too, for a status; empty for a plan. */
+    private Set<NodeId> absent = Set.of();
+
     private MemberResourceStates(ClusterSnapshot snapshot, Map<String, Named> names) {
         this.snapshot = snapshot;
         this.names = names;
@@ -76,7 +79,12 @@ final class MemberResourceStates {
     }
 
     private static MemberResourceStates anew(ClusterSnapshot snapshot) {
+        return including(snapshot, Set.of());
+    }
+
+    static MemberResourceStates including(ClusterSnapshot snapshot, Set<NodeId> absent) {
         MemberResourceStates readings = new MemberResourceStates(snapshot, new LinkedHashMap<>());
+        readings.absent = absent;
         Map<String, Heard> byId = new LinkedHashMap<>();
         Map<String, Heard> byName = new LinkedHashMap<>();
         Set<NodeId> read = new LinkedHashSet<>();
@@ -289,6 +297,7 @@ final class MemberResourceStates {
         boolean mayRun = membership.unclean() && fenced || report.maintenance();
         return membership.online()
                 || mayRun
+                || absent.contains(report.node().id())
                 || snapshot.beingFenced().contains(report.node().id());
     }
 

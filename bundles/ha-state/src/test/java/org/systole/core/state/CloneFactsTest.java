@@ -11,6 +11,7 @@ import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.view.CloneSet;
 import org.systole.core.model.Position;
+import org.systole.policy.state.ClusterReports;
 
 /** The state machine and the status must read a clone as the scheduler does. */
 class CloneFactsTest {
@@ -52,7 +53,7 @@ class CloneFactsTest {
                     ClusterState state = state(LogLevel.NEWEST, agentClass, meta, defaults);
                     CloneSet clone = (CloneSet) state.view().resources().get(0);
                     ClusterReport.Clone shown = (ClusterReport.Clone)
-                            ClusterReport.of(CibRendering.cib(state, true), ClusterReport.Surroundings.NONE)
+                            ClusterReports.of(CibRendering.cib(state, true), ClusterReport.Surroundings.NONE)
                                     .resources()
                                     .get(0);
 

@@ -27,6 +27,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.SnapshotInput;
+import org.systole.policy.state.ClusterReports;
 
 /** For random configurations and times, the scheduler, the node, crm_verify and crm_mon see the same values. */
 class OneReaderTest {
@@ -99,7 +100,7 @@ class OneReaderTest {
                 .as(story)
                 .isEqualTo(options.fencingEnabled() && !options.reliesOnWatchdogs());
 
-        ClusterReport report = ClusterReport.of(cib, ClusterReport.Surroundings.NONE, time);
+        ClusterReport report = ClusterReports.of(cib, ClusterReport.Surroundings.NONE, time);
         assertThat(report.summary().options()).as(story).containsAllEntriesOf(options.values());
         assertThat(report.instances()).as(story).singleElement().satisfies(shown -> {
             assertThat(shown.managed()).isEqualTo(web.managed() && !options.maintenance());

@@ -91,7 +91,7 @@ final class CrmMon implements Command {
                         Option.flag('W', "watch-fencing", "not supported; use alerts"),
                         Option.value(' ', "output-to", "FILE", "write the output to a file"),
                         Option.value('i', "interval", "SECONDS", "refresh interval (5)"),
-                        Option.flag('X', "as-xml", "same as --output-as=xml"),
+                        Option.flag('X', "as-xml", "XML in the older form, with the root element crm_mon"),
                         Option.flag('N', "disable-ncurses", "ignored; ncurses is not used"),
                         Common.XML_FILE,
                         Option.ignored('j', "pending", ""),
@@ -164,7 +164,10 @@ final class CrmMon implements Command {
         Element result =
                 MonSections.shown(XmlReport.of(report, show, String.join(" ", session.line())), session.line());
         return switch (format) {
-            case "xml" -> Xml.print(result);
+            case "xml" -> Xml.print(
+                    session.words().has("as-xml")
+                            ? XmlReport.legacy(result, report.summary().version())
+                            : result);
             case "json" -> JsonText.of(result);
             case "html" -> page(session.words(), TextReport.of(report, show));
             default -> TextReport.of(report, show) + remarks(session, report);

@@ -34,8 +34,8 @@ final class CrmResource implements Command {
         TASKS.put("locate", ResourceQueries::locate);
         TASKS.put("query-xml", ResourceQueries::xml);
         TASKS.put("query-xml-raw", ResourceQueries::xml);
-        TASKS.put("list-operations", ResourceQueries::operations);
-        TASKS.put("list-all-operations", ResourceQueries::operations);
+        TASKS.put("list-operations", OperationListing::print);
+        TASKS.put("list-all-operations", OperationListing::print);
         TASKS.put("constraints", ResourceQueries::constraints);
         TASKS.put("list-agents", AgentQueries::agents);
         TASKS.put("list-standards", AgentQueries::standards);
@@ -107,14 +107,14 @@ final class CrmResource implements Command {
     private static List<Option> queries() {
         return List.of(
                 Option.value('r', "resource", "ID", "the resource: a primitive, group or clone"),
-                Option.flag('L', "list", "list resources and their locations"),
+                Option.flag('L', "list", "list resources and their states"),
                 Option.flag('l', "list-raw", "list the ids of all instances"),
                 Option.flag('W', "locate", "show where the resource is running"),
                 Option.flag('Y', "why", "explain where it runs, or why it is stopped"),
                 Option.flag('q', "query-xml", "print its configuration"),
                 Option.flag('w', "query-xml-raw", "same as --query-xml"),
-                Option.flag('O', "list-operations", "list its operations on the nodes"),
-                Option.flag('o', "list-all-operations", "same as --list-operations"),
+                Option.flag('O', "list-operations", "list the operations since the last start on each node"),
+                Option.flag('o', "list-all-operations", "list all recorded operations"),
                 Option.flag('a', "constraints", "list the constraints that refer to it"),
                 Option.flag('A', "stack", "list its location and colocation constraints, recursively"),
                 Option.flag(' ', "digests", "print the digests that detect parameter changes; with -N"),

@@ -1,17 +1,17 @@
 package org.systole.core.command.program;
 
-import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Instance;
-import org.systole.cib.report.ClusterReport.Place;
+import org.systole.cib.report.ResourceText;
 import org.systole.cib.report.Show;
-import org.systole.cib.report.TextReport;
+import org.systole.cib.report.XmlReport;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -23,14 +23,25 @@ final class ResourceQueries {
     private ResourceQueries() {}
 
     static ExitCode list(Session session) {
-        ClusterReport report = session.snapshot().report();
-        Show show = new Show(
-                EnumSet.of(Show.Part.INACTIVE),
-                session.clock().instant(),
-                session.clock().getZone());
+        if (wantsXml(session)) {
+            session.answer(XmlReport.resources(session.snapshot().report(), show(session)));
+            return ExitCode.OK;
+        }
+        List<ClusterReport.Item> resources = session.snapshot().report().resources();
+        ResourceText text = new ResourceText(ResourceText.Style.CRM_RESOURCE, Set.of());
         session.println("Full List of Resources:");
-        session.print(report.resources().isEmpty() ? "  * No resources\n" : TextReport.resources(report, show));
+        session.print(resources.isEmpty() ? "  * No resources\n" : "");
+        resources.forEach(item -> text.lines(item, true).forEach(line -> session.println("  " + line)));
         return ExitCode.OK;
+    }
+
+    /** JSON keeps the text of a list in {@code output}, where programs already read it. */
+    static boolean wantsXml(Session session) {
+        return session.words().value("output-as").orElse("").equals("xml");
+    }
+
+    static Show show(Session session) {
+        return new Show(Set.of(), session.clock().instant(), session.clock().getZone());
     }
 
     static ExitCode listRaw(Session session) {
@@ -55,9 +66,16 @@ final class ResourceQueries {
         List<Instance> instances = instances(session, id);
         Map<String, String> nodes = new TreeMap<>();
         for (Instance instance : instances) {
-            instance.places().forEach(p -> nodes.putIfAbsent(p.node(), remark(p)));
+            instance.places().forEach(p -> nodes.putIfAbsent(p.node(), p.role().equals("Promoted") ? " Promoted" : ""));
         }
-        if (session.words().has("quiet")) {
+        if (wantsXml(session)) {
+            List<Element> found = new ArrayList<>();
+            nodes.forEach((node, role) -> found.add(
+                    role.isEmpty()
+                            ? Element.of("node", "text()", node)
+                            : Element.of("node", "state", "promoted", "text()", node)));
+            session.answer(Element.of("nodes", "resource", id).withChildren(found));
+        } else if (session.words().has("quiet")) {
             nodes.keySet().forEach(session::println);
         } else if (nodes.isEmpty()) {
             session.println("resource " + id + " is NOT running");
@@ -67,42 +85,9 @@ final class ResourceQueries {
         return ExitCode.OK;
     }
 
-    private static String remark(Place place) {
-        boolean plain = place.role().equals("Started") || place.role().equals("Unpromoted");
-        return (plain ? "" : " " + place.role()) + (place.failed() ? " (failed)" : "");
-    }
-
     static ExitCode xml(Session session) throws Refusal, UsageError {
         session.print(Xml.print(
                 new ResourceTree(session.cib()).resource(session.words().need("resource"))));
-        return ExitCode.OK;
-    }
-
-    static ExitCode operations(Session session) throws Refusal {
-        Optional<String> wanted = session.words().value("resource");
-        Optional<String> node = CrmResource.node(session);
-        if (wanted.isPresent()) {
-            new ResourceTree(session.cib()).need(wanted.get());
-        }
-        Show show = new Show(
-                EnumSet.noneOf(Show.Part.class),
-                session.clock().instant(),
-                session.clock().getZone());
-        for (ClusterReport.NodeLine line : session.snapshot().report().nodes()) {
-            if (node.isPresent() && !node.get().equals(line.name())) {
-                continue;
-            }
-            line.history().stream()
-                    .filter(h -> wanted.isEmpty() || wanted.get().equals(h.resource()))
-                    .forEach(h -> h.operations()
-                            .forEach(o -> session.println(h.resource() + "\t" + o.task() + "_"
-                                    + o.interval() + " (node=" + line.name() + ", call=" + o.call() + ", rc=" + o.rc()
-                                    + " "
-                                    + o.rcText() + ", last-rc-change='" + show.time(o.at()) + "', exec="
-                                    + o.tookMillis()
-                                    + "ms): " + o.statusText()
-                                    + (o.reason().isEmpty() ? "" : ": " + o.reason()))));
-        }
         return ExitCode.OK;
     }
 

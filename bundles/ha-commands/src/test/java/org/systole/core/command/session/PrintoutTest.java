@@ -99,6 +99,8 @@ class PrintoutTest {
                 "crm_node -n",
                 "crm_node --version",
                 "crm_resource -l",
+                "crm_resource -L",
+                "crm_resource -o",
                 "crm_rule -c -r nothing",
                 "crm_ticket -l",
                 "crm_verify -L",

@@ -1,4 +1,4 @@
-package org.systole.cib.report;
+package org.systole.policy.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,10 +19,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.FencingLine;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.NodeLine;
+import org.systole.cib.report.JsonText;
+import org.systole.cib.report.ResourceText;
+import org.systole.cib.report.Show;
 import org.systole.cib.report.Show.Part;
+import org.systole.cib.report.TextReport;
+import org.systole.cib.report.XmlReport;
 import org.systole.support.Json;
 
 class ReportTest {
@@ -50,7 +56,7 @@ class ReportTest {
             text = text.replace(replaced[i], replaced[i + 1]);
         }
         Element cib = Xml.parse("five.xml", text);
-        return ClusterReport.of(
+        return ClusterReports.of(
                 cib,
                 new ClusterReport.Surroundings(
                         "systole",
@@ -87,7 +93,7 @@ class ReportTest {
                 <lrm_resource id="web" class="ocf" provider="x" type="Y" shutdown-lock="1578347927"/>
                 </lrm_resources></lrm></node_state></status></cib>
                 """);
-        ClusterReport report = ClusterReport.of(cib, ClusterReport.Surroundings.NONE);
+        ClusterReport report = ClusterReports.of(cib, ClusterReport.Surroundings.NONE);
 
         assertThat(text(report, Part.INACTIVE)).contains("* web\t(ocf:x:Y):\t Stopped n2 (LOCKED)");
         assertThat(Xml.print(XmlReport.of(report, new Show(Set.of(), NOW, ZoneOffset.UTC), "crm_mon")))
@@ -104,10 +110,10 @@ class ReportTest {
                 <group id="g"><primitive id="a" template="t"/><primitive id="b" template="t"/></group>
                 </resources></configuration></cib>
                 """);
-        ClusterReport report = ClusterReport.of(cib, ClusterReport.Surroundings.NONE);
+        ClusterReport report = ClusterReports.of(cib, ClusterReport.Surroundings.NONE);
 
         assertThat(text(report, Part.INACTIVE)).contains("  * Resource Group: g:\n    * a\t(ocf:x:Y):\t Stopped\n");
-        assertThat(new ResourceText(report, new Show(EnumSet.noneOf(Part.class), NOW, ZoneOffset.UTC))
+        assertThat(new ResourceText(ResourceText.Style.CRM_MON, Set.of())
                         .lines(report.resources().get(0), false))
                 .containsExactly("* Resource Group: g (2 members inactive):");
     }
@@ -141,12 +147,23 @@ class ReportTest {
     }
 
     @Test
-    void aNodeThatLeftCleanlyRunsNothing() throws Xml.Malformed {
-        ClusterReport report = report("join=\"down\" expected=\"member\"", "join=\"down\" expected=\"down\"");
+    void aNodeThatShutDownRunsNothing() throws Xml.Malformed {
+        ClusterReport report = report(
+                "join=\"down\" expected=\"member\"",
+                "join=\"down\" expected=\"down\"",
+                "name=\"stonith-enabled\" value=\"true\"",
+                "name=\"stonith-enabled\" value=\"false\"");
 
         assertThat(report.node("node2").map(NodeLine::state)).contains("OFFLINE");
         assertThat(instance(report, "ip1").active()).isFalse();
         assertThat(text(report)).contains("  * OFFLINE: [ node2 ]\n");
+    }
+
+    @Test
+    void aNodeThatLeftWithoutStoppingItsResourcesIsUnclean() throws Xml.Malformed {
+        ClusterReport report = report("join=\"down\" expected=\"member\"", "join=\"down\" expected=\"down\"");
+
+        assertThat(text(report)).contains("Node node2: UNCLEAN (offline)", "Started node2 (UNCLEAN)");
     }
 
     @Test
@@ -178,7 +195,7 @@ class ReportTest {
                 new FencingLine("node2", "reboot", "strip", "node1", "failed", "silent", 1760000000, 1760000003),
                 new FencingLine("node2", "reboot", "strip", "node3", "unknown", "gone", 1760000004, 1760000007),
                 new FencingLine("node2", "reboot", "strip", "node1", "failed", "silent still", 1760000010, 1760000013));
-        ClusterReport report = ClusterReport.of(
+        ClusterReport report = ClusterReports.of(
                 Xml.parse("test", "<cib><configuration/></cib>"),
                 new ClusterReport.Surroundings("systole", "1", agent -> "", many));
 
@@ -191,7 +208,7 @@ class ReportTest {
     void fencingThatWasOvertakenIsNoFailure() throws Xml.Malformed {
         FencingLine overtaken = new FencingLine(
                 "node2", "reboot", "strip", "node1", "overtaken", "confirmed by hand", 1760000000, 1760000003);
-        ClusterReport report = ClusterReport.of(
+        ClusterReport report = ClusterReports.of(
                 Xml.parse("test", "<cib><configuration/></cib>"),
                 new ClusterReport.Surroundings("systole", "1", agent -> "", List.of(overtaken)));
 
@@ -231,13 +248,13 @@ class ReportTest {
     @Test
     void aCloneThatIsNotToBePromotedSaysSo() throws Exception {
         Element cib = Xml.parse("unpromoted.xml", Files.readString(FILE.resolveSibling("unpromoted.xml")));
-        ClusterReport report = ClusterReport.of(cib, ClusterReport.Surroundings.NONE);
+        ClusterReport report = ClusterReports.of(cib, ClusterReport.Surroundings.NONE);
 
         assertThat(text(report, Part.INACTIVE))
                 .contains(
                         "2 resource instances configured (2 DISABLED)",
-                        "* Clone Set: disks [disk] (promotable, disabled):\n"
-                                + "    * Unpromoted (target-role): [ n1 n2 ]\n");
+                        "* Clone Set: disks [disk] (promotable, disabled):\n",
+                        "    * Unpromoted (target-role): [ n1 n2 ]\n");
         assertThat(Xml.print(XmlReport.of(report, new Show(Set.of(), NOW, ZoneOffset.UTC), "crm_mon")))
                 .contains("disabled=\"true\"", "target_role=\"Unpromoted\"");
     }
@@ -276,7 +293,8 @@ class ReportTest {
         Part[] wanted = parts.isEmpty()
                 ? new Part[0]
                 : Arrays.stream(parts.split(" ")).map(Part::valueOf).toArray(Part[]::new);
-        ClusterReport ours = ClusterReport.of(Xml.parse(name, Files.readString(file)), ClusterReport.Surroundings.NONE);
+        ClusterReport ours =
+                ClusterReports.of(Xml.parse(name, Files.readString(file)), ClusterReport.Surroundings.NONE);
         assertThat(withoutTimeOfReading(text(ours, wanted)).replace("(version unknown)", ""))
                 .isEqualTo(withoutTimeOfReading(theirs).replace("(version unknown)", ""));
     }

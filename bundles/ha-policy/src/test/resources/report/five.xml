@@ -78,7 +78,7 @@
           </lrm_resource>
           <lrm_resource id="fs0" type="Filesystem" class="ocf" provider="heartbeat">
             <lrm_rsc_op id="fs0_last_0" operation_key="fs0_start_0" operation="start" crm-debug-origin="systole" crm_feature_set="3.16.2" transition-key="1:5:0:0a0a-0b" transition-magic="0:0;1:5:0:0a0a-0b" exit-reason="" on_node="node1" call-id="12" rc-code="0" op-status="0" interval="0" last-rc-change="1760000000" exec-time="20" queue-time="0"/>
-            <lrm_rsc_op id="fs0_monitor_20000" operation_key="fs0_monitor_20000" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.16.2" transition-key="1:5:0:0a0a-0b" transition-magic="0:0;1:5:0:0a0a-0b" exit-reason="" on_node="node1" call-id="13" rc-code="0" op-status="0" interval="20000" last-rc-change="1760000000" exec-time="20" queue-time="0"/>
+            <lrm_rsc_op id="fs0_monitor_20000" operation_key="fs0_monitor_20000" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.16.2" transition-key="1:5:0:0a0a-0b" transition-magic="0:0;1:5:0:0a0a-0b" exit-reason="" on_node="node1" call-id="13" rc-code="0" op-status="0" interval="20000" last-rc-change="1760000005" exec-time="20" queue-time="0"/>
             <lrm_rsc_op id="fs0_last_failure_0" operation_key="fs0_monitor_20000" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.16.2" transition-key="1:5:0:0a0a-0b" transition-magic="0:7;1:5:0:0a0a-0b" exit-reason="not mounted" on_node="node1" call-id="13" rc-code="7" op-status="0" interval="20000" last-rc-change="1760000000" exec-time="20" queue-time="0"/>
           </lrm_resource>
           <lrm_resource id="strip" type="apc" class="stonith">
