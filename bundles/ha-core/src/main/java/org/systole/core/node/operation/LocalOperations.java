@@ -160,16 +160,15 @@ public final class LocalOperations {
 
     /** Cancelling the answer cancels the call. */
     private CompletableFuture<Execution> service(
-            Definition definition, ResourceAgent.Request request, Map<String, String> own) {
-        CompletableFuture<OperationRunner.Outcome> outcome = runner.submit(definition.agent(), request, own);
+            Definition definition, ResourceAgent.Request request, SortedMap<String, String> own) {
+        Map<String, String> ownRevealed = state.get().secrets().revealed(request.resource(), own);
+        CompletableFuture<OperationRunner.Outcome> outcome = runner.submit(definition.agent(), request, ownRevealed);
         CompletableFuture<Execution> execution = outcome.thenApply(o -> {
             if (request.operation() == Operation.MONITOR && !request.probe()) {
                 watch(request.resource(), o);
             }
-            return execution(
-                    o,
-                    restart(definition, o),
-                    Secrets.redact(o.result().reason(), definition.parameters(), request.parameters()));
+            String reason = Secrets.redact(o.result().reason(), definition.parameters(), request.parameters());
+            return execution(o, restart(definition, o), Secrets.redact(reason, own, ownRevealed));
         });
         execution.whenComplete((e, failure) -> {
             if (execution.isCancelled()) {
@@ -218,11 +217,11 @@ public final class LocalOperations {
     }
 
     /** The operation's instance attributes, except the check level, which has a place of its own in the request. */
-    private Map<String, String> ownParameters(Configuration configuration, Call call) {
+    private static SortedMap<String, String> ownParameters(Configuration configuration, Call call) {
         SortedMap<String, String> own = new TreeMap<>();
         call.settings(configuration).ifPresent(o -> own.putAll(o.parameters()));
         own.keySet().removeIf(name -> name.equals("OCF_CHECK_LEVEL") || !CallMeta.isVariableName(name));
-        return own.isEmpty() ? own : state.get().secrets().revealed(call.resource(), own);
+        return own;
     }
 
     /** Of the parameters that the call was made with; a later change must not be missed. Monitors say nothing of it. */
@@ -269,7 +268,11 @@ public final class LocalOperations {
         } else {
             problem = device.isEmpty()
                     ? Optional.of("the configuration has no such device")
-                    : fencing.reach(device.get(), call.timeout());
+                    : fencing.reach(device.get(), call.timeout())
+                            .map(reason -> Secrets.redact(
+                                    reason,
+                                    device.get().parameters(),
+                                    device.get().parameters()));
             if (problem.isEmpty()) {
                 watchedDevices.add(call.resource());
             }
