@@ -112,7 +112,8 @@ final class Planted {
                 n.attributes(),
                 n.agents(),
                 n.level(),
-                n.fencingEffect());
+                n.fencingEffect(),
+                n.failures());
     }
 
     private static NodeRecord dead(NodeRecord n) {
@@ -126,7 +127,8 @@ final class Planted {
                 new TreeMap<>(),
                 n.agents(),
                 n.level(),
-                n.fencingEffect());
+                n.fencingEffect(),
+                n.failures());
     }
 
     private static NodeRecord forgetful(NodeRecord n) {

@@ -113,7 +113,7 @@ record FailureBan(ResourceId resource, NodeId node, ResourceRecord record, long 
                 .anyMatch(unclean -> RestartInPlace.ignores(state, resource, node, unclean));
         return inPlace && !counts.isEmpty()
                 ? new Entry.SetAttributes(counts, at)
-                : new Entry.CleanUp(resource, Optional.of(node), at);
+                : new Entry.CleanUp(resource, Optional.of(node), at, true);
     }
 
     /** The last failure, with the agent's reason. */

@@ -24,6 +24,7 @@ import org.systole.cib.view.RuleContext;
 import org.systole.core.node.plugin.view.AllowedNodes;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.FencingEffect;
+import org.systole.core.state.LastFailures;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
@@ -71,7 +72,8 @@ class LinkFailoverTest {
                     all,
                     new TreeSet<>(),
                     level,
-                    FencingEffect.UNKNOWN);
+                    FencingEffect.UNKNOWN,
+                    LastFailures.NONE);
         }
 
         void failsToStart() {

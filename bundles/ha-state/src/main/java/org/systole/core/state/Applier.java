@@ -405,11 +405,14 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
 
     @Override
     public Applied cleanUp(Entry.CleanUp entry) {
-        ClusterState next =
-                state.mapNodes(n -> entry.node().map(n.node()::equals).orElse(true)
-                        ? ShutdownLocks.cleanedUp(
-                                n, entry.resource(), entry.node().isPresent())
-                        : n);
+        ClusterState next = state.mapNodes(n -> {
+            if (!entry.node().map(n.node()::equals).orElse(true)) {
+                return n;
+            }
+            NodeRecord cleaned =
+                    ShutdownLocks.cleanedUp(n, entry.resource(), entry.node().isPresent());
+            return entry.retry() ? cleaned.withFailures(n.failures()) : cleaned;
+        });
         return changed(
                 next.withNewResources(next.newResources()
                         .cleanedUp(entry.resource(), entry.node().map(next::node))),

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -42,6 +43,9 @@ public final class CibRendering {
 
     /** The attribute of a node that is down because it left in order. */
     public static final String DRAINED = "drained";
+
+    /** The attribute of a line of the operation history that the scheduler ignores, such as a recovered failure. */
+    public static final String DISPLAY_ONLY = "display-only";
 
     private final ClusterState state;
     private final SortedSet<NodeId> beingFenced;
@@ -160,8 +164,9 @@ public final class CibRendering {
         }
         if (known != null
                 && before.node(node.node()).resources() == node.resources()
+                && before.node(node.node()).failures().equals(node.failures())
                 && (before.configuration() == state.configuration()
-                        || node.resources().values().stream().allMatch(this::isReusable))) {
+                        || node.resources().entrySet().stream().allMatch(r -> isReusable(r.getKey(), r.getValue())))) {
             known.child("lrm")
                     .map(lrm -> lrm.id().equals(id) ? lrm : lrm.with("id", id))
                     .ifPresent(children::add);
@@ -222,13 +227,18 @@ public final class CibRendering {
     private Element kept(NodeRecord node, ResourceId id, ResourceRecord record, Map<String, Element> known) {
         boolean same = known.containsKey(id.value())
                 && before.nodes().get(node.node()).resources().get(id) == record
-                && isReusable(record);
+                && before.node(node.node())
+                        .failures()
+                        .of(id)
+                        .equals(node.failures().of(id))
+                && isReusable(id, record);
         return same ? known.get(id.value()) : resource(node, id, record);
     }
 
-    /** The history of a pending operation also depends on the configuration, see {@link #stopsInstance}. */
-    private boolean isReusable(ResourceRecord record) {
-        return record.pending().isEmpty() || before.configuration() == state.configuration();
+    /** The rendering of a pending operation, and of a failure, also depends on the configuration. */
+    private boolean isReusable(ResourceId id, ResourceRecord record) {
+        return before.configuration() == state.configuration()
+                || (record.pending().isEmpty() && !record.history().containsKey(LastFailures.lineId(id)));
     }
 
     private Element resource(NodeRecord node, ResourceId id, ResourceRecord record) {
@@ -247,13 +257,28 @@ public final class CibRendering {
                 lines.put(line, line(node, id, line, operation));
             }
         });
+        String failureId = LastFailures.lineId(id);
+        if (node.failures().isObsolete(id, record, state.facts())) {
+            lines.remove(failureId);
+        }
+        Element failure = lines.get(failureId);
+        Optional<Element> recovered = node.failures()
+                .of(id)
+                .filter(any -> failure == null && !lines.isEmpty())
+                .map(operation -> line(node, id, failureId, operation).with(DISPLAY_ONLY, "true"));
+        recovered.ifPresent(line -> lines.put(failureId, line));
         record.pending().filter(p -> p.intent().notice().isEmpty()).ifPresent(p -> {
             Element pending = pending(id, p);
             Element covered = lines.put(pending.id(), pending);
-            Element failure = lines.get(id + "_last_failure_0");
-            boolean endsFailure = covered != null && failure != null && call(covered) > call(failure);
-            if (endsFailure || (covered != null && stopsInstance(p.intent()))) {
-                lines.put(id + "_before_0", covered.with("id", id + "_before_0"));
+            if (covered == null) {
+                return;
+            }
+            Element copy = covered.with("id", id + "_before_0");
+            if ((failure != null && call(covered) > call(failure)) || stopsInstance(p.intent())) {
+                lines.put(copy.id(), copy);
+            } else if (recovered.isPresent()) {
+                // Pacemaker's tools would otherwise take the failure for the latest result.
+                lines.put(copy.id(), copy.with(DISPLAY_ONLY, "true"));
             }
         });
         return element.withChildren(List.copyOf(lines.values()));

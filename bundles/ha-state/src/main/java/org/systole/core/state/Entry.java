@@ -316,8 +316,16 @@ public sealed interface Entry {
         }
     }
 
-    /** Forgets a resource's history and failures, everywhere or on one node. */
-    record CleanUp(ResourceId resource, Optional<NodeId> node, long at) implements Entry {
+    /**
+     * Forgets a resource's history and failures, everywhere or on one node.
+     *
+     * @param retry whether the cluster decided it in order to try again; the last failure then stays visible
+     */
+    record CleanUp(ResourceId resource, Optional<NodeId> node, long at, boolean retry) implements Entry {
+        public CleanUp(ResourceId resource, Optional<NodeId> node, long at) {
+            this(resource, node, at, false);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.cleanUp(this);

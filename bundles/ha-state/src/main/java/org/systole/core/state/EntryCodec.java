@@ -157,14 +157,13 @@ public final class EntryCodec {
 
         @Override
         public Element cleanUp(Entry.CleanUp e) {
-            return of("cleanup", "resource", e.resource(), "node", text(e.node()), "at", e.at());
+            Element element = of("cleanup", "resource", e.resource(), "node", text(e.node()), "at", e.at());
+            return e.retry() ? element.with("retry", "true") : element;
         }
 
         @Override
         public Element fenceRequest(Entry.FenceRequest e) {
-            Element element = of("fence-request", "node", e.node(), "how", e.how(), "who", e.who(), "at", e.at())
-                    .with("reason", e.reason());
-            return FencingCodec.withDelay(element, e.delay());
+            return FencingCodec.write(e);
         }
 
         @Override
@@ -401,14 +400,12 @@ public final class EntryCodec {
                             .map(Entry.SetAttribute.class::cast)
                             .toList(),
                     at);
-            case "cleanup" -> new Entry.CleanUp(new ResourceId(need(e, "resource")), maybeNode(e, "node"), at);
-            case "fence-request" -> new Entry.FenceRequest(
-                    node(e, "node"),
-                    need(e, "how"),
-                    e.attribute("who", ""),
-                    need(e, "reason"),
+            case "cleanup" -> new Entry.CleanUp(
+                    new ResourceId(need(e, "resource")),
+                    maybeNode(e, "node"),
                     at,
-                    FencingCodec.delay(e));
+                    e.attribute("retry").isPresent());
+            case "fence-request" -> FencingCodec.request(e, at);
             case "confirm-down" -> new Entry.ConfirmDown(node(e, "node"), need(e, "who"), at);
             case "release-brake" -> new Entry.ReleaseBrake(need(e, "who"), need(e, "reason"), at);
             case "devices-proved" -> new Entry.DevicesProved(

@@ -125,6 +125,16 @@ final class FencingCodec {
         return delay == 0 ? element : element.with("delay", String.valueOf(delay));
     }
 
+    static Element write(Entry.FenceRequest e) {
+        Element element = of("fence-request", "node", e.node(), "how", e.how(), "who", e.who(), "at", e.at());
+        return withDelay(element.with("reason", e.reason()), e.delay());
+    }
+
+    static Entry.FenceRequest request(Element e, long at) {
+        return new Entry.FenceRequest(
+                node(e, "node"), need(e, "how"), e.attribute("who", ""), need(e, "reason"), at, delay(e));
+    }
+
     static long delay(Element e) {
         return Long.parseLong(e.attribute("delay", "0"));
     }

@@ -145,7 +145,11 @@ final class History {
             after = after.reloaded(lastId(result), line);
         }
         if (failed) {
-            after = after.withLine(failureId(result), line);
+            after = withFailure(after, result, line);
+        } else if (Set.of("start", "migrate_from").contains(intent.operation())
+                && state.level() >= LogLevel.RECOVERED_FAILURES) {
+            // Once a demotion has replaced the line of this start, the scheduler would recover the resource again.
+            after = after.withoutLine(failureId(result));
         }
         put(result.resource(), after);
         if (failed && !intent.isProbe()) {
@@ -185,7 +189,12 @@ final class History {
     }
 
     private static String failureId(Entry.Result result) {
-        return result.resource() + "_last_failure_0";
+        return LastFailures.lineId(result.resource());
+    }
+
+    private ResourceRecord withFailure(ResourceRecord record, Entry.Result result, OperationRecord failure) {
+        node = node.withFailures(node.failures().with(result.resource(), failure));
+        return record.withLine(failureId(result), failure);
     }
 
     private OperationRecord line(Entry.Result result, Intent intent, Ended ended, int rc) {
@@ -289,7 +298,7 @@ final class History {
                 "");
         ResourceRecord after = record.withLine(recurringId(result), line);
         if (!line.asExpected()) {
-            after = after.withLine(failureId(result), line).withKnown(afterFailure(record.known(), line));
+            after = withFailure(after, result, line).withKnown(afterFailure(record.known(), line));
         }
         put(result.resource(), after);
         if (!line.asExpected()) {
@@ -363,6 +372,7 @@ final class History {
                 .keySet()
                 .removeIf(a ->
                         a.startsWith("fail-count-" + resource + "#") || a.startsWith("last-failure-" + resource + "#"));
-        return next.withAttributes(attributes);
+        return next.withAttributes(attributes)
+                .withFailures(node.failures().without((id, failure) -> id.equals(resource)));
     }
 }

@@ -25,6 +25,7 @@ import org.systole.core.model.Incarnation;
  * @param agents the agents and fencing drivers it offers, as {@code class:provider:type}
  * @param level up to which {@link LogLevel} it knows the log, as it said last; stays while it is away
  * @param fencingEffect what happened to the machine, while the node is {@link #fenced}
+ * @param failures kept for display; like the fail counts, they end with the node's boot
  */
 public record NodeRecord(
         NodeId node,
@@ -36,7 +37,8 @@ public record NodeRecord(
         SortedMap<String, String> attributes,
         SortedSet<String> agents,
         int level,
-        FencingEffect fencingEffect) {
+        FencingEffect fencingEffect,
+        LastFailures failures) {
     /** Transient attribute set on a node that is to be drained: since when, in seconds. */
     public static final String SHUTDOWN = "shutdown";
 
@@ -140,7 +142,8 @@ public record NodeRecord(
                 attributes,
                 agents,
                 LogLevel.FIRST,
-                FencingEffect.UNKNOWN);
+                FencingEffect.UNKNOWN,
+                LastFailures.NONE);
     }
 
     public static NodeRecord unseen(NodeId node) {
@@ -327,17 +330,26 @@ public record NodeRecord(
     }
 
     NodeRecord withResources(SortedMap<ResourceId, ResourceRecord> all) {
-        return new NodeRecord(node, incarnation, life, barredBoot, why, all, attributes, agents, level, fencingEffect);
+        return new NodeRecord(
+                node, incarnation, life, barredBoot, why, all, attributes, agents, level, fencingEffect, failures);
     }
 
     NodeRecord withAttribute(String name, Optional<String> value) {
         TreeMap<String, String> all = new TreeMap<>(attributes);
         value.ifPresentOrElse(v -> all.put(name, v), () -> all.remove(name));
-        return withAttributes(all);
+        return value.isPresent()
+                ? withAttributes(all)
+                : withAttributes(all).withFailures(failures.afterRemovalOf(name));
+    }
+
+    NodeRecord withFailures(LastFailures last) {
+        return new NodeRecord(
+                node, incarnation, life, barredBoot, why, resources, attributes, agents, level, fencingEffect, last);
     }
 
     NodeRecord withAttributes(SortedMap<String, String> all) {
-        return new NodeRecord(node, incarnation, life, barredBoot, why, resources, all, agents, level, fencingEffect);
+        return new NodeRecord(
+                node, incarnation, life, barredBoot, why, resources, all, agents, level, fencingEffect, failures);
     }
 
     NodeRecord withAgents(SortedSet<String> offered) {
@@ -351,21 +363,43 @@ public record NodeRecord(
                 attributes,
                 offered,
                 LogLevel.said(offered),
-                fencingEffect);
+                fencingEffect,
+                failures);
     }
 
     NodeRecord withLevel(int known) {
         return new NodeRecord(
-                node, incarnation, life, barredBoot, why, resources, attributes, agents, known, fencingEffect);
+                node,
+                incarnation,
+                life,
+                barredBoot,
+                why,
+                resources,
+                attributes,
+                agents,
+                known,
+                fencingEffect,
+                failures);
     }
 
     NodeRecord withFencingEffect(FencingEffect effect) {
-        return new NodeRecord(node, incarnation, life, barredBoot, why, resources, attributes, agents, level, effect);
+        return new NodeRecord(
+                node, incarnation, life, barredBoot, why, resources, attributes, agents, level, effect, failures);
     }
 
     NodeRecord withLife(Life now, String because) {
         return new NodeRecord(
-                node, incarnation, now, barredBoot, because, resources, attributes, agents, level, fencingEffect);
+                node,
+                incarnation,
+                now,
+                barredBoot,
+                because,
+                resources,
+                attributes,
+                agents,
+                level,
+                fencingEffect,
+                failures);
     }
 
     /** Certainly running nothing: history and attributes are void. */
@@ -380,7 +414,8 @@ public record NodeRecord(
                 new TreeMap<>(),
                 new TreeSet<>(),
                 level,
-                FencingEffect.UNKNOWN);
+                FencingEffect.UNKNOWN,
+                LastFailures.NONE);
     }
 
     /** Whether it can be lost without a doubt about what it runs: it only votes, and nothing is left of before. */
@@ -400,6 +435,7 @@ public record NodeRecord(
                 booted ? new TreeMap<>() : attributes,
                 agents,
                 level,
-                FencingEffect.UNKNOWN);
+                FencingEffect.UNKNOWN,
+                booted ? LastFailures.NONE : failures);
     }
 }

@@ -245,6 +245,12 @@ public record ResourceRecord(
         return new ResourceRecord(agent, known, last, pending, lines, definition, lockedSince, claim);
     }
 
+    ResourceRecord withoutLine(String line) {
+        TreeMap<String, OperationRecord> lines = new TreeMap<>(history);
+        lines.remove(line);
+        return new ResourceRecord(agent, known, last, pending, lines, definition, lockedSince, claim);
+    }
+
     ResourceRecord mapHistory(UnaryOperator<OperationRecord> function) {
         TreeMap<String, OperationRecord> lines = new TreeMap<>(history);
         lines.replaceAll((id, line) -> function.apply(line));

@@ -160,7 +160,23 @@ public final class StateCodec {
         Stream<Element> attributes =
                 n.attributes().entrySet().stream().map(a -> of("attribute", "name", a.getKey(), "value", a.getValue()));
         Stream<Element> resources = n.resources().entrySet().stream().map(r -> write(r.getKey(), r.getValue()));
-        return element.withChildren(Stream.concat(attributes, resources).toList());
+        element = element.withChildren(Stream.concat(attributes, resources).toList());
+        return n.failures().equals(LastFailures.inHistories(n.resources()))
+                ? element
+                : element.and(write(n.failures()));
+    }
+
+    private static Element write(LastFailures failures) {
+        return Element.of("failures")
+                .withChildren(failures.byResource().entrySet().stream()
+                        .map(f -> write(f.getKey().value(), f.getValue()))
+                        .toList());
+    }
+
+    private static LastFailures readFailures(Element e) {
+        TreeMap<ResourceId, OperationRecord> failures = new TreeMap<>();
+        e.children("line").forEach(l -> failures.put(new ResourceId(need(l, "id")), readLine(l)));
+        return new LastFailures(failures);
     }
 
     private static NodeRecord readNode(Element e) {
@@ -181,7 +197,8 @@ public final class StateCodec {
                 attributes,
                 agents,
                 level,
-                FencingCodec.effect(e));
+                FencingCodec.effect(e),
+                e.child("failures").map(StateCodec::readFailures).orElseGet(() -> LastFailures.inHistories(resources)));
     }
 
     private static Element write(ResourceId id, ResourceRecord r) {

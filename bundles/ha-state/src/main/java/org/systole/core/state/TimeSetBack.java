@@ -42,7 +42,9 @@ final class TimeSetBack {
         node.resources().forEach((id, r) -> resources.put(id, record(r)));
         TreeMap<String, String> attributes = new TreeMap<>(node.attributes());
         attributes.entrySet().stream().filter(TimeSetBack::isTime).forEach(a -> a.setValue(stamp(a.getValue())));
-        return node.withResources(resources).withAttributes(attributes);
+        return node.withResources(resources)
+                .withAttributes(attributes)
+                .withFailures(node.failures().map(line -> line.endedAt(stamp(line.at()))));
     }
 
     private ResourceRecord record(ResourceRecord record) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.OperationLine;
 import org.systole.cib.report.Show;
@@ -45,7 +46,12 @@ final class Chronicle {
                 .sorted(Comparator.comparingLong(Entry::at))
                 .distinct()
                 .toList();
-        List<Entry> shown = sorted.subList(Math.max(0, sorted.size() - SHOWN), sorted.size());
+        // Later events do not displace a failed operation.
+        List<Entry> shown = IntStream.range(0, sorted.size())
+                .filter(i -> i >= sorted.size() - SHOWN
+                        || (sorted.get(i).failed() && !sorted.get(i).resource().isEmpty()))
+                .mapToObj(sorted::get)
+                .toList();
         session.data(
                 "events",
                 shown,
@@ -59,7 +65,7 @@ final class Chronicle {
     }
 
     private static String operation(OperationLine o, String resource, String node) {
-        String outcome = o.pending() ? "in progress" : o.failed() ? "FAILED: " + o.rcText() : "ok";
+        String outcome = o.pending() ? "in progress" : o.failed() ? "FAILED: " + FailedActions.result(o) : "ok";
         return o.task() + " of " + resource + " on " + node + " " + outcome
                 + (o.reason().isEmpty() ? "" : ", " + o.reason())
                 + (o.pending() ? "" : " (" + o.tookMillis() + "ms)");

@@ -15,20 +15,14 @@ final class Diagnosis {
 
     static ExitCode print(Session session) {
         Snapshot snapshot = session.snapshot();
-        ClusterReport report = snapshot.report();
+
         List<String> found = new ArrayList<>();
         snapshot.status()
                 .healthWithForecasts()
                 .problems()
                 .forEach(p -> found.add(Status.line(p) + "\n  " + p.remedy()));
-        report.failures()
-                .forEach(f ->
-                        found.add(f.operation().task() + " of " + f.resource() + " on " + f.node() + " failed with '"
-                                + f.operation().rcText() + "'"
-                                + (f.operation().reason().isEmpty()
-                                        ? ""
-                                        : ", " + f.operation().reason())
-                                + "; after fixing the cause, run: crm_resource --cleanup -r " + f.resource()));
+        List<ClusterReport.Failure> unrecovered = FailedActions.unrecovered(snapshot);
+        unrecovered.forEach(f -> found.add(describe(f)));
         snapshot.plan().ifPresent(plan -> {
             plan.steps().stream()
                     .filter(s -> !s.blocked().isEmpty() && !Steps.text(s).isEmpty())
@@ -45,6 +39,16 @@ final class Diagnosis {
         if (found.isEmpty()) {
             session.println("No problems found from node " + snapshot.self() + ".");
         }
+        snapshot.report().failures().stream()
+                .filter(f -> !unrecovered.contains(f))
+                .forEach(f -> session.println("Earlier: " + describe(f)));
         return found.isEmpty() ? ExitCode.OK : ExitCode.ERROR;
+    }
+
+    private static String describe(ClusterReport.Failure f) {
+        return f.operation().task() + " of " + f.resource() + " on " + f.node() + " failed with '"
+                + FailedActions.result(f.operation()) + "'"
+                + (f.operation().reason().isEmpty() ? "" : ", " + f.operation().reason())
+                + "; after fixing the cause, run: systole resource cleanup " + f.resource();
     }
 }

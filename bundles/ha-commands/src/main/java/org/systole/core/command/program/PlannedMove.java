@@ -89,7 +89,7 @@ final class PlannedMove {
         long end = System.nanoTime() + patience.toNanos();
         List<String> members = List.copyOf(ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id)));
         while (!there()) {
-            failedThere |= session.snapshot().report().failures().stream()
+            failedThere |= FailedActions.unrecovered(session.snapshot()).stream()
                     .anyMatch(failure -> failure.node().equals(node) && members.contains(failure.resource()));
             if (System.nanoTime() - end >= 0) {
                 cancelIfFailedThere();

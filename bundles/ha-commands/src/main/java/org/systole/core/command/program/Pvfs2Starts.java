@@ -38,7 +38,7 @@ record Pvfs2Starts(Session session) {
     List<String> retry(Collection<String> servers) throws Refusal {
         Snapshot now = session.snapshot();
         Set<String> failed = new TreeSet<>(now.blockedResources());
-        now.report().failures().forEach(failure -> failed.add(failure.resource()));
+        FailedActions.unrecovered(now).forEach(failure -> failed.add(failure.resource()));
         Configuration configuration = Configuration.of(now.cib());
         Set<String> retried = new TreeSet<>();
         for (String server : servers) {
@@ -84,7 +84,7 @@ record Pvfs2Starts(Session session) {
                         now.failedFirstProbes().stream()
                                 .filter(problem -> problem.subject().equals(member))
                                 .map(problem -> problem.cause()),
-                        now.report().failures().stream()
+                        FailedActions.unrecovered(now).stream()
                                 .filter(failure -> failure.resource().equals(member))
                                 .map(failure -> failure.operation().task() + " of " + member + " failed on "
                                         + failure.node() + ": "

@@ -123,6 +123,17 @@ final class Status {
                         f.getValue().summary(),
                         f.getValue().destinations()));
         session.data("plan", doing());
+        session.data(
+                "failures",
+                FailedActions.newestFirst(snapshot),
+                "time action resource node result reason",
+                f -> List.of(
+                        f.operation().at(),
+                        f.operation().task(),
+                        f.resource(),
+                        f.node(),
+                        FailedActions.result(f.operation()),
+                        f.operation().reason()));
     }
 
     private static List<String> primaries(Item item) {
@@ -153,6 +164,7 @@ final class Status {
         doing().stream()
                 .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
                 .forEach(l -> text.append("DOING  ").append(l).append('\n'));
+        text.append(failureNotes());
         snapshot.present().forEach(node -> text.append(restartNote(node)));
         snapshot.plugins().notes().forEach(note -> text.append("NOTE   " + note + "\n"));
         text.append(folded ? "NOTE   this is a summary; for everything, run: systole status --full\n" : "");
@@ -185,6 +197,25 @@ final class Status {
                                 group.getValue().stream().map(NodeLine::name).toList()) + " "
                         + (group.getKey().equals("online") ? "ok" : group.getKey()))
                 .collect(Collectors.joining("  "));
+    }
+
+    /** Notes and not problems, because a cluster that has recovered is healthy. */
+    private String failureNotes() {
+        List<ClusterReport.Failure> failures = FailedActions.newestFirst(snapshot);
+        int shown = session.words().has("full") ? failures.size() : Math.min(failures.size(), MAX_FOLDED_LINES);
+        StringBuilder text = new StringBuilder();
+        failures.subList(0, shown)
+                .forEach(f -> text.append("NOTE   the %s of %s failed on %s %s ago: %s\n"
+                        .formatted(
+                                f.operation().task(),
+                                f.resource(),
+                                f.node(),
+                                age(Instant.ofEpochSecond(f.operation().at())),
+                                FailedActions.resultAndReason(f.operation()).replaceAll("\\s+", " "))));
+        if (shown < failures.size()) {
+            text.append("NOTE   " + (failures.size() - shown) + " earlier failures are listed by: systole history\n");
+        }
+        return failures.isEmpty() ? "" : text + "NOTE   to clear failures, run: systole resource cleanup RESOURCE\n";
     }
 
     /** A note and not a problem, because a rolling upgrade waits for HEALTHY after each node. */

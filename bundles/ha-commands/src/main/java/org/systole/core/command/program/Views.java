@@ -73,10 +73,7 @@ public final class Views {
                 fencing(),
                 report.failures().stream()
                         .map(f -> f.operation().task() + " of " + f.resource() + " on " + f.node() + ": "
-                                + f.operation().rcText()
-                                + (f.operation().reason().isEmpty()
-                                        ? ""
-                                        : ", " + f.operation().reason()))
+                                + FailedActions.resultAndReason(f.operation()))
                         .toList(),
                 plan(),
                 snapshot.status().health(),

@@ -26,6 +26,7 @@ import org.systole.core.model.Votes;
 import org.systole.core.state.Brake;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.LastFailures;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.RenderedCib;
 import org.systole.core.status.Acknowledgement;
@@ -119,11 +120,14 @@ public record NodeSnapshot(
     }
 
     /**
-     * Counts what leaves the status by time alone: acknowledgements, and the fencings that the circuit breaker sees.
+     * Counts what leaves the status by time alone: acknowledgements, failures, and the fencings that the circuit breaker sees.
      */
     public long expiring() {
         return Acknowledgement.parse(state.options().get(Acknowledgement.OPTION, ""), Instant.ofEpochSecond(time))
                         .size()
+                + LastFailures.withoutExpired(displayed, time).nodes().values().stream()
+                        .mapToLong(node -> node.failures().byResource().size())
+                        .sum()
                 + Stream.concat(
                                 state.fencing().brake().cuts().stream().map(Brake.Cut::at),
                                 state.fencingHistory().stream().map(Fencing::ended))
@@ -177,7 +181,7 @@ public record NodeSnapshot(
 
     /** The log still names the previous coordinator right after an election, and while there is no quorum. */
     private Element cib(RenderedCib rendered) {
-        Element cib = rendered.of(displayed, quorate);
+        Element cib = rendered.of(LastFailures.withoutExpired(displayed, time), quorate);
         Element current = votes.margin() < 0 || membersMissing ? ObservedStatus.of(cib, state, view) : cib;
         return quorate && state.coordinator().equals(leadership.leader()) ? current : current.without("dc-uuid");
     }
