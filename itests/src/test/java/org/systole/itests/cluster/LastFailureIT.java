@@ -69,13 +69,13 @@ class LastFailureIT {
     @Test
     void aRecoveredFailureIsShownUntilACleanupOrItsExpiry() throws IOException {
         start("last-failure", ClusterSpec.empty(1));
-        String verdict = verdict("node1");
 
         cluster.require("node1", "touch /var/tmp/flaky-app.fail-monitor");
         awaitStarts(2);
         assertShown("node1", "the monitor cannot log in with");
         assertThat(cluster.require("node1", "crm_mon -1")).contains("Failed Resource Actions", "Started node1");
-        assertThat(verdict("node1")).isEqualTo(verdict);
+        assertThat(cluster.require("node1", "systole status")).contains("HEALTHY");
+        cluster.require("node1", "systole diagnose | grep -q '^Earlier: monitor of app'");
 
         // Pacemaker would now stop the resource for the old failure.
         cluster.require("node1", "cibadmin -M -X '<op id=\"m\" on-fail=\"stop\"/>'");
@@ -136,10 +136,6 @@ class LastFailureIT {
         cluster = TestCluster.start(name, spec.withAgent("test/Flaky", AGENT));
         cluster.configure("resources", RESOURCE);
         awaitStarts(1);
-    }
-
-    private String verdict(String node) {
-        return cluster.run(node, "systole status").text().lines().findFirst().orElseThrow();
     }
 
     /** Waits until the resource has been started exactly so often on node1, and nothing is left to do. */

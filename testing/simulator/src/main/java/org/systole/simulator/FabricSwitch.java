@@ -3,8 +3,10 @@ package org.systole.simulator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.LogLevel;
@@ -41,7 +43,8 @@ final class FabricSwitch {
     /** With odd seeds, the driver declares it. */
     static List<String> traits(Options options) {
         return options.supply() == Options.Supply.FABRIC && options.seed() % 2 != 0
-                ? List.of(NodeRecord.UNFENCES + "simulated", NodeRecord.ON_TARGET + "simulated")
+                ? List.of(
+                        Capabilities.word(Trait.UNFENCES, "simulated"), Capabilities.word(Trait.ON_TARGET, "simulated"))
                 : List.of();
     }
 

@@ -110,7 +110,7 @@ final class Planted {
                 n.why(),
                 resources,
                 n.attributes(),
-                n.agents(),
+                n.capabilities(),
                 n.level(),
                 n.fencingEffect(),
                 n.failures());
@@ -125,7 +125,7 @@ final class Planted {
                 n.why(),
                 new TreeMap<>(),
                 new TreeMap<>(),
-                n.agents(),
+                n.capabilities(),
                 n.level(),
                 n.fencingEffect(),
                 n.failures());

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
@@ -20,9 +21,9 @@ import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Answer;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Life;
-import org.systole.core.state.NodeRecord;
 
 /**
  * One simulated cluster from one seed: faults until enough events were handled, then healing, then a look whether the
@@ -290,15 +291,16 @@ public final class Simulation {
         SortedSet<String> agents = new TreeSet<>(List.of("stonith:simulated"));
         if (site.filter(s -> s.isWitness(node)).isPresent()) {
             agents.clear();
-            agents.add(NodeRecord.WITNESS);
+            agents.add(Capabilities.WITNESS);
         } else if (!withoutAgent.contains(node)) {
             agents.addAll(Configurations.AGENTS);
         }
-        if (powerSwitch.filter(devices -> !devices.confirms).isPresent() && !agents.contains(NodeRecord.WITNESS)) {
-            agents.addAll(List.of("stonith:external/simulated", NodeRecord.UNREADABLE + "external/simulated"));
+        if (powerSwitch.filter(devices -> !devices.confirms).isPresent() && !agents.contains(Capabilities.WITNESS)) {
+            agents.addAll(List.of(
+                    "stonith:external/simulated", Capabilities.word(Trait.CANNOT_BE_READ, "external/simulated")));
         }
         agents.addAll(FabricSwitch.traits(options));
-        log.committed().roll().pace().map(NodeRecord::pace).ifPresent(agents::add);
+        log.committed().roll().pace().map(Capabilities::word).ifPresent(agents::add);
         watchdogs
                 .filter(dogs -> processes.containsKey(node))
                 .ifPresent(dogs -> agents.addAll(dogs.words(processes.get(node))));

@@ -9,9 +9,9 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.core.controller.Event;
 import org.systole.core.settings.WatchdogSettings;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.NodeRecord;
 import org.systole.simulator.Options.Bug;
 
 /**
@@ -80,8 +80,8 @@ final class Watchdogs {
         Duration said = simulation.options.has(Bug.WAIT_FOR_TIMEOUT_ONLY) ? timeout : needed;
         return isOpen(process)
                 ? List.of(
-                        NodeRecord.WATCHDOG + said.toMillis(),
-                        NodeRecord.WATCHDOG_BOOT + process.incarnation().boot())
+                        Capabilities.WATCHDOG + said.toMillis(),
+                        Capabilities.WATCHDOG_BOOT + process.incarnation().boot())
                 : List.of();
     }
 

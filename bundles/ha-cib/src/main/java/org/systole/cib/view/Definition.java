@@ -15,6 +15,9 @@ import java.util.TreeMap;
  *     name
  */
 public record Definition(String agent, SortedMap<String, String> parameters) {
+    /** The prefix of a fencing driver's type among the agents. */
+    public static final String FENCING = "stonith:";
+
     public Definition {
         Objects.requireNonNull(agent);
         parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
@@ -22,7 +25,7 @@ public record Definition(String agent, SortedMap<String, String> parameters) {
 
     /** Whether it is of a fence device; these are used as configured, so that their parameters are left out here. */
     public boolean fencing() {
-        return agent.startsWith("stonith:");
+        return agent.startsWith(FENCING);
     }
 
     /** The digest the history of such an operation should have; the operation may have parameters of its own. */

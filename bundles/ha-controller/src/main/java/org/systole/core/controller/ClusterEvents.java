@@ -155,7 +155,7 @@ public final class ClusterEvents {
                 }
             }
             case DOWN -> add(
-                    after.why().startsWith("drained") ? ClusterEvent.Kind.NODE_LEFT : ClusterEvent.Kind.NODE_FENCED,
+                    after.drained() ? ClusterEvent.Kind.NODE_LEFT : ClusterEvent.Kind.NODE_FENCED,
                     node,
                     "",
                     node + " is down: " + after.why(),

@@ -3,6 +3,7 @@ package org.systole.core.controller;
 import java.util.Comparator;
 import java.util.List;
 import org.systole.api.fencing.FencingDriver.Kind;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology.Level;
@@ -52,12 +53,11 @@ final class Executors {
 
     private boolean isOnTarget(Device device) {
         return known.state.nodes().values().stream()
-                .anyMatch(n -> n.agents().contains(NodeRecord.ON_TARGET + device.type()));
+                .anyMatch(n -> n.capabilities().hasTrait(Trait.ON_TARGET, device.type()));
     }
 
     static boolean drives(NodeRecord node, Device device) {
-        return node.agents().contains("stonith:" + device.type())
-                && !device.banned().contains(node.node());
+        return node.capabilities().hasDriver(device.type()) && !device.banned().contains(node.node());
     }
 
     private List<NodeRecord> others(NodeId target) {

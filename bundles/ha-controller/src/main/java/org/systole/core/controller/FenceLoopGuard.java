@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.StateCause;
 import org.systole.core.state.TwoNodeMode;
 
 /**
@@ -23,7 +24,7 @@ final class FenceLoopGuard {
     /** The cluster time before which this node must not declare the peer lost, if that is in the future. */
     static Optional<Instant> pausedUntil(Knowledge known, NodeRecord peer) {
         if (peer.life() != Life.UNSEEN
-                || peer.why().equals(TwoNodeMode.AFTER_CLEAN_RESTART)
+                || peer.cause() == StateCause.PEER_RESTARTED
                 || !TwoNodeMode.isAwaitedByLastVoter(known.state, peer)) {
             return Optional.empty();
         }

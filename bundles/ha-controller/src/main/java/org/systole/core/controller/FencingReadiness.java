@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.systole.api.fencing.FencingDriver.Kind;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.FenceAgentClass;
 import org.systole.core.controller.FencingReport.DeviceUse;
@@ -184,7 +185,8 @@ public final class FencingReadiness {
         NodeRecord node = state.node(executor);
         boolean lacksStatus = node.level() < LogLevel.PROBLEM_CODES
                 ? FenceAgentClass.lacksStatus(device.type())
-                : !FencingDevices.isSbd(device.type()) && node.agents().contains(NodeRecord.UNREADABLE + device.type());
+                : !FencingDevices.isSbd(device.type())
+                        && node.capabilities().hasTrait(Trait.CANNOT_BE_READ, device.type());
         return FenceAgentClass.whyUnconfirmed(device.type(), device.parameters(), lacksStatus)
                 .map(reason -> device.id() + " can never confirm: " + reason)
                 .or(() -> check(device, executor)

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.XmlCharacters;
 import org.systole.core.state.ActiveResource;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.IntentId;
@@ -86,7 +87,7 @@ final class Participant {
         offered = new TreeSet<>(now);
         // The log separates them by spaces. What it cannot store unchanged would be submitted again and again.
         offered.removeIf(word -> word.isBlank() || word.contains(" ") || !XmlCharacters.areLegal(word));
-        offered.add(NodeRecord.SPOKEN);
+        offered.add(Capabilities.SPOKEN);
         offered.add(LogLevel.WORD + LogLevel.NEWEST);
         offered.addAll(unrecorded);
         agreedOn = null;
@@ -299,7 +300,7 @@ final class Participant {
 
     /** A node that leaves its services alone during a maintenance stops its watchdog: nobody may count on it. */
     private void withdrawWatchdog() {
-        if (draining && known.inMaintenance() && offered.removeIf(word -> word.startsWith(NodeRecord.WATCHDOG))) {
+        if (draining && known.inMaintenance() && offered.removeIf(word -> word.startsWith(Capabilities.WATCHDOG))) {
             agreedOn = null;
         }
     }

@@ -71,7 +71,7 @@ final class Proofs {
 
     private void startDueChecks() {
         for (Device device : devices) {
-            if (drives(device) && isDue(device) && underWay.add(device.id())) {
+            if (Executors.drives(known.me(), device) && isDue(device) && underWay.add(device.id())) {
                 known.effect(
                         new Effect.ProveDevice(device.id(), known.state.nodes().keySet()));
             }
@@ -89,11 +89,6 @@ final class Proofs {
                 .anyMatch(n -> n.life() == Life.UNCLEAN
                         && (!known.state.isWorker(n.node())
                                 || known.state.fencings().containsKey(n.node())));
-    }
-
-    private boolean drives(Device device) {
-        return known.me().agents().contains("stonith:" + device.type())
-                && !device.banned().contains(known.self());
     }
 
     private boolean isDue(Device device) {

@@ -77,7 +77,7 @@ final class QuorumGrace {
     }
 
     private boolean startsWithoutFencing(ResourceId instance, ResourceRecord record) {
-        if (record.certainlyInactive() || record.agent().startsWith("stonith:")) {
+        if (record.certainlyInactive() || record.isFenceDevice()) {
             return false;
         }
         ResourceId id = new ResourceId(instance.value().replaceFirst(":\\d+$", ""));

@@ -143,7 +143,7 @@ final class TakeoverDelay {
     private static Stream<Map.Entry<ResourceId, ResourceRecord>> active(NodeRecord node) {
         return node.resources().entrySet().stream()
                 .filter(entry -> !entry.getValue().certainlyInactive()
-                        && !entry.getValue().agent().startsWith("stonith:"));
+                        && !entry.getValue().isFenceDevice());
     }
 
     private long priority(NodeRecord node) {

@@ -6,6 +6,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDeviceCache;
@@ -96,19 +98,10 @@ final class UnfencingDevices {
     }
 
     private Set<Trait> reportedTraits(Device device) {
-        Set<Trait> traits = new TreeSet<>();
-        for (NodeRecord node : known.state.nodes().values()) {
-            if (node.agents().contains(NodeRecord.UNFENCES + device.type())) {
-                traits.add(Trait.UNFENCES);
-            }
-            if (node.agents().contains(NodeRecord.ON_TARGET + device.type())) {
-                traits.add(Trait.ON_TARGET);
-            }
-            if (node.agents().contains(NodeRecord.OFF_ONLY + device.type())) {
-                traits.add(Trait.OFF_ONLY);
-            }
-        }
-        return traits;
+        return Stream.of(Trait.UNFENCES, Trait.ON_TARGET, Trait.OFF_ONLY)
+                .filter(trait -> known.state.nodes().values().stream()
+                        .anyMatch(node -> node.capabilities().hasTrait(trait, device.type())))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Whether the device certainly ends a boot. */
@@ -122,7 +115,7 @@ final class UnfencingDevices {
                 || !device.leavesPowerOn(traits(device))
                         && known.state.nodes().values().stream()
                                 .anyMatch(node -> node.level() >= LogLevel.FABRIC_FENCING
-                                        && node.agents().contains("stonith:" + device.type()));
+                                        && node.capabilities().hasDriver(device.type()));
     }
 
     /** Whether the attempt ended a boot. If an earlier version ordered it, the present devices have to show that. */

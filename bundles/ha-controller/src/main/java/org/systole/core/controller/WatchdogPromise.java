@@ -1,7 +1,7 @@
 package org.systole.core.controller;
 
 import java.util.SortedSet;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 
 /**
  * Whether others may count on this node's watchdog. The option cannot tell that, as it may be set while this node is
@@ -20,8 +20,8 @@ final class WatchdogPromise {
     /** Has what this node offers follow the option. @return whether that changed it */
     boolean word(SortedSet<String> offered) {
         return hasWatchdog(offered) && !isCountedOn()
-                ? offered.add(NodeRecord.FEEDS_ALONE)
-                : offered.remove(NodeRecord.FEEDS_ALONE);
+                ? offered.add(Capabilities.FEEDS_ALONE)
+                : offered.remove(Capabilities.FEEDS_ALONE);
     }
 
     /**
@@ -60,11 +60,11 @@ final class WatchdogPromise {
     }
 
     private static boolean promises(SortedSet<String> words) {
-        return hasWatchdog(words) && !words.contains(NodeRecord.FEEDS_ALONE);
+        return hasWatchdog(words) && !words.contains(Capabilities.FEEDS_ALONE);
     }
 
     private static boolean hasWatchdog(SortedSet<String> words) {
-        return !words.subSet(NodeRecord.WATCHDOG, NodeRecord.WATCHDOG + Character.MAX_VALUE)
+        return !words.subSet(Capabilities.WATCHDOG, Capabilities.WATCHDOG + Character.MAX_VALUE)
                 .isEmpty();
     }
 

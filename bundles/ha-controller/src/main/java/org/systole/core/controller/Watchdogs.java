@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
 import org.systole.core.state.OptionCompatibility;
 
@@ -52,7 +51,7 @@ final class Watchdogs {
             return ". No watchdog was running on " + target
                     + " when it was last seen, so watchdog fencing is not possible";
         }
-        if (known.state.node(target).agents().contains(NodeRecord.FEEDS_ALONE)
+        if (known.state.node(target).capabilities().feedsAlone()
                 || !OptionCompatibility.readsWatchdogTimeout(known.state, target)) {
             return ". Watchdog fencing cannot be used: " + target
                     + " was lost before it received stonith-watchdog-timeout, and may still be feeding its"

@@ -9,11 +9,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.load.TwoNodeDefault;
 import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Definition;
 import org.systole.cib.view.FenceAgentClass;
 import org.systole.cib.view.FenceDevice;
 import org.systole.cib.view.FenceDevices;
@@ -23,10 +25,10 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.state.Applier;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
 
 /** Builds the state that a configuration would have if all its nodes were online, with all drivers and watchdogs. */
@@ -73,12 +75,12 @@ public final class AssumedCluster {
     private static SortedSet<String> capabilities(Element cib) {
         SortedSet<String> all = new TreeSet<>(List.of(
                 LogLevel.WORD + LogLevel.NEWEST,
-                NodeRecord.WATCHDOG + 1,
-                NodeRecord.SBD + INCARNATION.boot() + ":disk"));
+                Capabilities.WATCHDOG + 1,
+                Capabilities.SBD + INCARNATION.boot() + ":disk"));
         for (FenceDevice device : FenceDevices.of(cib).devices(Map.of())) {
-            all.add("stonith:" + device.type());
+            all.add(Definition.FENCING + device.type());
             if (FenceAgentClass.lacksStatus(device.type())) {
-                all.add(NodeRecord.UNREADABLE + device.type());
+                all.add(Capabilities.word(Trait.CANNOT_BE_READ, device.type()));
             }
         }
         return all;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
@@ -33,7 +34,7 @@ class AbandonedFencingsTest {
                 + (device.equals(POWER) ? "<primitive id='power' class='stonith' type='z'/>" : "")
                 + "</resources><constraints><rsc_location id='home' rsc='web' node='node4' score='100'/></constraints>";
         CoordinatedCluster cluster = new CoordinatedCluster(options("stonith-watchdog-timeout=-1") + resources, NODES);
-        NODES.forEach(node -> cluster.offers(node, LogLevel.NEWEST, NodeRecord.WATCHDOG + "12000"));
+        NODES.forEach(node -> cluster.offers(node, LogLevel.NEWEST, Capabilities.WATCHDOG + "12000"));
         Members members = cluster.settle().members;
         members.see(NODES.subList(1, NODES.size()));
         for (NodeId node : List.of(EXECUTOR, TARGET)) {

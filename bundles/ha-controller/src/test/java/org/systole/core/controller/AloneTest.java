@@ -24,6 +24,7 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.state.Applier;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
@@ -243,7 +244,7 @@ class AloneTest {
         beginMaintenance();
         assertThat(participant.mayLeave()).isPresent();
 
-        apply(new Entry.Agents(SELF, life(SELF), new TreeSet<>(List.of(NodeRecord.WATCHDOG + 5000)), 100));
+        apply(new Entry.Agents(SELF, life(SELF), new TreeSet<>(List.of(Capabilities.WATCHDOG + 5000)), 100));
         assertThat(participant.mayLeave()).isEmpty();
     }
 

@@ -8,13 +8,14 @@ import static org.systole.core.controller.Members.NODES;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.cib.change.NodesChange;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.state.StateCodec;
 
 class FabricFencedNodesTest {
@@ -32,7 +33,7 @@ class FabricFencedNodesTest {
     }
 
     private static CoordinatedCluster fencedByFabric() {
-        return fenced(NodeRecord.UNFENCES + "z");
+        return fenced(Capabilities.word(Trait.UNFENCES, "z"));
     }
 
     @Test
@@ -94,7 +95,7 @@ class FabricFencedNodesTest {
     void aNodeThatWasFencedBeforeItFirstJoinedNeedsAConfirmation() {
         CoordinatedCluster cluster = new CoordinatedCluster(CONFIGURATION, List.of(Members.NODE2, Members.SELF));
         List.of(Members.NODE2, Members.SELF)
-                .forEach(node -> cluster.offers(node, LogLevel.NEWEST, NodeRecord.UNFENCES + "z"));
+                .forEach(node -> cluster.offers(node, LogLevel.NEWEST, Capabilities.word(Trait.UNFENCES, "z")));
         assertThat(cluster.confirmFencings()
                         .after(600)
                         .confirmFencings()
@@ -116,8 +117,8 @@ class FabricFencedNodesTest {
     @Test
     void aNodeOfAnEarlierVersionNeedsAConfirmationAfterItsReboot() {
         CoordinatedCluster cluster = new CoordinatedCluster(CONFIGURATION);
-        NODES.forEach(
-                node -> cluster.offers(node, node.equals(NODE1) ? 3 : LogLevel.NEWEST, NodeRecord.UNFENCES + "z"));
+        NODES.forEach(node ->
+                cluster.offers(node, node.equals(NODE1) ? 3 : LogLevel.NEWEST, Capabilities.word(Trait.UNFENCES, "z")));
         cluster.confirmFencings().cutOff(NODE1).confirmFencings();
 
         cluster.members.see(NODE1, new Incarnation(Members.life(NODE1).uuid(), "boot2", 2));
@@ -168,7 +169,8 @@ class FabricFencedNodesTest {
     @Test
     void anAgentOfUnknownKindHoldsTheNameIfAnotherMachineWouldBeUnfenced() {
         CoordinatedCluster cluster = fencedByUnknownAgent();
-        cluster.offers(Members.SELF, LogLevel.NEWEST, "stonith:fence_site", NodeRecord.UNFENCES + "fence_site");
+        cluster.offers(
+                Members.SELF, LogLevel.NEWEST, "stonith:fence_site", Capabilities.word(Trait.UNFENCES, "fence_site"));
 
         cluster.members.see(NODE1, CLONE);
 

@@ -8,18 +8,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.model.Problem;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.status.AssumedCluster;
 
 class FailoverReadinessTest {
-    private static final String WATCHDOG = NodeRecord.WATCHDOG + 20_000;
+    private static final String WATCHDOG = Capabilities.WATCHDOG + 20_000;
     private static final String PDU = device("pdu", "strip", "");
     private static final String BOTH =
             "<fencing-topology><fencing-level id='l' target='node2' index='1' devices='pdu,spare'/></fencing-topology>";
@@ -143,7 +144,7 @@ class FailoverReadinessTest {
         "fence_kdump, '', 3"
     })
     void aDeviceThatCannotConfirmIsNoCoverage(String type, String parameters, int uncovered) {
-        configure(device("d", type, parameters), "", "stonith:" + type, NodeRecord.UNREADABLE + type);
+        configure(device("d", type, parameters), "", "stonith:" + type, Capabilities.word(Trait.CANNOT_BE_READ, type));
         assertThat(problems()).hasSize(uncovered);
     }
 

@@ -19,17 +19,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.core.request.Answer;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.NodeRecord;
 
 /** The options that decide whether and how a lost node is fenced, in all the ways they can be written. */
 class FencingOptionsTest {
     private static final String WEB = "<resources>" + DEVICE + service("web") + "</resources>"
             + "<constraints><rsc_location id='home' rsc='web' node='node1' score='100'/></constraints>";
     private static final String NO_DEVICE = "<resources>" + service("web") + "</resources>";
-    private static final String WATCHDOG = NodeRecord.WATCHDOG + "12000";
+    private static final String WATCHDOG = Capabilities.WATCHDOG + "12000";
     private static final String EXPIRED_WINDOW =
             "<crm_config>" + set("old", between("00:00", "00:01"), "stonith-enabled=false") + "</crm_config>";
 

@@ -8,12 +8,13 @@ import static org.systole.core.controller.Members.NODES;
 import static org.systole.core.controller.Members.life;
 
 import org.junit.jupiter.api.Test;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.core.model.Incarnation;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.NodeRecord;
 
 /**
  * A node that is lost while it unfences a node may only be paused, and send the {@code on} after the next {@code off}.
@@ -121,8 +122,8 @@ class InterruptedUnfencingTest {
     private static CoordinatedCluster cluster(String devices) {
         CoordinatedCluster cluster = new CoordinatedCluster(options() + resources("a", devices)
                 + "<constraints><rsc_location id='l' rsc='web' node='node1' score='10'/></constraints>");
-        NODES.forEach(node ->
-                cluster.offers(node, LogLevel.NEWEST, NodeRecord.ON_TARGET + "z", "stonith:p", "stonith:fence_site"));
+        NODES.forEach(node -> cluster.offers(
+                node, LogLevel.NEWEST, Capabilities.word(Trait.ON_TARGET, "z"), "stonith:p", "stonith:fence_site"));
         return cluster;
     }
 

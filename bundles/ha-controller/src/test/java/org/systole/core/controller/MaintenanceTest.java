@@ -19,10 +19,10 @@ import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.View;
 import org.systole.core.state.Applier;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord;
 
 /** What lets a node's process be restarted while its services go on. */
@@ -172,7 +172,7 @@ class MaintenanceTest {
     void beforeItLeavesNobodyCountsOnItsWatchdogAnyMore() throws Exception {
         cluster(true);
         NodeId self = NODES.get(1);
-        TreeSet<String> offered = new TreeSet<>(List.of("ocf:x:Y", NodeRecord.WATCHDOG + "21000", "systole:node"));
+        TreeSet<String> offered = new TreeSet<>(List.of("ocf:x:Y", Capabilities.WATCHDOG + "21000", "systole:node"));
         apply(new Entry.Agents(self, life(self), offered, 100));
         List<Effect> effects = new ArrayList<>();
         NodeController controller = controller(self, effects);
@@ -185,7 +185,7 @@ class MaintenanceTest {
                 .flatMap(e -> e instanceof Entry.Agents agents ? Stream.of(agents) : Stream.empty())
                 .reduce((first, last) -> last)
                 .orElseThrow();
-        assertThat(withdrawn.offered()).contains("ocf:x:Y").noneMatch(word -> word.startsWith(NodeRecord.WATCHDOG));
+        assertThat(withdrawn.offered()).contains("ocf:x:Y").noneMatch(word -> word.startsWith(Capabilities.WATCHDOG));
         apply(withdrawn);
         effects.addAll(controller.handle(new Event.StateAdvanced(new Position(TERM, index), state), 1004, 100));
         assertThat(leaves(effects)).hasSize(1);

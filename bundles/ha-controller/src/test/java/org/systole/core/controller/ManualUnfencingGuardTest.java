@@ -11,15 +11,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.NodeRecord;
 
 class ManualUnfencingGuardTest {
-    private static final String FABRIC = NodeRecord.OFF_ONLY + "z";
+    private static final String FABRIC = Capabilities.word(Trait.OFF_ONLY, "z");
     private static final String WITH_POWER = "<fencing-topology>"
             + "<fencing-level id='f' target='node1' index='1' devices='power,strip'/></fencing-topology>";
 
@@ -44,7 +45,7 @@ class ManualUnfencingGuardTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {NodeRecord.OFF_ONLY, NodeRecord.UNFENCES, NodeRecord.ON_TARGET})
+    @ValueSource(strings = {"systole:off-only:", "systole:unfences:", "systole:on-target:"})
     void anUnreachableNodeGetsItsAccessBackOnlyIfTheOperatorConfirmsAReboot(String trait) {
         CoordinatedCluster cluster = fenced(trait + "z", "");
 

@@ -17,6 +17,7 @@ import org.systole.cib.change.NodesChange.Replace;
 import org.systole.cib.change.NodesChange.Witness;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
@@ -183,10 +184,10 @@ class NodeChangesTest {
         assertThat(change(new Witness(NODE2, true))).isInstanceOf(Answer.Refused.class);
         isGone(NODE2);
         assertThat(change(new Witness(NODE2, true))).isInstanceOf(Answer.Done.class);
-        TreeSet<String> offered = new TreeSet<>(List.of(WORD, "ocf:heartbeat:Dummy", NodeRecord.WATCHDOG + "9000"));
+        TreeSet<String> offered = new TreeSet<>(List.of(WORD, "ocf:heartbeat:Dummy", Capabilities.WATCHDOG + "9000"));
         comes(NODE2);
         members.apply(new Entry.Agents(NODE2, life(NODE2), offered, 100));
-        assertThat(state().node(NODE2).agents()).containsExactlyInAnyOrder(WORD, NodeRecord.WITNESS);
+        assertThat(state().node(NODE2).agents()).containsExactlyInAnyOrder(WORD, Capabilities.WITNESS);
         assertThat(state().node(NODE2).witness()).isTrue();
 
         isGone(NODE2);
@@ -205,10 +206,10 @@ class NodeChangesTest {
 
     @Test
     void whileTimesChangeTheLongestCount() {
-        String watchdog = NodeRecord.WATCHDOG + 21_000; // 10 s, two deadtimes of 3 s, and 5 s
+        String watchdog = Capabilities.WATCHDOG + 21_000; // 10 s, two deadtimes of 3 s, and 5 s
         Pace slow = new Pace(1000, 10_000);
         for (NodeId node : List.of(NODE1, NODE2, SELF)) {
-            says(node, watchdog, NodeRecord.pace(new Pace(500, 3000)));
+            says(node, watchdog, Capabilities.word(new Pace(500, 3000)));
         }
         assertThat(change(slow)).isInstanceOf(Answer.Done.class);
         assertThat(NodesChanges.certainlyOffMillis(state(), NODE1)).hasValue(35_000);
@@ -216,7 +217,7 @@ class NodeChangesTest {
                 .contains("node1 has not applied the last change");
 
         for (NodeId node : List.of(NODE1, NODE2, SELF)) {
-            says(node, NodeRecord.WATCHDOG + 35_000, NodeRecord.pace(slow));
+            says(node, Capabilities.WATCHDOG + 35_000, Capabilities.word(slow));
         }
         assertThat(NodesChanges.certainlyOffMillis(state(), NODE1)).hasValue(35_000);
         assertThat(NodesChanges.inStep(state())).isTrue();

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.controller.Event.Submission;
@@ -21,11 +22,11 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.View;
 import org.systole.core.request.Answer;
 import org.systole.core.state.Applier;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.TwoNodeMode;
@@ -102,8 +103,10 @@ final class OneOfTwo {
     static SortedSet<String> agents(String... more) {
         SortedSet<String> all =
                 new TreeSet<>(List.of("ocf:x:Y", "stonith:z", "systole:node", LogLevel.WORD + LogLevel.NEWEST));
-        all.addAll(
-                List.of("stonith:fence_heuristics_ping", "stonith:fence_kdump", NodeRecord.OFF_ONLY + "fence_kdump"));
+        all.addAll(List.of(
+                "stonith:fence_heuristics_ping",
+                "stonith:fence_kdump",
+                Capabilities.word(Trait.OFF_ONLY, "fence_kdump")));
         all.addAll(List.of(more));
         return all;
     }

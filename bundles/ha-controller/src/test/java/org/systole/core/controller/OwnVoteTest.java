@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
@@ -122,7 +123,7 @@ class OwnVoteTest {
     @Test
     void anyPauseEndsTheRightOfANodeThatSbdCanFence() {
         OneOfTwo node = new OneOfTwo(NODE1, ON)
-                .tell(new Event.AgentsChanged(OneOfTwo.agents(NodeRecord.MAILBOX + "boot:disk")))
+                .tell(new Event.AgentsChanged(OneOfTwo.agents(Capabilities.MAILBOX + "boot:disk")))
                 .after(1);
         assertThat(node.losePeer().tell(new Event.Paused(4000)).after(60).steps).isEmpty();
     }

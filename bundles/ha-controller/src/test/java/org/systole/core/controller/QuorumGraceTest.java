@@ -9,10 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.core.request.Verb;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 
 /** Without two-node mode, the loss of its peer costs the active node its quorum. */
 class QuorumGraceTest {
@@ -47,7 +48,7 @@ class QuorumGraceTest {
     @Test
     void thereIsNoneWithOnlyAFabricDevice() {
         OneOfTwo node = new OneOfTwo(NODE2, GRACE)
-                .tell(new Event.AgentsChanged(OneOfTwo.agents(NodeRecord.OFF_ONLY + "z")))
+                .tell(new Event.AgentsChanged(OneOfTwo.agents(Capabilities.word(Trait.OFF_ONLY, "z"))))
                 .after(1);
 
         assertThat(node.losePeer().operations).contains("stop web");

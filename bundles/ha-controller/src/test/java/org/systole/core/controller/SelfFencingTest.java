@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.transition.Walk;
 
 /** When a node feeds its watchdog, and when others count on it. */
 class SelfFencingTest {
-    private static final String MARK = NodeRecord.WATCHDOG + "21000";
+    private static final String MARK = Capabilities.WATCHDOG + "21000";
 
     private static final Set<NodeId> OTHERS = Set.of(Members.NODE1, Members.NODE2);
 

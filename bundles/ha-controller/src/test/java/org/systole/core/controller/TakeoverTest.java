@@ -9,9 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
 
@@ -51,7 +53,7 @@ class TakeoverTest {
     @Test
     void theDefaultHeadStartFollowsTheDeadtime() {
         OneOfTwo node = new OneOfTwo(NODE1, ON)
-                .tell(new Event.AgentsChanged(OneOfTwo.agents(NodeRecord.pace(new Pace(1000, 10_000)))))
+                .tell(new Event.AgentsChanged(OneOfTwo.agents(Capabilities.word(new Pace(1000, 10_000)))))
                 .after(1);
 
         assertThat(node.problems()).doesNotContain("head start");
@@ -123,7 +125,7 @@ class TakeoverTest {
         assertThat(node.controller.votes().twoNode().orElseThrow().onFailure()).contains(NODE1, NODE2);
         assertThat(node.controller.votes().toleratedFailures()).isOne();
 
-        node.tell(new Event.AgentsChanged(OneOfTwo.agents(NodeRecord.OFF_ONLY + "z")))
+        node.tell(new Event.AgentsChanged(OneOfTwo.agents(Capabilities.word(Trait.OFF_ONLY, "z"))))
                 .after(1);
 
         assertThat(node.problems()).contains("node1 could not take over if node2 failed", "both nodes could continue");
@@ -143,7 +145,7 @@ class TakeoverTest {
     @Test
     void aHeuristicDoesNotTurnAFabricLevelIntoAPowerLevel() {
         OneOfTwo node = new OneOfTwo(NODE1, true, ON);
-        node.tell(new Event.AgentsChanged(OneOfTwo.agents(NodeRecord.OFF_ONLY + "z")))
+        node.tell(new Event.AgentsChanged(OneOfTwo.agents(Capabilities.word(Trait.OFF_ONLY, "z"))))
                 .after(1);
 
         assertThat(node.losePeer().after(60).steps).isEmpty();

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.state.Admission;
 import org.systole.core.state.Applier;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.CibRendering;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
@@ -27,7 +29,11 @@ class UnfencingTest {
     private static final String DRIVER = "stonith:fence_scsi";
 
     private final Members cluster = new Members(
-            CONFIGURATION, DRIVER, NodeRecord.UNFENCES + "fence_scsi", NodeRecord.ON_TARGET + "fence_scsi", "ocf:x:Y");
+            CONFIGURATION,
+            DRIVER,
+            Capabilities.word(Trait.UNFENCES, "fence_scsi"),
+            Capabilities.word(Trait.ON_TARGET, "fence_scsi"),
+            "ocf:x:Y");
     private final Unfencing unfencing = new Unfencing(cluster.known);
     private final FencingDecisions decisions = new FencingDecisions(cluster.known);
 
@@ -96,8 +102,8 @@ class UnfencingTest {
         return new Members(
                 configuration,
                 DRIVER,
-                NodeRecord.UNFENCES + "fence_scsi",
-                NodeRecord.ON_TARGET + "fence_scsi",
+                Capabilities.word(Trait.UNFENCES, "fence_scsi"),
+                Capabilities.word(Trait.ON_TARGET, "fence_scsi"),
                 "ocf:x:Y",
                 LogLevel.WORD + level);
     }
@@ -193,7 +199,10 @@ class UnfencingTest {
                 n,
                 Members.life(n),
                 new TreeSet<>(List.of(
-                        DRIVER, NodeRecord.UNFENCES + "fence_scsi", "ocf:x:Y", LogLevel.WORD + LogLevel.NEWEST)),
+                        DRIVER,
+                        Capabilities.word(Trait.UNFENCES, "fence_scsi"),
+                        "ocf:x:Y",
+                        LogLevel.WORD + LogLevel.NEWEST)),
                 100)));
         assertThat(switchedOn(members)).isEmpty();
 

@@ -8,12 +8,12 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 
 class WatchdogPromiseTest {
-    private static final String MARK = NodeRecord.WATCHDOG + "21000";
+    private static final String MARK = Capabilities.WATCHDOG + "21000";
     private static final SortedSet<String> BOUND = new TreeSet<>(List.of(MARK));
-    private static final SortedSet<String> FREE = new TreeSet<>(List.of(MARK, NodeRecord.FEEDS_ALONE));
+    private static final SortedSet<String> FREE = new TreeSet<>(List.of(MARK, Capabilities.FEEDS_ALONE));
     private static final Submission TAKEN = new Submission(How.ACCEPTED, "");
 
     private static WatchdogPromise where(String timeout, SortedSet<String> inTheLog) {

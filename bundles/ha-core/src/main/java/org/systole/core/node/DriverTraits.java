@@ -18,7 +18,7 @@ import org.systole.cib.view.FenceDevices;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.node.service.NodeServices;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 import org.systole.support.DaemonThreads;
 import org.systole.support.PeriodicExecutor;
 
@@ -84,7 +84,7 @@ final class DriverTraits implements NodeServices.Service, AutoCloseable {
     SortedSet<String> words() {
         SortedSet<String> words =
                 said.values().stream().flatMap(SortedSet::stream).collect(Collectors.toCollection(TreeSet::new));
-        watched.forEach(disk -> words.add(NodeRecord.SBD + disk));
+        watched.forEach(disk -> words.add(Capabilities.SBD + disk));
         return words;
     }
 
@@ -133,20 +133,9 @@ final class DriverTraits implements NodeServices.Service, AutoCloseable {
     }
 
     private static SortedSet<String> words(String type, java.util.Set<Trait> traits) {
-        SortedSet<String> words = new TreeSet<>();
-        if (traits.contains(Trait.UNFENCES)) {
-            words.add(NodeRecord.UNFENCES + type);
-        }
-        if (traits.contains(Trait.ON_TARGET)) {
-            words.add(NodeRecord.ON_TARGET + type);
-        }
-        if (traits.contains(Trait.CANNOT_BE_READ)) {
-            words.add(NodeRecord.UNREADABLE + type);
-        }
-        if (traits.contains(Trait.OFF_ONLY)) {
-            words.add(NodeRecord.OFF_ONLY + type);
-        }
-        return words;
+        return traits.stream()
+                .map(trait -> Capabilities.word(trait, type))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Override

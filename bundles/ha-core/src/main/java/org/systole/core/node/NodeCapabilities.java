@@ -9,23 +9,23 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.node.sync.ClockRounds;
 import org.systole.core.node.sync.Tempo;
 import org.systole.core.settings.NodeSettings;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 
 /** What a node publishes among its agents: its plug-ins' types, its time zone, its timings and its watchdog. */
 record NodeCapabilities(
         NodeSettings settings, PlugIns plugIns, DriverTraits traits, Tempo tempo, LocalFencing localFencing) {
     SortedSet<String> words(boolean witness, Incarnation incarnation, List<String> updated) {
-        SortedSet<String> offered = new TreeSet<>(witness ? List.of(NodeRecord.WITNESS) : plugIns.offered());
+        SortedSet<String> offered = new TreeSet<>(witness ? List.of(Capabilities.WITNESS) : plugIns.offered());
         offered.addAll(witness ? List.of() : traits.words());
         offered.add(ClockRounds.zone());
         offered.add(tempo.word());
-        updated.forEach(product -> offered.add(NodeRecord.RESTART_DUE + product));
+        updated.forEach(product -> offered.add(Capabilities.RESTART_DUE + product));
         if (!witness && localFencing.watchdog().filter(Watchdog::guards).isPresent()) {
             Duration needed = settings.watchdog().orElseThrow().certainlyOff(tempo.deadtime());
-            offered.add(NodeRecord.WATCHDOG + needed.toMillis());
-            offered.add(NodeRecord.WATCHDOG_BOOT + incarnation.boot());
+            offered.add(Capabilities.WATCHDOG + needed.toMillis());
+            offered.add(Capabilities.WATCHDOG_BOOT + incarnation.boot());
         }
-        localFencing.mailboxes().forEach(id -> offered.add(NodeRecord.MAILBOX + incarnation.boot() + ":" + id));
+        localFencing.mailboxes().forEach(id -> offered.add(Capabilities.MAILBOX + incarnation.boot() + ":" + id));
         return offered;
     }
 }

@@ -12,6 +12,7 @@ import org.systole.api.agent.ResourceAgent;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.Notifier;
+import org.systole.cib.view.Definition;
 import org.systole.core.alert.AlertWorker;
 import org.systole.core.executor.OperationLedger;
 import org.systole.core.executor.OperationRunner;
@@ -31,7 +32,7 @@ import org.systole.core.state.ClusterState;
 
 /** The plug-ins of this node and what calls them. */
 public final class PlugIns implements NodeServices.Service, AutoCloseable {
-    private static final String DRIVER = "stonith:";
+
     private static final Duration DESCRIPTION_LIMIT = Duration.ofSeconds(30);
 
     private final Offers<ResourceAgent> agents;
@@ -119,7 +120,7 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
     SortedSet<String> offered() {
         SortedSet<String> all = new TreeSet<>(agents.types());
         agents.shadowing().forEach(type -> all.add("systole:script:" + type));
-        drivers.types().forEach(t -> all.add(DRIVER + t));
+        drivers.types().forEach(t -> all.add(Definition.FENCING + t));
         all.addAll(alerts.faults());
         all.addAll(secrets.words());
         return all;
@@ -127,8 +128,8 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
 
     /** What an agent, {@code class:provider:type}, or a driver, {@code stonith:type}, says of itself. */
     Optional<String> describe(String agent) {
-        if (agent.startsWith(DRIVER)) {
-            String type = agent.substring(DRIVER.length());
+        if (agent.startsWith(Definition.FENCING)) {
+            String type = agent.substring(Definition.FENCING.length());
             return fencing.metadata(type).map(said -> AgentDocument.of(type, said));
         }
         return agents.call(agent, "metadata", DESCRIPTION_LIMIT, service -> AgentDocument.of(agent, service))

@@ -20,6 +20,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.Applier;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
@@ -183,7 +184,7 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
     @Test
     void mailboxesCountOnlyWithAWatchdogAndInTheirOwnBoot() {
         runFor(2);
-        commit(new Entry.Agents(SELF, INCARNATION, new TreeSet<>(Set.of(NodeRecord.MAILBOX + "boot:node1")), 1));
+        commit(new Entry.Agents(SELF, INCARNATION, new TreeSet<>(Set.of(Capabilities.MAILBOX + "boot:node1")), 1));
         assertThat(state.node(SELF).armedMailboxes()).isEmpty();
         mailboxesChanged();
         commit(new Entry.Joined(1, SELF, new Incarnation("uuid", "next-boot", 2), 1));
@@ -217,8 +218,8 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
 
     @Override
     public void mailboxesChanged() {
-        SortedSet<String> words = new TreeSet<>(Set.of(NodeRecord.WATCHDOG + 12_000));
-        watcher.offered().forEach(id -> words.add(NodeRecord.MAILBOX + "boot:" + id));
+        SortedSet<String> words = new TreeSet<>(Set.of(Capabilities.WATCHDOG + 12_000));
+        watcher.offered().forEach(id -> words.add(Capabilities.MAILBOX + "boot:" + id));
         commit(new Entry.Agents(SELF, INCARNATION, words, 1));
     }
 

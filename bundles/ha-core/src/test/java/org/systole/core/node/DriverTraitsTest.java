@@ -19,7 +19,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.registry.Offers;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 
 class DriverTraitsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -77,7 +77,7 @@ class DriverTraitsTest {
         declared = () -> Set.of(Trait.OFF_ONLY);
         configureAndDeploy();
         traits.look();
-        assertThat(traits.words()).containsExactly(NodeRecord.OFF_ONLY + "fence_scsi");
+        assertThat(traits.words()).containsExactly(Capabilities.word(Trait.OFF_ONLY, "fence_scsi"));
 
         declared = Set::of;
         runForHalfAMinute();
@@ -97,7 +97,7 @@ class DriverTraitsTest {
         declared = () -> Set.of(Trait.UNFENCES);
         runForHalfAMinute();
 
-        assertThat(traits.words()).containsExactly(NodeRecord.UNFENCES + "fence_scsi");
+        assertThat(traits.words()).containsExactly(Capabilities.word(Trait.UNFENCES, "fence_scsi"));
     }
 
     @Test
@@ -108,7 +108,7 @@ class DriverTraitsTest {
                 "test",
                 "<configuration><resources><primitive id='a' class='stonith' type='fence_sbd'/></resources></configuration>");
 
-        await().atMost(LIMIT).until(() -> traits.words().equals(Set.of(NodeRecord.SBD + "boot:45fb")));
+        await().atMost(LIMIT).until(() -> traits.words().equals(Set.of(Capabilities.SBD + "boot:45fb")));
         disks = new TreeSet<>();
         await().atMost(LIMIT).until(() -> traits.words().isEmpty());
         await().atMost(LIMIT).until(() -> news.get() == 2);
@@ -127,9 +127,9 @@ class DriverTraitsTest {
         await().atMost(LIMIT).until(() -> news.get() == 1);
         assertThat(traits.words())
                 .containsExactly(
-                        NodeRecord.OFF_ONLY + "fence_scsi",
-                        NodeRecord.ON_TARGET + "fence_scsi",
-                        NodeRecord.UNFENCES + "fence_scsi");
+                        Capabilities.word(Trait.OFF_ONLY, "fence_scsi"),
+                        Capabilities.word(Trait.ON_TARGET, "fence_scsi"),
+                        Capabilities.word(Trait.UNFENCES, "fence_scsi"));
         assertThat(asked).hasValue(1);
     }
 
@@ -140,6 +140,6 @@ class DriverTraitsTest {
         traits.onStep();
 
         await().atMost(LIMIT).until(() -> news.get() == 1);
-        assertThat(traits.words()).contains(NodeRecord.UNFENCES + "fence_scsi");
+        assertThat(traits.words()).contains(Capabilities.word(Trait.UNFENCES, "fence_scsi"));
     }
 }

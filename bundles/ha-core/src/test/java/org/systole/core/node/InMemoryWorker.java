@@ -43,9 +43,9 @@ import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.SettingsFiles;
 import org.systole.core.state.Applier;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.EntryCodec;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord;
 import org.systole.core.state.StateCodec;
 import org.systole.core.thread.EssentialThread;
@@ -141,7 +141,7 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
                 .flatMap(voter -> state.node(voter).agents().stream())
                 .filter(name -> !name.startsWith("systole:"))
                 .forEach(name -> agents.add(name));
-        state.roll().pace().map(NodeRecord::pace).ifPresent(name -> agents.add(name));
+        state.roll().pace().map(Capabilities::word).ifPresent(name -> agents.add(name));
         tell(new Event.AgentsChanged(agents));
     }
 

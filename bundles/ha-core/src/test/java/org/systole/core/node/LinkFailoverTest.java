@@ -22,6 +22,7 @@ import org.systole.cib.view.Configuration;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.RuleContext;
 import org.systole.core.node.plugin.view.AllowedNodes;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.LastFailures;
@@ -70,7 +71,7 @@ class LinkFailoverTest {
                     "",
                     resources,
                     all,
-                    new TreeSet<>(),
+                    Capabilities.of(new TreeSet<>()),
                     level,
                     FencingEffect.UNKNOWN,
                     LastFailures.NONE);

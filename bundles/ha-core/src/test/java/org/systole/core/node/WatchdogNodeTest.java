@@ -26,7 +26,7 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.settings.WatchdogSettings;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 
 /** Whether others may count on the watchdog of a node: that stands in the log. A file or folder stands in for it. */
 class WatchdogNodeTest {
@@ -69,7 +69,7 @@ class WatchdogNodeTest {
 
     private boolean isCountedOn() {
         return node.snapshot().agents().getOrDefault(SELF, new TreeSet<>()).stream()
-                .anyMatch(word -> word.startsWith(NodeRecord.WATCHDOG));
+                .anyMatch(word -> word.startsWith(Capabilities.WATCHDOG));
     }
 
     @Test

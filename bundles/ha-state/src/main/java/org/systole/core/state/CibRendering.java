@@ -155,8 +155,7 @@ public final class CibRendering {
                 "expected",
                 expected ? "member" : "down");
         element = switchedOn ? element.with(SWITCHED_ON, "true") : element;
-        boolean drained = node.life() == Life.DOWN && node.why().equals(NodeRecord.DRAINED);
-        element = drained ? element.with(DRAINED, "true") : element;
+        element = node.drained() ? element.with(DRAINED, "true") : element;
         element = equipment(fenced ? element.with(FENCED, "true") : element, node);
         List<Element> children = new ArrayList<>();
         if (!node.attributes().isEmpty()) {

@@ -16,7 +16,7 @@ public final class ClusterZone {
     /** The zone; empty while no node has said one that is known here. */
     public static Optional<ZoneId> of(ClusterState state) {
         TreeMap<String, Integer> votes = new TreeMap<>();
-        state.nodes().values().forEach(n -> n.offered(NodeRecord.ZONE).forEach(z -> votes.merge(z, 1, Integer::sum)));
+        state.nodes().values().forEach(n -> n.capabilities().zone().ifPresent(z -> votes.merge(z, 1, Integer::sum)));
         return votes.entrySet().stream()
                 .filter(v -> zone(v.getKey()).isPresent())
                 .max(Map.Entry.comparingByValue())

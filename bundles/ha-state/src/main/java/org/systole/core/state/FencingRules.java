@@ -106,7 +106,7 @@ final class FencingRules {
         NodeRecord target = next.node(entry.target());
         if (target.life() == Life.UNCLEAN && isSameLife(target, attempt)) {
             String boot = target.incarnation().map(Incarnation::boot).orElse("");
-            next = next.withNode(target.down(boot, NodeRecord.FENCED + attempt.reason())
+            next = next.withNode(target.down(boot, StateCause.FENCED.text + attempt.reason())
                     .withFencingEffect(attempt.order().effect()));
         }
         return next;

@@ -22,7 +22,7 @@ import org.systole.core.model.Incarnation;
  * @param why why it is in this state of life, in words; may be empty
  * @param resources by the id of the operation history
  * @param attributes transient node attributes, fail counts among them
- * @param agents the agents and fencing drivers it offers, as {@code class:provider:type}
+ * @param capabilities what it has published
  * @param level up to which {@link LogLevel} it knows the log, as it said last; stays while it is away
  * @param fencingEffect what happened to the machine, while the node is {@link #fenced}
  * @param failures kept for display; like the fail counts, they end with the node's boot
@@ -35,18 +35,12 @@ public record NodeRecord(
         String why,
         SortedMap<ResourceId, ResourceRecord> resources,
         SortedMap<String, String> attributes,
-        SortedSet<String> agents,
+        Capabilities capabilities,
         int level,
         FencingEffect fencingEffect,
         LastFailures failures) {
     /** Transient attribute set on a node that is to be drained: since when, in seconds. */
     public static final String SHUTDOWN = "shutdown";
-
-    /** Why a node is down that left after everything on it had stopped. */
-    static final String DRAINED = "drained";
-
-    /** Prefix of the reason why a node is down that a device or its watchdog has fenced. */
-    static final String FENCED = "fenced: ";
 
     /** Transient attribute of a node that was switched on by its fencing devices: when, in seconds. */
     public static final String UNFENCED = "#node-unfenced";
@@ -57,50 +51,8 @@ public record NodeRecord(
     /** Stands before the names of transient attributes that are kept out of the CIB. */
     public static final String PRIVATE = "systole:private:";
 
-    /** Stands before the types of drivers among the agents, of those whose devices have to switch a node on. */
-    public static final String UNFENCES = "systole:unfences:";
-
-    /** The same, of those that only the node itself can have switch it on. */
-    public static final String ON_TARGET = "systole:on-target:";
-
-    /** Prefix of the driver types that cannot reboot a node, which may keep running while they are off. */
-    public static final String OFF_ONLY = "systole:off-only:";
-
-    /** Prefix of the driver types that cannot read the power state back. */
-    public static final String UNREADABLE = "systole:unreadable:";
-
-    /** Stands before the milliseconds after which a node that is alone is certainly off by its watchdog. */
-    public static final String WATCHDOG = "systole:watchdog:";
-
-    /** Stands before the boot in which that watchdog runs. */
-    public static final String WATCHDOG_BOOT = "systole:watchdog-boot:";
-
-    /** Offered by a node that feeds its watchdog also without a majority. */
-    public static final String FEEDS_ALONE = "systole:watchdog-fed-alone";
-
-    /** Stands before boot and disk, with a colon between, where sbd watches a node with an open watchdog. */
-    public static final String SBD = "systole:sbd:";
-
-    /** Prefix of boot and id, with a colon between, of a fencing mailbox that the node itself watches. */
-    public static final String MAILBOX = "systole:mailbox:";
-
-    /** Prefix of a product that was updated on disk after the node started. */
-    public static final String RESTART_DUE = "systole:restart-due:";
-
     /** The pseudo-device that waits for a node's own watchdog. */
     public static final String WATCHDOG_DEVICE = "watchdog";
-
-    /** Stands before the time zone of a node. */
-    public static final String ZONE = "systole:zone:";
-
-    /** Stands before the {@link Pace} that a node goes by. */
-    static final String PACE = "systole:pace:";
-
-    /** Stands among the agents of every node, so that one that offers nothing else has said so. */
-    public static final String SPOKEN = "systole:node";
-
-    /** Stands among the agents of a node that only votes. */
-    public static final String WITNESS = "systole:witness";
 
     /** Whether the cluster itself keeps this transient attribute: who means many at once does not mean it. */
     public static boolean isClusters(String attribute) {
@@ -116,58 +68,41 @@ public record NodeRecord(
         Objects.requireNonNull(fencingEffect);
         resources = ResourceRecords.of(resources);
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
-        // Hundreds, handed on from one record to the next: a set that is sealed already is taken as it is.
-        if (Collections.unmodifiableSortedSet(agents) != agents) {
-            agents = Collections.unmodifiableSortedSet(new TreeSet<>(agents));
-        }
     }
 
-    /** One that knows the first level of the log. */
-    public NodeRecord(
-            NodeId node,
-            Optional<Incarnation> incarnation,
-            Life life,
-            String barredBoot,
-            String why,
-            SortedMap<ResourceId, ResourceRecord> resources,
-            SortedMap<String, String> attributes,
-            SortedSet<String> agents) {
-        this(
+    public static NodeRecord unseen(NodeId node) {
+        return new NodeRecord(
                 node,
-                incarnation,
-                life,
-                barredBoot,
-                why,
-                resources,
-                attributes,
-                agents,
+                Optional.empty(),
+                Life.UNSEEN,
+                "",
+                "",
+                new TreeMap<>(),
+                new TreeMap<>(),
+                Capabilities.NONE,
                 LogLevel.FIRST,
                 FencingEffect.UNKNOWN,
                 LastFailures.NONE);
     }
 
-    public static NodeRecord unseen(NodeId node) {
-        return new NodeRecord(
-                node, Optional.empty(), Life.UNSEEN, "", "", new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
+    /** The published words, among them the agents as {@code class:provider:type}. */
+    public SortedSet<String> agents() {
+        return capabilities.words();
     }
 
-    /** What a node says that goes by these times. */
-    public static String pace(Pace pace) {
-        return PACE + pace.keepaliveMillis() + "/" + pace.deadtimeMillis();
+    /** Why it is in this state, as far as decisions depend on that. */
+    public StateCause cause() {
+        return StateCause.of(why);
     }
 
-    /** By which times a node goes that says this; empty if it does not say. */
-    public static Optional<Pace> pace(SortedSet<String> said) {
-        return said.tailSet(PACE).stream()
-                .findFirst()
-                .filter(word -> word.matches(PACE + "\\d{1,9}/\\d{1,9}"))
-                .map(word -> word.substring(PACE.length()).split("/"))
-                .map(times -> new Pace(Long.parseLong(times[0]), Long.parseLong(times[1])));
+    /** Whether it is down because it has shut down. */
+    public boolean drained() {
+        return life == Life.DOWN && cause() == StateCause.DRAINED;
     }
 
     /** The {@code deadtime} that the node has published, or else the default. */
     public Duration deadtime() {
-        return Duration.ofMillis(pace(agents).map(Pace::deadtimeMillis).orElse(3000L));
+        return Duration.ofMillis(capabilities.pace().map(Pace::deadtimeMillis).orElse(3000L));
     }
 
     /** A machine that may come as this node and has not yet. */
@@ -182,7 +117,7 @@ public record NodeRecord(
 
     /** Whether this node only votes: nothing is ever started there, and it needs no agents. */
     public boolean witness() {
-        return agents.contains(WITNESS);
+        return capabilities.witness();
     }
 
     /**
@@ -190,22 +125,23 @@ public record NodeRecord(
      * earlier boot is void.
      */
     public OptionalLong certainlyOffMillis() {
-        SortedSet<String> boots = offered(WATCHDOG_BOOT);
-        boolean past = !boots.isEmpty()
-                && incarnation.filter(life -> boots.contains(life.boot())).isEmpty();
-        return past
-                ? OptionalLong.empty()
-                : offered(WATCHDOG).stream().mapToLong(Long::parseLong).findFirst();
+        return capabilities.isWatchdogOf(incarnation.map(Incarnation::boot))
+                ? capabilities.watchdogMillis()
+                : OptionalLong.empty();
     }
 
     /** The disks, by the uuid of their header, on which sbd watches it: what it said in an earlier boot is void. */
     public SortedSet<String> watchedBySbd() {
-        return incarnation.map(life -> offered(SBD + life.boot() + ":")).orElseGet(TreeSet::new);
+        return incarnation
+                .map(life -> capabilities.values(Capabilities.SBD, life.boot()))
+                .orElseGet(TreeSet::new);
     }
 
     /** The ids of the mailboxes that it has published during its current boot. */
     public SortedSet<String> mailboxes() {
-        return incarnation.map(life -> offered(MAILBOX + life.boot() + ":")).orElseGet(TreeSet::new);
+        return incarnation
+                .map(life -> capabilities.values(Capabilities.MAILBOX, life.boot()))
+                .orElseGet(TreeSet::new);
     }
 
     /** What a sender may rely on. A live migration could arrive after the reset, before the node watches again. */
@@ -216,18 +152,6 @@ public record NodeRecord(
             armed.addAll(mailboxes());
         }
         return armed;
-    }
-
-    /** What stands behind this word among the agents; there are hundreds of others, so it is looked up. */
-    public SortedSet<String> offered(String word) {
-        SortedSet<String> found = new TreeSet<>();
-        for (String agent : agents.tailSet(word)) {
-            if (!agent.startsWith(word)) {
-                break;
-            }
-            found.add(agent.substring(word.length()));
-        }
-        return found;
     }
 
     public boolean online() {
@@ -250,12 +174,12 @@ public record NodeRecord(
 
     /** Whether it left in this life after everything on it had stopped. */
     public boolean drained(Incarnation life) {
-        return this.life == Life.DOWN && incarnation.filter(life::equals).isPresent() && why.equals(DRAINED);
+        return drained() && incarnation.filter(life::equals).isPresent();
     }
 
     /** Whether it is down because a fencing was confirmed. After a fabric fencing it may still be running. */
     public boolean fenced() {
-        return life == Life.DOWN && why.startsWith(FENCED);
+        return life == Life.DOWN && cause() == StateCause.FENCED;
     }
 
     /** Whether its process has said that it leaves the view only to rejoin as a new incarnation. */
@@ -272,7 +196,7 @@ public record NodeRecord(
     /** Whether it can be taken for certain that the resource is not active here. */
     public boolean certainlyInactive(ResourceId resource) {
         return switch (life) {
-            case DOWN -> !why.equals(DRAINED) || !resources.containsKey(resource) || !isLeft(resources.get(resource));
+            case DOWN -> !drained() || !resources.containsKey(resource) || !isLeft(resources.get(resource));
             case UNSEEN, UNCLEAN -> false;
             case ONLINE -> resources.containsKey(resource)
                     ? resources.get(resource).certainlyInactive()
@@ -282,9 +206,7 @@ public record NodeRecord(
 
     /** Whether it has shut down while unmanaged resources were running, and has not rejoined since. */
     public boolean hasLeftResources() {
-        return life == Life.DOWN
-                && why.equals(DRAINED)
-                && resources.values().stream().anyMatch(NodeRecord::isLeft);
+        return drained() && resources.values().stream().anyMatch(NodeRecord::isLeft);
     }
 
     /** What a live migration may have delivered is handled by {@link StrayDelivery}. */
@@ -330,92 +252,42 @@ public record NodeRecord(
     }
 
     NodeRecord withResources(SortedMap<ResourceId, ResourceRecord> all) {
-        return new NodeRecord(
-                node, incarnation, life, barredBoot, why, all, attributes, agents, level, fencingEffect, failures);
+        return withRecords(all, attributes, failures);
     }
 
     NodeRecord withAttribute(String name, Optional<String> value) {
         TreeMap<String, String> all = new TreeMap<>(attributes);
         value.ifPresentOrElse(v -> all.put(name, v), () -> all.remove(name));
-        return value.isPresent()
-                ? withAttributes(all)
-                : withAttributes(all).withFailures(failures.afterRemovalOf(name));
+        return withRecords(resources, all, value.isPresent() ? failures : failures.afterRemovalOf(name));
     }
 
     NodeRecord withFailures(LastFailures last) {
-        return new NodeRecord(
-                node, incarnation, life, barredBoot, why, resources, attributes, agents, level, fencingEffect, last);
+        return withRecords(resources, attributes, last);
     }
 
     NodeRecord withAttributes(SortedMap<String, String> all) {
-        return new NodeRecord(
-                node, incarnation, life, barredBoot, why, resources, all, agents, level, fencingEffect, failures);
+        return withRecords(resources, all, failures);
     }
 
     NodeRecord withAgents(SortedSet<String> offered) {
-        return new NodeRecord(
-                node,
-                incarnation,
-                life,
-                barredBoot,
-                why,
-                resources,
-                attributes,
-                offered,
-                LogLevel.said(offered),
-                fencingEffect,
-                failures);
+        return withPublished(Capabilities.of(offered), LogLevel.said(offered));
     }
 
     NodeRecord withLevel(int known) {
-        return new NodeRecord(
-                node,
-                incarnation,
-                life,
-                barredBoot,
-                why,
-                resources,
-                attributes,
-                agents,
-                known,
-                fencingEffect,
-                failures);
+        return withPublished(capabilities, known);
     }
 
     NodeRecord withFencingEffect(FencingEffect effect) {
-        return new NodeRecord(
-                node, incarnation, life, barredBoot, why, resources, attributes, agents, level, effect, failures);
+        return withState(incarnation, life, barredBoot, why, effect);
     }
 
     NodeRecord withLife(Life now, String because) {
-        return new NodeRecord(
-                node,
-                incarnation,
-                now,
-                barredBoot,
-                because,
-                resources,
-                attributes,
-                agents,
-                level,
-                fencingEffect,
-                failures);
+        return withState(incarnation, now, barredBoot, because, fencingEffect);
     }
 
     /** Certainly running nothing: history and attributes are void. */
     NodeRecord down(String bar, String because) {
-        return new NodeRecord(
-                node,
-                incarnation,
-                Life.DOWN,
-                bar,
-                because,
-                new TreeMap<>(),
-                new TreeMap<>(),
-                new TreeSet<>(),
-                level,
-                FencingEffect.UNKNOWN,
-                LastFailures.NONE);
+        return unseen(node).withLevel(level).withState(incarnation, Life.DOWN, bar, because, FencingEffect.UNKNOWN);
     }
 
     /** Whether it can be lost without a doubt about what it runs: it only votes, and nothing is left of before. */
@@ -425,17 +297,24 @@ public record NodeRecord(
 
     /** A member in a new life; what was known of its resources is void, attributes only if the machine booted. */
     NodeRecord joined(Incarnation now, Life as, boolean booted) {
+        NodeRecord kept = booted ? unseen(node).withPublished(capabilities, level) : withResources(new TreeMap<>());
+        return kept.withState(
+                Optional.of(now), as, kept.barredBoot, as == Life.ONLINE ? "" : why, FencingEffect.UNKNOWN);
+    }
+
+    private NodeRecord withRecords(
+            SortedMap<ResourceId, ResourceRecord> all, SortedMap<String, String> values, LastFailures last) {
         return new NodeRecord(
-                node,
-                Optional.of(now),
-                as,
-                booted ? "" : barredBoot,
-                as == Life.ONLINE ? "" : why,
-                new TreeMap<>(),
-                booted ? new TreeMap<>() : attributes,
-                agents,
-                level,
-                FencingEffect.UNKNOWN,
-                booted ? LastFailures.NONE : failures);
+                node, incarnation, life, barredBoot, why, all, values, capabilities, level, fencingEffect, last);
+    }
+
+    private NodeRecord withPublished(Capabilities now, int known) {
+        return new NodeRecord(
+                node, incarnation, life, barredBoot, why, resources, attributes, now, known, fencingEffect, failures);
+    }
+
+    private NodeRecord withState(Optional<Incarnation> of, Life now, String bar, String because, FencingEffect effect) {
+        return new NodeRecord(
+                node, of, now, bar, because, resources, attributes, capabilities, level, effect, failures);
     }
 }

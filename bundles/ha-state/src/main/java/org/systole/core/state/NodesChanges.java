@@ -56,16 +56,19 @@ public final class NodesChanges {
 
     /** A node that may run and has not taken up the cluster's times yet: only one change is reckoned with. */
     private static Optional<NodeId> underWay(ClusterState state) {
-        return state.roll().pace().map(NodeRecord::pace).flatMap(pace -> state.nodes().values().stream()
+        return state.roll().pace().flatMap(pace -> state.nodes().values().stream()
                 .filter(n -> n.life() == Life.ONLINE || n.life() == Life.UNCLEAN)
-                .filter(n -> !n.agents().contains(pace))
+                .filter(n -> !n.capabilities().pace().equals(Optional.of(pace)))
                 .map(NodeRecord::node)
                 .findFirst());
     }
 
     /** What counts of what a node says it offers; a node of an earlier version knows nothing of who only votes. */
     public static SortedSet<String> counting(ClusterState state, NodeId node, SortedSet<String> offered) {
-        return state.level() >= LogLevel.NODES_CHANGE ? state.roll().counting(node, offered) : offered;
+        return state.level() >= LogLevel.NODES_CHANGE
+                        && state.roll().witnesses().contains(node)
+                ? Capabilities.ofWitness(offered)
+                : offered;
     }
 
     /** Whether all nodes that may run go by the cluster's times. */
@@ -79,7 +82,7 @@ public final class NodesChanges {
      */
     public static OptionalLong certainlyOffMillis(ClusterState state, NodeId name) {
         NodeRecord node = state.node(name);
-        long said = NodeRecord.pace(node.agents()).map(Pace::deadtimeMillis).orElse(0L);
+        long said = node.capabilities().pace().map(Pace::deadtimeMillis).orElse(0L);
         long longer = state.roll()
                 .pace()
                 .map(pace -> Math.max(0, pace.deadtimeMillis() - said))

@@ -83,6 +83,10 @@ public record ResourceRecord(
         return new ResourceRecord(agent, known, last, pending, history, definition, lockedSince, next);
     }
 
+    public boolean isFenceDevice() {
+        return agent.startsWith(Definition.FENCING);
+    }
+
     /** Whether a start is pending. */
     public boolean isStarting() {
         return pending.filter(p -> p.intent().operation().equals("start")).isPresent();

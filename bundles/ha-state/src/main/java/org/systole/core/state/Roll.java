@@ -115,19 +115,4 @@ public record Roll(
     Roll withPace(Pace now) {
         return new Roll(voters, addresses, witnesses, Optional.of(now), workers, unreported, duplicates);
     }
-
-    /** What counts of what a node says it offers: nothing that runs anything, where it is to vote only. */
-    SortedSet<String> counting(NodeId node, SortedSet<String> offered) {
-        if (!witnesses.contains(node)) {
-            return offered;
-        }
-        TreeSet<String> left = new TreeSet<>(List.of(NodeRecord.WITNESS));
-        offered.stream()
-                .filter(word -> word.equals(NodeRecord.SPOKEN)
-                        || word.startsWith(NodeRecord.ZONE)
-                        || word.startsWith(NodeRecord.PACE)
-                        || word.startsWith(LogLevel.WORD))
-                .forEach(left::add);
-        return left;
-    }
 }

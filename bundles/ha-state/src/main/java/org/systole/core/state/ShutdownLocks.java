@@ -29,11 +29,11 @@ final class ShutdownLocks {
     static NodeRecord left(NodeRecord node) {
         TreeMap<ResourceId, ResourceRecord> kept = locked(node, Function.identity());
         node.resources().forEach((id, record) -> {
-            if (NodeRecord.isLeft(record) && !record.agent().startsWith("stonith:")) {
+            if (NodeRecord.isLeft(record) && !record.isFenceDevice()) {
                 kept.put(id, record);
             }
         });
-        NodeRecord left = node.down("", NodeRecord.DRAINED).withResources(kept);
+        NodeRecord left = node.down("", StateCause.DRAINED.text).withResources(kept);
         return left.hasLeftResources()
                 ? left.withAttribute(
                         "maintenance", Optional.ofNullable(node.attributes().get("maintenance")))

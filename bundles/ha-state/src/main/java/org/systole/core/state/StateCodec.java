@@ -195,7 +195,7 @@ public final class StateCodec {
                 need(e, "why"),
                 resources,
                 attributes,
-                agents,
+                Capabilities.of(agents),
                 level,
                 FencingCodec.effect(e),
                 e.child("failures").map(StateCodec::readFailures).orElseGet(() -> LastFailures.inHistories(resources)));

@@ -10,9 +10,6 @@ public final class TwoNodeMode {
     /** A transient attribute that only the node itself writes: {@link #held} or {@link #released}. */
     public static final String VOTE = "#two-node-vote";
 
-    /** Why the peer is unseen, if the last voter had shut down and so cannot have been fenced by it. */
-    public static final String AFTER_CLEAN_RESTART = "has not joined since the last voter was restarted";
-
     private TwoNodeMode() {}
 
     public static boolean isActive(ClusterState state) {
@@ -71,28 +68,24 @@ public final class TwoNodeMode {
             return state;
         }
         NodeRecord peer = peerOf(state, started);
-        boolean cleanStop = state.level() >= LogLevel.WAIT_AFTER_CLEAN_STOP
-                && beforeStart.why().equals(NodeRecord.DRAINED)
-                && peer.why().equals(NodeRecord.DRAINED);
-        boolean cleanRestart =
-                state.level() >= LogLevel.CLEAN_RESTARTS && beforeStart.why().equals(NodeRecord.DRAINED);
-        String why = cleanRestart ? AFTER_CLEAN_RESTART : "";
-        return peer.life() == Life.DOWN
-                ? state.withNode(peer.withLife(Life.UNSEEN, cleanStop ? NodeRecord.DRAINED : why))
-                : state;
+        boolean cleanRestart = beforeStart.cause() == StateCause.DRAINED;
+        StateCause cause = StateCause.OTHER;
+        if (cleanRestart && peer.drained() && state.level() >= LogLevel.WAIT_AFTER_CLEAN_STOP) {
+            cause = StateCause.DRAINED;
+        } else if (cleanRestart && state.level() >= LogLevel.CLEAN_RESTARTS) {
+            cause = StateCause.PEER_RESTARTED;
+        }
+        return peer.life() == Life.DOWN ? state.withNode(peer.withLife(Life.UNSEEN, cause.text)) : state;
     }
 
     /** Both nodes shut down cleanly, and this one has not started yet. Nothing has failed, so it is not fenced. */
     public static boolean isAwaitedAfterCleanStop(NodeRecord node) {
-        return node.life() == Life.UNSEEN && node.why().equals(NodeRecord.DRAINED);
+        return node.life() == Life.UNSEEN && node.cause() == StateCause.DRAINED;
     }
 
     /** Whether {@link #isAwaitedAfterCleanStop} will hold for this node if its peer restarts cleanly now. */
     public static boolean wouldBeAwaitedAfterRestart(ClusterState state, NodeRecord node) {
-        return state.level() >= LogLevel.WAIT_AFTER_CLEAN_STOP
-                && state.fencingEnabled()
-                && node.life() == Life.DOWN
-                && node.why().equals(NodeRecord.DRAINED);
+        return state.level() >= LogLevel.WAIT_AFTER_CLEAN_STOP && state.fencingEnabled() && node.drained();
     }
 
     /** Whether {@link #afterStartOf} applies to this unseen node, which is fenced even without startup fencing. */

@@ -15,19 +15,15 @@ import org.systole.core.model.ProblemCode;
  * Discovery scopes do not limit it. See decision 0046.
  */
 public final class UnrecordedActivity {
-    /** In {@link Entry.Agents}, the prefix of a resource that the node's own records have and the log lacks. */
-    public static final String WORD = "systole:unrecorded:";
-
-    /** The prefix of {@code CLAIM:RESOURCE}: the configuration may have that device or address under another ID. */
-    private static final String CLAIM = "systole:unrecorded-claim:";
 
     private UnrecordedActivity() {}
 
     /** What a node publishes for a record that the log lacks. */
     public static Stream<String> words(ActiveResource record) {
         return Stream.concat(
-                Stream.of(WORD + record.id()),
-                Claims.clusterWide(record.definition()).map(claim -> CLAIM + claim + ":" + record.id()));
+                Stream.of(Capabilities.UNRECORDED + record.id()),
+                Claims.clusterWide(record.definition())
+                        .map(claim -> Capabilities.UNRECORDED_CLAIM + claim + ":" + record.id()));
     }
 
     /** Whether the node may run any resource, because it has not reported since a restore or a quorum recovery. */
@@ -37,7 +33,8 @@ public final class UnrecordedActivity {
 
     /** Whether the node's resource records may be incomplete. */
     public static boolean isPossible(ClusterState state, NodeId node) {
-        return isReportDue(state, node) || !state.node(node).offered(WORD).isEmpty();
+        return isReportDue(state, node)
+                || !state.node(node).capabilities().unrecorded().isEmpty();
     }
 
     /** Whether the coordinator leaves this probe to the node, which knows the parameters of the instance. */
@@ -46,7 +43,11 @@ public final class UnrecordedActivity {
         ResourceRecord record = node.resources().get(intent.resource());
         return intent.isProbe()
                 && (record == null || record.known() == Known.UNHEARD)
-                && (isReportDue(state, node.node()) || node.agents().contains(WORD + intent.resource()));
+                && (isReportDue(state, node.node()) || isUnrecorded(node, intent));
+    }
+
+    private static boolean isUnrecorded(NodeRecord node, Intent intent) {
+        return node.capabilities().unrecorded().contains(intent.resource().value());
     }
 
     /** Why the intent could make a resource active twice. */
@@ -56,13 +57,13 @@ public final class UnrecordedActivity {
             return Optional.empty();
         }
         boolean exclusive = promotes || state.facts().exclusive(intent.resource());
-        String word = WORD + intent.resource();
+
         for (NodeRecord node : state.nodes().values()) {
             if (exclusive || node.node().equals(intent.node())) {
                 if (isReportDue(state, node.node())) {
                     return Optional.of(node.node() + " has not reported what it runs");
                 }
-                if (node.agents().contains(word)) {
+                if (isUnrecorded(node, intent)) {
                     return Optional.of(node.node() + " reports that it may be running it");
                 }
             }
@@ -75,7 +76,7 @@ public final class UnrecordedActivity {
                 .flatMap(Claims::clusterWide)
                 .flatMap(claim -> state.nodes().values().stream()
                         .filter(node -> !node.node().equals(intent.node()))
-                        .flatMap(node -> node.offered(CLAIM + claim + ":").stream()
+                        .flatMap(node -> node.capabilities().values(Capabilities.UNRECORDED_CLAIM, claim).stream()
                                 .map(other -> node.node() + " reports that it may be running " + other
                                         + " with the same device or address")))
                 .findFirst();
@@ -96,7 +97,7 @@ public final class UnrecordedActivity {
                     .withRemedy("Start or reconnect them. If one is switched off, run: stonith_admin --confirm NODE"));
         }
         for (NodeRecord node : state.nodes().values()) {
-            for (String resource : node.offered(WORD)) {
+            for (String resource : node.capabilities().unrecorded()) {
                 boolean configured = state.facts().of(new ResourceId(resource)).isPresent();
                 Problem problem = ProblemCode.UNRECORDED_RESOURCE.of(
                         node.node(),

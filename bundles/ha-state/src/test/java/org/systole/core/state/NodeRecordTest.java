@@ -17,12 +17,12 @@ class NodeRecordTest {
     @Test
     void aWatchdogCountsInTheBootInWhichItWasReported() {
         NodeRecord guarded = NODE.withAgents(
-                new TreeSet<>(Set.of(NodeRecord.WATCHDOG + "21000", NodeRecord.WATCHDOG_BOOT + "boot-7")));
+                new TreeSet<>(Set.of(Capabilities.WATCHDOG + "21000", Capabilities.WATCHDOG_BOOT + "boot-7")));
         assertThat(guarded.certainlyOffMillis()).hasValue(21_000);
         assertThat(guarded.joined(new Incarnation("uuid", "boot-8", 3), Life.ONLINE, true)
                         .certainlyOffMillis())
                 .isEmpty();
-        assertThat(NODE.withAgents(new TreeSet<>(Set.of(NodeRecord.WATCHDOG + "21000")))
+        assertThat(NODE.withAgents(new TreeSet<>(Set.of(Capabilities.WATCHDOG + "21000")))
                         .certainlyOffMillis())
                 .as("said by an earlier version")
                 .hasValue(21_000);

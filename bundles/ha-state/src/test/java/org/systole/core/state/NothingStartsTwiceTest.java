@@ -109,7 +109,7 @@ class NothingStartsTwiceTest {
         NodeRecord node = cluster.node("n3");
         Incarnation incarnation = node.incarnation().orElseThrow();
         TreeSet<String> report = new TreeSet<>(node.agents());
-        report.add(UnrecordedActivity.WORD + "web");
+        report.add(Capabilities.UNRECORDED + "web");
 
         cluster.apply(new Entry.Agents(node.node(), incarnation, report, 100)).intent("start", "web", "n1");
         assertThat(cluster.last().accepted()).isFalse();

@@ -48,7 +48,7 @@ class OneReaderTest {
         ClusterState state = apply(ClusterState.empty(), new Entry.Barrier(1, NODE, at));
         state = apply(state, new Entry.Seed("11111111-2222-3333-4444-555555555555", cib, List.of(NODE), at));
         state = apply(state, new Entry.Joined(1, NODE, LIFE, at));
-        List<String> offered = List.of("ocf:x:Y", LogLevel.WORD + LogLevel.NEWEST, NodeRecord.ZONE + ZONE);
+        List<String> offered = List.of("ocf:x:Y", LogLevel.WORD + LogLevel.NEWEST, Capabilities.ZONE + ZONE);
         return apply(state, new Entry.Agents(NODE, LIFE, new TreeSet<>(offered), at));
     }
 

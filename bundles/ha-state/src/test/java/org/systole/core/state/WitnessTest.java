@@ -23,7 +23,7 @@ class WitnessTest {
     private static StateBuilder withWitness() {
         StateBuilder cluster =
                 cluster("n1", "n2", "n3").joined("n1").joined("n2").joined("n3");
-        return cluster.apply(says(cluster, "n3", "systole:node", NodeRecord.WITNESS));
+        return cluster.apply(says(cluster, "n3", "systole:node", Capabilities.WITNESS));
     }
 
     @Test
@@ -76,7 +76,7 @@ class WitnessTest {
         StateBuilder cluster =
                 cluster("n1", "n2", "n3").joined("n1").joined("n2").joined("n3");
         cluster.absent("web", "n1", "n2", "n3").started("web", "n3").joined("n3", life("n3", 1, 2));
-        cluster.apply(says(cluster, "n3", "systole:node", NodeRecord.WITNESS)).intent("start", "web", "n1");
+        cluster.apply(says(cluster, "n3", "systole:node", Capabilities.WITNESS)).intent("start", "web", "n1");
         assertThat(cluster.last().accepted()).isFalse();
 
         cluster.lost("n3").intent("start", "web", "n1");
@@ -89,7 +89,7 @@ class WitnessTest {
         StateBuilder cluster =
                 cluster("n1", "n2", "n3").joined("n1").joined("n2").joined("n3");
         cluster.absent("web", "n1", "n2", "n3").intent("start", "web", "n3");
-        cluster.apply(says(cluster, "n3", "systole:node", NodeRecord.WITNESS)).lost("n3");
+        cluster.apply(says(cluster, "n3", "systole:node", Capabilities.WITNESS)).lost("n3");
 
         assertThat(cluster.node("n3").life()).isEqualTo(Life.UNCLEAN);
     }

@@ -13,7 +13,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Times;
 import org.systole.core.request.Verb;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 
 /** {@code systole timings [keepalive=TIME] [deadtime=TIME]}: how nodes watch each other, for all of them at once. */
 final class NodeTimings {
@@ -22,8 +22,9 @@ final class NodeTimings {
     static ExitCode run(Session session) throws Refusal, UsageError {
         List<String> given = session.words().operands().stream().skip(1).toList();
         SortedMap<NodeId, Pace> used = new TreeMap<>();
-        session.snapshot().agents().forEach((node, said) -> NodeRecord.pace(said)
-                .ifPresent(p -> used.put(node, p)));
+        session.snapshot()
+                .agents()
+                .forEach((node, said) -> Capabilities.of(said).pace().ifPresent(p -> used.put(node, p)));
         if (given.isEmpty()) {
             session.data(
                     "nodes",

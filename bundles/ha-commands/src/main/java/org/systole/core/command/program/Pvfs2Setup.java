@@ -23,7 +23,7 @@ import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.request.Verb;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 
 /** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
 record Pvfs2Setup(Session session) {
@@ -238,7 +238,7 @@ record Pvfs2Setup(Session session) {
                 .children("node")
                 .map(node -> node.attribute("uname", node.id()))
                 .filter(node ->
-                        !offered.getOrDefault(new NodeId(node), new TreeSet<>()).contains(NodeRecord.WITNESS))
+                        !offered.getOrDefault(new NodeId(node), new TreeSet<>()).contains(Capabilities.WITNESS))
                 .toList();
         if (nodes.isEmpty()) {
             throw new Refusal(ExitCode.CONFIGURATION, "The cluster has no nodes yet; start it first.");

@@ -27,8 +27,8 @@ import org.systole.core.command.session.Session;
 import org.systole.core.model.ClusterHealth;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.status.StatusModel.Forecast;
 import org.systole.policy.Plan;
 
@@ -234,10 +234,10 @@ final class Status {
 
     /** A note and not a problem, because a rolling restart waits for HEALTHY while other nodes are still due. */
     private String restartNote(NodeId node) {
-        String updated = snapshot.agents().getOrDefault(node, new TreeSet<>()).stream()
-                .filter(word -> word.startsWith(NodeRecord.RESTART_DUE))
-                .map(word -> word.substring(NodeRecord.RESTART_DUE.length()))
-                .collect(Collectors.joining(" and "));
+        String updated = String.join(
+                " and ",
+                Capabilities.of(snapshot.agents().getOrDefault(node, new TreeSet<>()))
+                        .updatedProducts());
         return updated.isEmpty() ? "" : "NOTE   restart " + node + " to use the updated " + updated + "\n";
     }
 

@@ -15,7 +15,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.request.Verb;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 import org.systole.core.status.PlacementForecast;
 
 /** What is typed to change the nodes as a whole; node1 is certainly down. */
@@ -32,7 +32,7 @@ class NodesCommandsTest {
         TreeSet<NodeId> present = new TreeSet<>(s.present());
         present.remove(NODE1);
         TreeMap<NodeId, java.util.SortedSet<String>> said = new TreeMap<>();
-        present.forEach(node -> said.put(node, new TreeSet<>(List.of(NodeRecord.pace(new Pace(500, 3000))))));
+        present.forEach(node -> said.put(node, new TreeSet<>(List.of(Capabilities.word(new Pace(500, 3000))))));
         return cluster.with(new Snapshot(
                 NODE2,
                 PlacementForecast.withNodeDown(s.cib(), "node1"),

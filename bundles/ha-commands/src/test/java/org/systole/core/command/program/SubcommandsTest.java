@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.AuditTrail.Change;
@@ -49,8 +50,8 @@ import org.systole.core.model.Role;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterUsers;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.status.PlacementForecast;
 import org.yaml.snakeyaml.Yaml;
 
@@ -136,6 +137,13 @@ class SubcommandsTest {
     private final FakePluginCluster plugins = new FakePluginCluster();
     private final List<Object> effects = new ArrayList<>();
     private FakeTerminal terminal;
+    private boolean failed;
+
+    private static Element withFailure(Element element) {
+        return element.name().equals("lrm_resource")
+                ? element.and(Element.of("lrm_rsc_op", "operation", "monitor", "interval", "7", "op-status", "2"))
+                : element.mapChildren(SubcommandsTest::withFailure);
+    }
 
     private final class RecordingCluster implements ClusterAccess {
         @Override
@@ -143,7 +151,7 @@ class SubcommandsTest {
             Snapshot now = cluster.snapshot();
             return new Snapshot(
                     now.self(),
-                    now.cib(),
+                    failed ? withFailure(now.cib()) : now.cib(),
                     now.leadership(),
                     true,
                     now.present().headSet(new NodeId("node5")),
@@ -151,7 +159,7 @@ class SubcommandsTest {
                     new TreeMap<>(Map.of(
                             now.self(),
                             new TreeSet<>(List.of(
-                                    NodeRecord.pace(new NodesChange.Pace(500, 3000)),
+                                    Capabilities.word(new NodesChange.Pace(500, 3000)),
                                     "ocf:heartbeat:IPaddr2",
                                     "ocf:heartbeat:Filesystem",
                                     "ocf:external:PVFS2")))),
@@ -293,6 +301,7 @@ class SubcommandsTest {
                 .as(terminal.err())
                 .isEqualTo(ExitCode.OK);
         effects.clear();
+        failed = name.equals("status");
         Role role = Role.valueOf(declaration.access().name());
 
         ExitCode code = run(line + " --dry-run --output-as=json", role);

@@ -26,7 +26,7 @@ import org.systole.core.heartbeat.Lookouts;
 import org.systole.core.membership.Membership;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 import org.systole.support.DaemonThreads;
 import org.systole.support.PeriodicExecutor;
 
@@ -175,7 +175,7 @@ public final class ClockRounds implements NodeServices.Service, AutoCloseable {
 
     /** The time zone of this node, as it stands among what it offers. */
     public static String zone() {
-        return NodeRecord.ZONE + ZoneId.systemDefault();
+        return Capabilities.ZONE + ZoneId.systemDefault();
     }
 
     /** The clock that the controller's steps are timed by. */

@@ -5,7 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.settings.NodeSettings;
-import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Capabilities;
 
 /**
  * How this node watches the others: as its settings say until the cluster says otherwise. What it says of that in the
@@ -35,7 +35,7 @@ public final class Tempo {
 
     /** What the node says of it beside what it offers. */
     public String word() {
-        return NodeRecord.pace(now);
+        return Capabilities.word(now);
     }
 
     /**

@@ -12,6 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.verify.AlertFault;
 import org.systole.cib.view.Alert;
 import org.systole.cib.view.Bundle;
+import org.systole.cib.view.Definition;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
 import org.systole.cib.view.RuleContext;
@@ -23,7 +24,7 @@ import org.systole.core.state.NodeRecord;
 
 /** Which resources and alerts of one configuration use which agents, drivers and notifiers. */
 final class ServiceUsers {
-    private static final String DRIVER = "stonith:";
+
     private static final int NAMED_RESOURCES = 3;
 
     private final SortedMap<String, List<Primitive>> byAgent = new TreeMap<>();
@@ -50,7 +51,7 @@ final class ServiceUsers {
         Set<String> services =
                 files.stream().flatMap(file -> file.services().stream()).collect(Collectors.toSet());
         Set<String> agents = services.stream()
-                .map(service -> service.replaceFirst("^agent ", "").replaceFirst("^fencing ", DRIVER))
+                .map(service -> service.replaceFirst("^agent ", "").replaceFirst("^fencing ", Definition.FENCING))
                 .collect(Collectors.toSet());
         return new PluginView.Dependents(
                 byAgent.entrySet().stream()
@@ -92,7 +93,7 @@ final class ServiceUsers {
     private Optional<String> missingAgent(String agent, List<Primitive> users, List<NodeRecord> nodes) {
         List<NodeRecord> lacking = nodes.stream()
                 .filter(node -> !AgentTemplate.covers(node.agents(), agent)
-                        && !(agent.startsWith(DRIVER) && workers.contains(node.node())))
+                        && !(agent.startsWith(Definition.FENCING) && workers.contains(node.node())))
                 .filter(node -> users.stream().anyMatch(user -> allowed.allows(user, node)))
                 .toList();
         if (lacking.isEmpty()) {
@@ -106,8 +107,9 @@ final class ServiceUsers {
         String named = ids.size() > NAMED_RESOURCES
                 ? String.join(", ", ids.subList(0, NAMED_RESOURCES)) + " and others"
                 : String.join(", ", ids);
-        String what =
-                agent.startsWith(DRIVER) ? "fencing driver " + agent.substring(DRIVER.length()) : "agent " + agent;
+        String what = agent.startsWith(Definition.FENCING)
+                ? "fencing driver " + agent.substring(Definition.FENCING.length())
+                : "agent " + agent;
         return Optional.of("the " + what + " of " + named + " is missing on " + names(lacking)
                 + "; install it there, or ban the resource from there");
     }

@@ -20,10 +20,10 @@ import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginFile;
 import org.systole.core.plugin.PluginJar;
 import org.systole.core.state.Applier;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.NodeRecord;
 
 /** Also covers {@link VersionDifferences}, {@link ServiceUsers} and {@link AllowedNodes}. */
 class PluginViewsTest {
@@ -158,7 +158,7 @@ class PluginViewsTest {
                 + "<alerts><alert id='night' path='pager'/><alert id='day' path='email'/></alerts>");
         publish("n1", file("1", "a", "local"));
         offer("n2", "ocf:x:Z", "systole:alert:no_notifier:night");
-        offer("n3", NodeRecord.WITNESS);
+        offer("n3", Capabilities.WITNESS);
 
         assertThat(views.of(state, present).plugins().get(0).dependents().all())
                 .containsExactly("resource power", "resource web", "alert night", "plug-in addon");

@@ -1,0 +1,135 @@
+package org.systole.core.state;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.systole.api.fencing.FencingDriver.Trait;
+import org.systole.cib.change.NodesChange.Pace;
+import org.systole.cib.view.Definition;
+
+/**
+ * What a node has published in {@link Entry.Agents}, decoded. Only the words are stored, so those of a later version
+ * survive. A word with a malformed value counts as absent.
+ *
+ * @param words the agents as {@code class:provider:type}, the fencing drivers, and the words with these prefixes
+ * @param witness whether the node only votes
+ * @param pace the heartbeat timings that it uses
+ * @param zone its time zone
+ * @param watchdogMillis after how long without quorum its watchdog has certainly reset it
+ * @param feedsAlone whether it feeds its watchdog also without quorum
+ * @param unrecorded the resources that its own records have and the log lacks
+ */
+public record Capabilities(
+        SortedSet<String> words,
+        boolean witness,
+        Optional<Pace> pace,
+        Optional<String> zone,
+        OptionalLong watchdogMillis,
+        boolean feedsAlone,
+        SortedSet<String> unrecorded) {
+    /** Published by every node, so that one without agents has published something. */
+    public static final String SPOKEN = "systole:node";
+
+    public static final String WITNESS = "systole:witness";
+    public static final String ZONE = "systole:zone:";
+    public static final String WATCHDOG = "systole:watchdog:";
+    public static final String WATCHDOG_BOOT = "systole:watchdog-boot:";
+    public static final String FEEDS_ALONE = "systole:watchdog-fed-alone";
+    public static final String RESTART_DUE = "systole:restart-due:";
+
+    /** Prefix of {@code BOOT:DISK}. */
+    public static final String SBD = "systole:sbd:";
+
+    /** Prefix of {@code BOOT:ID}. */
+    public static final String MAILBOX = "systole:mailbox:";
+
+    static final String UNRECORDED = "systole:unrecorded:";
+
+    /** Prefix of {@code CLAIM:RESOURCE}: the configuration may have that device or address under another ID. */
+    static final String UNRECORDED_CLAIM = "systole:unrecorded-claim:";
+
+    private static final String PACE = "systole:pace:";
+
+    static final Capabilities NONE = of(new TreeSet<>());
+
+    /** Decodes what a node has published. */
+    public static Capabilities of(SortedSet<String> words) {
+        return new Capabilities(
+                Collections.unmodifiableSortedSet(new TreeSet<>(words)),
+                words.contains(WITNESS),
+                values(words, PACE).stream().findFirst().flatMap(Capabilities::pace),
+                values(words, ZONE).stream().findFirst(),
+                values(words, WATCHDOG).stream()
+                        .filter(millis -> millis.matches("\\d{1,18}"))
+                        .mapToLong(Long::parseLong)
+                        .findFirst(),
+                words.contains(FEEDS_ALONE),
+                values(words, UNRECORDED));
+    }
+
+    private static SortedSet<String> values(SortedSet<String> words, String prefix) {
+        SortedSet<String> values = new TreeSet<>();
+        words.subSet(prefix, prefix + Character.MAX_VALUE).forEach(word -> values.add(word.substring(prefix.length())));
+        return Collections.unmodifiableSortedSet(values);
+    }
+
+    private static Optional<Pace> pace(String value) {
+        try {
+            String[] millis = value.split("/", 2);
+            return Optional.of(new Pace(Long.parseLong(millis[0]), Long.parseLong(millis[millis.length - 1])));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // not two numbers, or no valid timings
+        }
+    }
+
+    /** The word for these timings. */
+    public static String word(Pace pace) {
+        return PACE + pace.keepaliveMillis() + "/" + pace.deadtimeMillis();
+    }
+
+    /** The word for a trait of a fencing driver. */
+    public static String word(Trait trait, String driver) {
+        return switch (trait) {
+            case UNFENCES -> "systole:unfences:" + driver;
+            case ON_TARGET -> "systole:on-target:" + driver;
+            case CANNOT_BE_READ -> "systole:unreadable:" + driver;
+            case OFF_ONLY -> "systole:off-only:" + driver;
+        };
+    }
+
+    public boolean hasDriver(String type) {
+        return words.contains(Definition.FENCING + type);
+    }
+
+    public boolean hasTrait(Trait trait, String driver) {
+        return words.contains(word(trait, driver));
+    }
+
+    /** The products that were updated on disk after the node started. */
+    public SortedSet<String> updatedProducts() {
+        return values(words, RESTART_DUE);
+    }
+
+    /** Earlier versions do not publish the boot in which the watchdog runs. */
+    boolean isWatchdogOf(Optional<String> boot) {
+        SortedSet<String> boots = values(words, WATCHDOG_BOOT);
+        return boots.isEmpty() || boot.filter(boots::contains).isPresent();
+    }
+
+    /** The values of {@link #SBD}, {@link #MAILBOX} or {@link #UNRECORDED_CLAIM} for one boot or claim. */
+    SortedSet<String> values(String prefix, String key) {
+        return new TreeSet<>(values(words, prefix + key + ":"));
+    }
+
+    /** What counts of these words if the node is to vote only. */
+    static SortedSet<String> ofWitness(SortedSet<String> words) {
+        SortedSet<String> left = new TreeSet<>(words);
+        left.removeIf(word -> !word.equals(SPOKEN)
+                && List.of(ZONE, PACE, LogLevel.WORD).stream().noneMatch(word::startsWith));
+        left.add(WITNESS);
+        return left;
+    }
+}
