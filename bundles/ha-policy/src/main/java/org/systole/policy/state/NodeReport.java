@@ -215,6 +215,7 @@ public record NodeReport(
         String agent = resource.attribute("class", "") + ":" + resource.attribute("provider", "") + ":"
                 + resource.attribute("type", "");
         List<HistoryEntry> entries = resource.children("lrm_rsc_op")
+                .filter(op -> op.attribute("display-only").isEmpty()) // a failure that has been recovered
                 .map(op -> HistoryEntry.of(resource.id(), op))
                 .toList();
         long locked = Long.parseLong(resource.attribute("shutdown-lock")

@@ -190,6 +190,9 @@ public final class LogLevel {
     /** Nodes report their calls into site plug-ins, and suspend those during which a node has crashed. */
     public static final int PLUGIN_CRASHES = 6;
 
+    /** A successful start removes every earlier failure from the operation history, not only a monitor's. */
+    public static final int RECOVERED_FAILURES = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 
