@@ -92,7 +92,7 @@ public final class PlacementForecast {
 
     private Places placesWithout(Set<String> lost, boolean fenced) {
         Places after = new Places(report, lost);
-        Element down = withNodesDown(input.cib(), lost);
+        Element down = withNodesDown(AgentElections.withAssumedScores(input.cib(), report, lost), lost);
         Plan plan = plan(input.with(down));
         Set<String> stopped = stoppedDuringFencing(plan, report);
         if (fenced && !stopped.isEmpty()) {
