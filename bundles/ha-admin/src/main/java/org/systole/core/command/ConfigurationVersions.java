@@ -35,5 +35,10 @@ public interface ConfigurationVersions {
      * @param reason as given with {@code --reason}
      * @param what the objects that changed, in a sentence; empty where the version before is not known
      */
-    record Version(CibVersion version, long at, String user, String client, String reason, String what) {}
+    record Version(CibVersion version, long at, String user, String client, String reason, String what) {
+        /** The reason with a space in place of each line break or other control character. */
+        public String reasonInOneLine() {
+            return reason.replaceAll("[\\p{Cc}\\v]+", " ");
+        }
+    }
 }

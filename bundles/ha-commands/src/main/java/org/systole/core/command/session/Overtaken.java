@@ -31,7 +31,8 @@ final class Overtaken {
             if (objects.stream().anyMatch(o -> wanted.contains(o.substring(o.indexOf(' ') + 1)))) {
                 return " " + version.what() + " was changed by " + version.user() + " with " + version.client() + " at "
                         + Instant.ofEpochSecond(version.at()).atZone(zone).toLocalDateTime()
-                        + (version.reason().isEmpty() ? "" : " (" + version.reason() + ")") + "; this change is by "
+                        + (version.reason().isEmpty() ? "" : " (" + version.reasonInOneLine() + ")")
+                        + "; this change is by "
                         + request.user() + ".";
             }
         }

@@ -31,7 +31,7 @@ class ConfigurationHistoryTest {
 
     @Test
     void listsWhoChangedWhatAndWhy() {
-        setOption("no-quorum-policy", "stop", "the new rack");
+        setOption("no-quorum-policy", "stop", "the new\r\nrack");
         assertThat(run("systole", "config", "history")).isEqualTo(ExitCode.OK);
         assertThat(terminal.out().lines().filter(l -> l.startsWith("0.13")))
                 .singleElement()
