@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.settings.Scope;
+import org.systole.cib.settings.SettingsTable;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -45,7 +47,7 @@ public final class YamlImport {
     }
 
     private Element document(String text) throws Refusal {
-        Map<String, Node> entries = yaml.mapping(yaml.read(text));
+        Map<String, Node> entries = yaml.read(text);
         Node format = entries.remove("format");
         if (format != null && !yaml.string(format).equals(YamlSchema.FORMAT)) {
             throw yaml.error(format, "this version of Systole reads only format " + YamlSchema.FORMAT);
@@ -59,9 +61,22 @@ public final class YamlImport {
                     .toList()));
         }
         if (!entries.isEmpty()) {
-            throw unknown(entries.entrySet().iterator().next(), YamlSchema.SECTIONS);
+            Map.Entry<String, Node> entry = entries.entrySet().iterator().next();
+            refuseMisplaced(entry, Scope.CLUSTER, "properties");
+            refuseMisplaced(entry, Scope.RESOURCE, "resource-defaults");
+            throw unknown(entry, YamlSchema.SECTIONS);
         }
         return configuration;
+    }
+
+    /** Refuses a setting that is written one level too high. */
+    private void refuseMisplaced(Map.Entry<String, Node> entry, Scope scope, String key) throws Refusal {
+        if (SettingsTable.find(scope, entry.getKey()).isPresent()) {
+            throw new Refusal(
+                    ExitCode.CONFIGURATION,
+                    yaml.at(entry.getValue().getStartMark()) + ": '" + entry.getKey() + "' is a " + scope.noun()
+                            + "; put it under '" + key + "'.");
+        }
     }
 
     private Refusal unknown(Map.Entry<String, Node> entry, List<Slot> slots) {
@@ -126,6 +141,9 @@ public final class YamlImport {
                     || !entry.getKey().matches("[A-Za-z][\\w-]*")
                     || !object.attribute(entry.getKey(), "").isEmpty()) {
                 throw unknown(entry, slots);
+            }
+            if (object.name().matches("primitive|group|clone")) {
+                refuseMisplaced(entry, Scope.RESOURCE, "meta");
             }
             String value = yaml.string(entry.getValue());
             Map<String, String> attributes =

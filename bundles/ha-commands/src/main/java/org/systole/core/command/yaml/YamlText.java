@@ -75,6 +75,10 @@ final class YamlText {
         // YAML would read these as line breaks, and normalize them.
         boolean escaped =
                 text.chars().anyMatch(c -> c == '\r' || c == 0x85 || c == 0x2028 || c == 0x2029 || c == 0xfeff);
+        if (text.equals("=")) {
+            // YAML 1.1 gives this scalar a type of its own, which PyYAML cannot load.
+            return new ScalarNode(Tag.STR, text, null, null, ScalarStyle.SINGLE_QUOTED);
+        }
         return new ScalarNode(
                 Tag.STR,
                 text,
@@ -85,10 +89,60 @@ final class YamlText {
                         : escaped || text.contains("\n") ? ScalarStyle.DOUBLE_QUOTED : ScalarStyle.PLAIN);
     }
 
-    Node read(String text) throws Refusal {
+    /** The top-level entries of all documents, without the {@code x-} keys, which only hold anchors. */
+    Map<String, Node> read(String text) throws Refusal {
         if (text.length() > MAX_CHARACTERS || text.lines().anyMatch(line -> line.length() > MAX_LINE)) {
             throw tooLarge();
         }
+        Map<String, Node> entries = new LinkedHashMap<>();
+        for (Node document : documents(JsonText.toYaml(text))) {
+            for (Map.Entry<String, Node> entry : mapping(document).entrySet()) {
+                String key = entry.getKey();
+                if (!key.startsWith("x-")) {
+                    entries.put(key, combine(key, entries.get(key), entry.getValue()));
+                }
+            }
+        }
+        return entries;
+    }
+
+    /** The value of a key that an earlier document may have too. */
+    private Node combine(String key, Node earlier, Node later) throws Refusal {
+        if (earlier == null || isBlank(earlier)) {
+            return later;
+        }
+        if (earlier instanceof SequenceNode first && later instanceof SequenceNode second) {
+            return new SequenceNode(
+                    Tag.SEQ,
+                    true,
+                    concat(first.getValue(), second.getValue()),
+                    first.getStartMark(),
+                    null,
+                    FlowStyle.AUTO);
+        }
+        if (earlier instanceof MappingNode first && later instanceof MappingNode second) {
+            return new MappingNode(
+                    Tag.MAP,
+                    true,
+                    concat(first.getValue(), second.getValue()),
+                    first.getStartMark(),
+                    null,
+                    FlowStyle.AUTO);
+        }
+        if (isBlank(later)
+                || (earlier instanceof ScalarNode first
+                        && later instanceof ScalarNode second
+                        && first.getValue().equals(second.getValue()))) {
+            return earlier;
+        }
+        throw error(later, "'" + key + "' has another value in an earlier document; merge the two");
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    private List<Node> documents(String text) throws Refusal {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(MAX_CHARACTERS);
         options.setNestingDepthLimit(MAX_DEPTH);
@@ -107,13 +161,18 @@ final class YamlText {
                     throw tooLarge();
                 }
             }
-            Node root = new Yaml(options).compose(new StringReader(text));
-            if (root == null) {
+            List<Node> documents = new ArrayList<>();
+            for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
+                checkExpanded(document, 0);
+                if (!isBlank(document) && !isNull(document)) {
+                    documents.add(document);
+                }
+            }
+            if (documents.isEmpty()) {
                 throw new Refusal(
                         ExitCode.DATA, source + " is empty; systole config export prints a file to begin with.");
             }
-            checkExpanded(root, 0);
-            return root;
+            return documents;
         } catch (MarkedYAMLException e) {
             // The library's message quotes the line, and an unquoted secret can look like an alias or a tag.
             throw new Refusal(
@@ -154,7 +213,14 @@ final class YamlText {
                         + " levels, with aliases expanded. Split it, or use XML.");
     }
 
+    /** A key whose value is {@code null} or {@code ~} is omitted, even if a merged mapping has it. */
     Map<String, Node> mapping(Node node) throws Refusal {
+        Map<String, Node> entries = entries(node);
+        entries.values().removeIf(YamlText::isNull);
+        return entries;
+    }
+
+    private Map<String, Node> entries(Node node) throws Refusal {
         Map<String, Node> entries = new LinkedHashMap<>();
         if (isBlank(node)) {
             return entries;
@@ -167,12 +233,12 @@ final class YamlText {
             Node value = entry.getValueNode();
             if (entry.getKeyNode().getTag().equals(Tag.MERGE)) {
                 merged.addAll(value instanceof SequenceNode list ? list.getValue() : List.of(value));
-            } else if (entries.put(string(entry.getKeyNode()), value) != null) {
-                throw error(entry.getKeyNode(), "'" + string(entry.getKeyNode()) + "' is given twice; remove one");
+            } else if (entries.put(scalar(entry.getKeyNode()), value) != null) {
+                throw error(entry.getKeyNode(), "'" + scalar(entry.getKeyNode()) + "' is given twice; remove one");
             }
         }
         for (Node other : merged) {
-            mapping(other).forEach(entries::putIfAbsent);
+            entries(other).forEach(entries::putIfAbsent);
         }
         return entries;
     }
@@ -188,6 +254,13 @@ final class YamlText {
     }
 
     String string(Node node) throws Refusal {
+        if (isNull(node)) {
+            throw error(node, "expected a value, but null stands for none; remove it, or quote it");
+        }
+        return scalar(node);
+    }
+
+    private String scalar(Node node) throws Refusal {
         if (!(node instanceof ScalarNode scalar) || isBlank(node)) {
             throw error(node, "expected a single value; quote it if it is empty or begins with punctuation");
         }
@@ -195,6 +268,11 @@ final class YamlText {
             throw error(node, "a control character cannot be stored; remove it");
         }
         return scalar.getValue();
+    }
+
+    /** A blank is not taken for null, because it is more often a forgotten value, or one that begins with '#'. */
+    private static boolean isNull(Node node) {
+        return node.getTag().equals(Tag.NULL) && !isBlank(node);
     }
 
     private static boolean isBlank(Node node) {
