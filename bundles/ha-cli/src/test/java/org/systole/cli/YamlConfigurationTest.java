@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.change.Authorship;
 import org.systole.cib.legacy.LegacyImport;
 import org.systole.cib.verify.Secrets;
 import org.systole.cib.verify.Verifier;
@@ -80,13 +81,13 @@ class YamlConfigurationTest {
         Files.writeString(file, Xml.print(Xml.parse(name, EMPTY).replacing(configuration)));
         String yaml = export();
 
-        assertThat(apply(yaml)).as(name).startsWith("Nothing to do");
-        assertThat(run("apply -f - --prune", yaml.getBytes(UTF_8))).as(name).startsWith("Nothing to do");
+        assertThat(apply(yaml)).as(name).contains("Nothing to do");
+        assertThat(run("apply -f - --prune", yaml.getBytes(UTF_8))).as(name).contains("Nothing to do");
         Element bare = Element.of("configuration")
                 .and(configuration.childOrEmpty("nodes").mapChildren(node -> node.withChildren(List.of())));
         assertThat(content("", YamlImport.read(name, yaml, bare)))
                 .as(name)
-                .isEqualTo(content("", Secrets.masked(configuration)));
+                .isEqualTo(content("", Secrets.masked(Authorship.exported(configuration))));
     }
 
     /** Every element that says something, with its ancestors and without ids. */
@@ -208,6 +209,32 @@ class YamlConfigurationTest {
                         before.replace("1:30", "2:45").lines().skip(1).toList());
     }
 
+    @Test
+    void nullIsNoValue() {
+        apply(DUMMY + "  meta: ~\n  parameters: {<<: {a: b}, a: null, c: ~, d: NULL, e: 'null', f: =}");
+
+        assertThat(export()).contains("parameters:\n      e: 'null'\n      f: '='\n");
+    }
+
+    @Test
+    void anchorsAndSeveralDocumentsAreRead() {
+        apply(
+                """
+                ---
+                format: 1
+                x-usual: &usual [{name: monitor, interval: 17s}]
+                properties: {batch-limit: 7}
+                resources: [{primitive: a, agent: 'ocf:x:Y', operations: *usual}]
+                ---
+                format: 1
+                properties: {migration-limit: 8}
+                resources: [{primitive: b, agent: 'ocf:x:Y'}]
+                ---
+                """);
+
+        assertThat(export()).contains("17s", "batch-limit", "migration-limit", "primitive: a", "primitive: b");
+    }
+
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 Arguments.of(DUMMY + "  paramters: {a: b}", ":4:.*Did you mean 'parameters'"),
@@ -220,7 +247,14 @@ class YamlConfigurationTest {
                 Arguments.of(DUMMY + "  parameters: {password: !hunter2 x}", ":4:.*quote"),
                 Arguments.of(DUMMY + "  parameters: {password: '***'}", "password"),
                 Arguments.of(DUMMY + "  parameters:\n    colour: #fff", ":5:.*quote"),
-                Arguments.of(DUMMY + "---\n" + DUMMY, "another document"),
+                Arguments.of(DUMMY + "---\n" + DUMMY, ":6:.*defined twice"),
+                Arguments.of("properties: {batch-limit: 1}\n---\nproperties: {batch-limit: 2}", ":3:.*given twice"),
+                Arguments.of(DUMMY + "---\nresources: {a: b}", ":5:.*earlier document"),
+                Arguments.of(DUMMY + "  target-role: Stopped", ":4:.*put it under 'meta'"),
+                Arguments.of("resources: [{clone: c, promotable: true}]", ":1:.*put it under 'meta'"),
+                Arguments.of("stonith-enabled: false", ":1:.*put it under 'properties'"),
+                Arguments.of("resource-stickiness: 1", ":1:.*put it under 'resource-defaults'"),
+                Arguments.of("constraints: [{order: o, sets: [{resources: [~]}]}]", ":1:.*null stands for none"),
                 Arguments.of("constraints:\n- {order: o, first: x, then: y}", ":2:"),
                 Arguments.of("nodes: [{name: node9}]", ":1:.*no node 'node9'"),
                 Arguments.of("format: 2", "only format 1"),

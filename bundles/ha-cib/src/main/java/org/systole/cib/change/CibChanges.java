@@ -24,7 +24,8 @@ import org.systole.cib.verify.Verifier;
  * as payload means its contents, and a whole {@code <cib>} given for one section means that section. What comes out
  * must verify: a change that adds an error is refused with the findings. The status section belongs to the cluster: a
  * request that would change it is refused, and the status inside a whole {@code <cib>} given as payload is ignored.
- * Stars in place of a secret, as they are shown to most, mean the secret that is stored.
+ * Stars in place of a secret, as they are shown to most, mean the secret that is stored. Replacing or erasing all
+ * options keeps those that Systole sets for a new cluster.
  */
 public final class CibChanges {
     /** Attributes of the root that the cluster writes; a payload can only raise the version. */
@@ -60,7 +61,8 @@ public final class CibChanges {
         if (edit instanceof Edit.Nothing nothing) {
             return new Outcome.Unchanged(nothing.sentence());
         }
-        Element edited = Secrets.restored(cib, ((Edit.Done) edit).cib());
+        Edit.Done done = (Edit.Done) edit;
+        Element edited = Secrets.restored(cib, done.cib());
         Optional<String> lost = Secrets.lost(cib, edited);
         return lost.isPresent()
                 ? new Outcome.Refused(
@@ -68,7 +70,7 @@ public final class CibChanges {
                         "the value " + Secrets.STARS + " of " + lost.get()
                                 + " is a placeholder for a hidden secret, but no secret is stored there; specify the"
                                 + " actual secret")
-                : judged(cib, edited, request);
+                : judged(cib, edited, request, done.note());
     }
 
     /** The document as the request would leave it, unjudged, which is much quicker; the same one if it does not fit. */
@@ -94,14 +96,27 @@ public final class CibChanges {
             case CREATE -> placing.create(request.target());
             case MODIFY -> placing.modify(request.target(), false);
             case MODIFY_OR_CREATE -> placing.modify(request.target(), true);
-            case REPLACE -> placing.replace(request.target());
+            case REPLACE -> payload.name().matches("cib|configuration|crm_config")
+                    ? placing.replace(request.target()).then(next -> withInitialOptions(cib, next))
+                    : placing.replace(request.target());
             case DELETE -> delete(cib, request, true);
             case DELETE_ALL -> delete(cib, request, false);
-            case ERASE -> erase(cib);
+            case ERASE -> erase(cib).then(next -> withInitialOptions(cib, next));
             case PATCH -> patch(cib, payload);
             case BUMP -> new Edit.Done(cib);
             case UPGRADE -> upgrade(cib);
         };
+    }
+
+    private static Edit withInitialOptions(Element before, Element after) {
+        SettingRetention retention = new SettingRetention(
+                before.childOrEmpty("configuration"),
+                after.childOrEmpty("configuration"),
+                SettingRetention.Source.CIBADMIN);
+        return retention
+                .summary()
+                .map(summary -> new Edit.Done(after.replacing(retention.configuration()), "\n  " + summary))
+                .orElse(new Edit.Done(after));
     }
 
     private static boolean needsPayload(CibRequest request) {
@@ -206,7 +221,7 @@ public final class CibChanges {
         return new Edit.Done(out);
     }
 
-    private static Outcome judged(Element before, Element after, CibRequest request) {
+    private static Outcome judged(Element before, Element after, CibRequest request, String note) {
         if (!before.childOrEmpty("status").equals(after.childOrEmpty("status"))
                 || after.children("status").count() != before.children("status").count()) {
             Edit.No no = (Edit.No) statusRefused();
@@ -214,7 +229,7 @@ public final class CibChanges {
         }
         boolean bump = request.operation() == CibRequest.Operation.BUMP;
         if (before.equals(after) && !bump) {
-            return new Outcome.Unchanged("the configuration already matches the request");
+            return new Outcome.Unchanged("the configuration already matches the request" + note);
         }
         if (leavesNoRoom(CibVersion.of(before), CibVersion.of(after))) {
             return new Outcome.Refused(
@@ -236,7 +251,7 @@ public final class CibChanges {
         String what = bump ? "epoch incremented" : Difference.sentence(before, next);
         return new Outcome.Changed(
                 next,
-                what + "; configuration " + CibVersion.of(before) + " -> " + CibVersion.of(next)
+                what + "; configuration " + CibVersion.of(before) + " -> " + CibVersion.of(next) + note
                         + lines(Verifier.added(Severity.WARNING, found, foundBefore)));
     }
 

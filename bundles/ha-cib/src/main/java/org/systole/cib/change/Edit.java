@@ -5,7 +5,12 @@ import org.systole.cib.Element;
 
 /** A step on the way to an {@link Outcome}: the document after it, or why not. */
 sealed interface Edit {
-    record Done(Element cib) implements Edit {}
+    /** @param note is appended to the sentence of the outcome */
+    record Done(Element cib, String note) implements Edit {
+        Done(Element cib) {
+            this(cib, "");
+        }
+    }
 
     record Nothing(String sentence) implements Edit {}
 

@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.systole.cib.Element;
+import org.systole.cib.change.Authorship;
+import org.systole.cib.change.SettingRetention;
+import org.systole.cib.change.SettingRetention.Source;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.ChangeReview;
@@ -22,7 +25,7 @@ import org.systole.core.command.yaml.YamlImport;
  * {@code systole apply -f FILE}: the objects in the file become as they are there, again and again without a further
  * change. Of options and attributes only those named are set. What the file does not have is left alone, and with
  * {@code --prune} removed from the sections that the file has. With {@code --since} the file is an earlier version with
- * changes in it, and only these are made.
+ * changes in it, and only these are made. {@link SettingRetention} protects what no user wrote.
  */
 final class Apply {
     private static final Set<String> OPTIONS = Set.of("cluster_property_set", "meta_attributes", "node");
@@ -50,10 +53,16 @@ final class Apply {
         Element base = since.isPresent()
                 ? ConfigurationHistory.configuration(session.cluster().versions(), since.get())
                 : session.cib().childOrEmpty("configuration");
-        Element given = isXml ? configuration(file, session.parse(source, text)) : YamlImport.read(source, text, base);
+        Element given = isXml
+                ? configuration(file, session.parse(source, text))
+                : YamlImport.read(source, text, Authorship.withExportedPairs(base));
         refuseDuplicates(given);
-        Element wanted = wanted(base, given, session.words().has("prune"));
-        boolean changed = ConfigurationEdit.make(session, ChangeReview.Policy.FILE, base, wanted);
+        SettingRetention retention = new SettingRetention(
+                base,
+                overlay(base, given, session.words().has("prune")),
+                isXml && since.isPresent() ? Source.EDITOR : Source.FILE);
+        retention.summary().ifPresent(session::println);
+        boolean changed = ConfigurationEdit.make(session, ChangeReview.Policy.FILE, base, retention.configuration());
         return changed && session.words().has("exit-code") ? ExitCode.INVALID : ExitCode.OK;
     }
 
@@ -80,14 +89,18 @@ final class Apply {
             session.warn(
                     "Warning: '***' stands for a secret that this cluster has stored. For a file that also works elsewhere, use file:/PATH values.");
         }
-        String yaml = YamlExport.of(PluginCrashOption.removeFrom(configuration));
+        String yaml = YamlExport.of(Authorship.exported(configuration));
         session.print(yaml);
         session.data("yaml", yaml);
         return ExitCode.OK;
     }
 
-    /** What a configuration becomes when the given one is applied to it. */
+    /** What a configuration becomes when its edited XML is applied to it. */
     static Element wanted(Element base, Element given, boolean prune) {
+        return new SettingRetention(base, overlay(base, given, prune), Source.EDITOR).configuration();
+    }
+
+    private static Element overlay(Element base, Element given, boolean prune) {
         Element wanted = base;
         for (Element section : given.children()) {
             Element present = base.childOrEmpty(section.name());
@@ -97,7 +110,7 @@ final class Apply {
             Element next = prune ? present.withChildren(section.children()) : new Apply(section).into(present);
             wanted = base.child(section.name()).isPresent() ? wanted.replacing(next) : wanted.and(next);
         }
-        return PluginCrashOption.carryOver(base, wanted);
+        return wanted;
     }
 
     /** A whole document, a configuration or one section. */

@@ -7,6 +7,8 @@ import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.change.Alterations;
+import org.systole.cib.change.SettingRetention;
+import org.systole.cib.change.SettingRetention.Source;
 import org.systole.cib.report.Show;
 import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.command.ConfigurationVersions.Version;
@@ -50,7 +52,7 @@ final class ConfigurationHistory {
         Show show =
                 new Show(Set.of(), session.clock().instant(), session.clock().getZone());
         String what = v.what().isEmpty() ? "(the previous version is not stored on this node)" : v.what();
-        return List.of(name(v.version()), show.time(v.at()), v.user(), v.client(), what, v.reason());
+        return List.of(name(v.version()), show.time(v.at()), v.user(), v.client(), what, v.reasonInOneLine());
     }
 
     /** The last part of a version counts changes of the status and says nothing here. */
@@ -81,11 +83,16 @@ final class ConfigurationHistory {
     ExitCode rollback() throws Refusal, UsageError {
         Element current = session.cib().childOrEmpty("configuration");
         ConfigurationEdit.make(
-                session,
-                ChangeReview.Policy.EARLIER_VERSION,
-                current,
-                PluginCrashOption.carryOver(current, configuration(2)));
+                session, ChangeReview.Policy.EARLIER_VERSION, current, restorable(session, configuration(2)));
         return ExitCode.OK;
+    }
+
+    /** An earlier {@code <configuration>} with the current settings that no user wrote. Prints what those are. */
+    static Element restorable(Session session, Element earlier) {
+        SettingRetention retention =
+                new SettingRetention(session.cib().childOrEmpty("configuration"), earlier, Source.HISTORY);
+        retention.summary().ifPresent(session::println);
+        return retention.configuration();
     }
 
     /** Who changed an object last, then who did before, newest first. */

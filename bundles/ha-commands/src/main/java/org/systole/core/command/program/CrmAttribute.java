@@ -132,6 +132,9 @@ final class CrmAttribute implements Command {
         String setId = options ? "cib-bootstrap-options" : section + "-options";
         PairSelection selection = new PairSelection(session, holder, set, setId, name);
         if (words.has("update")) {
+            if (selection.updateAsAgent(words.value("update").orElse(""))) {
+                return ExitCode.OK;
+            }
             return new PairUpdate(
                             session,
                             Operation.MODIFY_OR_CREATE,

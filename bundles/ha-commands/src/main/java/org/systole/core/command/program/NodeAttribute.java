@@ -98,6 +98,9 @@ final class NodeAttribute {
         if (untilReboot) {
             return change(Optional.of(Increment.resolve(asked, transientValue())), Increment.parse(asked));
         }
+        if (selection().updateAsAgent(asked)) {
+            return ExitCode.OK;
+        }
         return new PairUpdate(
                         session,
                         Operation.MODIFY_OR_CREATE,

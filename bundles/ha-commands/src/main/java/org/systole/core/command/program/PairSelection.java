@@ -4,8 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
+import org.systole.cib.change.Authorship;
+import org.systole.cib.change.Increment;
+import org.systole.cib.settings.Scope;
+import org.systole.cib.settings.SettingsTable;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.CallerEnvironment;
 import org.systole.core.command.session.Pairs;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
@@ -68,10 +74,48 @@ record PairSelection(Session session, Element owner, String kind, String default
     Function<String, Element> setter() throws Refusal {
         Optional<Element> match = match();
         String set = match.map(Element::id).or(this::setName).orElse(defaultSet);
-        String id = pair().map(Element::id).or(this::pairId).orElse(set + "-" + Pairs.xmlId(name));
+        String id = pair().map(Element::id)
+                .or(this::pairId)
+                .orElseGet(() -> set + "-" + Pairs.xmlId(name) + (isRecordedByAgent() ? Authorship.AGENT_SUFFIX : ""));
         if (setName().isEmpty() && match.flatMap(found -> found.child("rule")).isPresent()) {
             session.warn("Warning: " + name + " is in the set " + set + ", which applies only while its rule holds.");
         }
         return value -> Element.of(kind, "id", set).and(Element.of("nvpair", "id", id, "name", name, "value", value));
+    }
+
+    /**
+     * If an agent changes a pair that is not marked as an agent's yet, sets the value and marks the pair.
+     *
+     * @return whether it has done so; otherwise the caller must set the value
+     */
+    boolean updateAsAgent(String value) throws Refusal {
+        Optional<Element> unmarked = pair().filter(pair -> !pair.id().endsWith(Authorship.AGENT_SUFFIX)
+                && !pair.attribute("value", value).equals(value));
+        if (unmarked.isEmpty() || Increment.parse(value).isPresent() || !isRecordedByAgent()) {
+            return false;
+        }
+        String id = unmarked.get().id();
+        if (session.cib().childOrEmpty("configuration").descendants().anyMatch(element -> element.attribute(
+                        "id-ref", element.attribute("reference", ""))
+                .equals(id))) {
+            return false;
+        }
+        // The agent on another node may have marked the pair meanwhile.
+        String marked = id + Authorship.AGENT_SUFFIX;
+        session.change(
+                Operation.REPLACE,
+                "/cib/configuration//nvpair[@id='" + id + "' or @id='" + marked + "']",
+                Optional.of(unmarked.get().with("id", marked).with("value", value)));
+        return true;
+    }
+
+    /** Options and meta attributes are instructions to the cluster, whoever sets them. */
+    private boolean isRecordedByAgent() {
+        boolean instruction = kind.equals("meta_attributes")
+                || (kind.equals("cluster_property_set")
+                        && SettingsTable.find(Scope.CLUSTER, name).isPresent());
+        return !instruction
+                && pairId().isEmpty()
+                && CallerEnvironment.resource(session.terminal()).isPresent();
     }
 }

@@ -167,7 +167,9 @@ final class ResourceParameters {
         if (parameter.reachesRelatives()) {
             payload = parameter.memberChanges(resource, value).stream().reduce(payload, Element::and);
         }
-        ExitCode code = session.change(Operation.MODIFY_OR_CREATE, payload);
+        ExitCode code = parameter.in(resource).updateAsAgent(value)
+                ? ExitCode.OK
+                : session.change(Operation.MODIFY_OR_CREATE, payload);
         Element pair = payload.children().get(0).children().get(0);
         session.done(
                 "Set '" + resource.id() + "' option: id=" + pair.id() + " name=" + parameter.name + " value=" + value);

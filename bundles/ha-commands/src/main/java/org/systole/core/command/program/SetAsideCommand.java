@@ -60,7 +60,7 @@ final class SetAsideCommand {
                 session,
                 ChangeReview.Policy.EARLIER_VERSION,
                 session.cib().childOrEmpty("configuration"),
-                wanted.configuration());
+                ConfigurationHistory.restorable(session, wanted.configuration()));
         // The secrets come first, because agents are called as soon as the configuration changes.
         for (Verb request : secrets) {
             session.submit(request);

@@ -1,0 +1,122 @@
+package org.systole.cib.change;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.systole.cib.Element;
+
+/**
+ * Tells who wrote an {@code nvpair} or a constraint. The answer depends only on its id and name, so it is the same for
+ * a cluster, a stored version and a file of any release (decision 0052).
+ */
+public final class Authorship {
+    /** Ends the id of a pair that an agent has written. */
+    public static final String AGENT_SUFFIX = ".agent-record";
+
+    static final Set<String> SETS = Set.of("cluster_property_set", "instance_attributes", "utilization");
+
+    /** What well-known agents and their hooks store, for the pairs that lack the suffix. */
+    private static final Pattern RECORDED_PROPERTY =
+            Pattern.compile("plugin-crashes|.+_REPL_INFO|hana_.+_site_srHook_.+");
+
+    private static final String DATA_STATUS = "-data-status";
+    private static final String PROMOTION_SCORE = "master-";
+
+    /** The groups of settings that a replaced configuration treats differently. */
+    public enum Kind {
+        /** Written by a user, with a command or a file. */
+        USER,
+        /** An option that Systole sets for a new cluster. */
+        INITIAL_OPTION,
+        /** The option without which the ACLs have no effect. */
+        ACCESS_CONTROL,
+        /** A move, a ban, an acknowledgement or a promotion score. It is not exported, but a file may set it. */
+        TEMPORARY,
+        /** What an agent, a fence handler or Systole has observed. It is not exported, and no file changes it. */
+        RECORD
+    }
+
+    private final Set<String> resources = new TreeSet<>();
+
+    /** Takes the {@code <configuration>} elements whose settings will be classified. */
+    Authorship(Element... configurations) {
+        Stream.of(configurations)
+                .flatMap(
+                        configuration -> configuration.childOrEmpty("resources").descendants())
+                .filter(element -> element.name().equals("primitive"))
+                .forEach(primitive -> resources.add(primitive.id()));
+    }
+
+    Kind ofPair(Element owner, Element pair) {
+        String name = pair.attribute("name", "");
+        if (pair.id().endsWith(AGENT_SUFFIX)) {
+            return Kind.RECORD;
+        }
+        return switch (owner.name()) {
+            case "crm_config" -> ofProperty(name);
+            case "node" -> ofNodeAttribute(name);
+            default -> Kind.USER;
+        };
+    }
+
+    private static Kind ofProperty(String name) {
+        return switch (name) {
+            case "two-node", "no-quorum-grace", "failure-retry" -> Kind.INITIAL_OPTION;
+            case "enable-acl" -> Kind.ACCESS_CONTROL;
+            case "acknowledged-problems" -> Kind.TEMPORARY;
+            default -> RECORDED_PROPERTY.matcher(name).matches() ? Kind.RECORD : Kind.USER;
+        };
+    }
+
+    private Kind ofNodeAttribute(String name) {
+        if (name.endsWith(DATA_STATUS) && resources.contains(name.substring(0, name.lastIndexOf(DATA_STATUS)))) {
+            return Kind.RECORD;
+        }
+        return name.startsWith(PROMOTION_SCORE) && resources.contains(name.substring(PROMOTION_SCORE.length()))
+                ? Kind.TEMPORARY
+                : Kind.USER;
+    }
+
+    static Kind ofConstraint(Element constraint) {
+        if (constraint.id().startsWith("drbd-fence-by-handler-")) {
+            return Kind.RECORD;
+        }
+        return Stream.of("cli-prefer-", "cli-ban-", "cli-standby-").anyMatch(constraint.id()::startsWith)
+                ? Kind.TEMPORARY
+                : Kind.USER;
+    }
+
+    /** The part of a {@code <configuration>} that belongs in a file. */
+    public static Element exported(Element configuration) {
+        return new Authorship(configuration)
+                .withoutUnexportedPairs(configuration, set -> null)
+                .mapChildren(section -> section.name().equals("constraints")
+                        ? section.mapChildren(constraint -> isExported(ofConstraint(constraint)) ? constraint : null)
+                        : section);
+    }
+
+    /** The {@code <configuration>} with all its sets, but without the pairs that an export omits. */
+    public static Element withExportedPairs(Element configuration) {
+        return new Authorship(configuration).withoutUnexportedPairs(configuration, set -> set);
+    }
+
+    private Element withoutUnexportedPairs(Element owner, UnaryOperator<Element> ifEmptied) {
+        return owner.mapChildren(child -> {
+            if (!SETS.contains(child.name())) {
+                return withoutUnexportedPairs(child, ifEmptied);
+            }
+            List<Element> rest = child.children().stream()
+                    .filter(pair -> isExported(ofPair(owner, pair)))
+                    .toList();
+            Element set = child.withChildren(rest);
+            return rest.isEmpty() && !child.children().isEmpty() ? ifEmptied.apply(set) : set;
+        });
+    }
+
+    private static boolean isExported(Kind kind) {
+        return kind != Kind.TEMPORARY && kind != Kind.RECORD;
+    }
+}

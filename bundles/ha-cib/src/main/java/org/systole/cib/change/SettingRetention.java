@@ -1,0 +1,206 @@
+package org.systole.cib.change;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.cib.Element;
+import org.systole.cib.change.Authorship.Kind;
+
+/**
+ * Carries the settings that no user wrote from a {@code <configuration>} into the one that replaces it. They keep their
+ * positions, so a repeated replacement changes nothing. They are removed with their resource or node.
+ */
+public final class SettingRetention {
+    private static final int MAX_NAMED = 12;
+
+    /** Where the new configuration comes from, which decides what is retained. */
+    public enum Source {
+        /** A file, which says nothing about what it omits. */
+        FILE,
+        /** The edited XML of a version, from which a user may have deleted a move. */
+        EDITOR,
+        /** A stored version, which undoes all that users have done since. */
+        HISTORY,
+        /** Pacemaker's tools, which agents and fence handlers use too, and which do not know Systole's options. */
+        CIBADMIN;
+
+        private Set<Kind> retained() {
+            return switch (this) {
+                case FILE -> EnumSet.of(Kind.INITIAL_OPTION, Kind.ACCESS_CONTROL, Kind.TEMPORARY, Kind.RECORD);
+                case EDITOR -> EnumSet.of(Kind.INITIAL_OPTION, Kind.ACCESS_CONTROL, Kind.RECORD);
+                case HISTORY -> EnumSet.of(Kind.INITIAL_OPTION, Kind.RECORD);
+                case CIBADMIN -> EnumSet.of(Kind.INITIAL_OPTION);
+            };
+        }
+    }
+
+    private final Set<Kind> retained;
+    private final Authorship authorship;
+    private final Map<String, Element> currentOwners = new TreeMap<>();
+    private final Set<String> targets = new TreeSet<>();
+    private final SortedSet<String> kept = new TreeSet<>();
+    private final SortedSet<String> ignored = new TreeSet<>();
+    private final Element configuration;
+
+    /** Takes two {@code <configuration>} elements. */
+    public SettingRetention(Element current, Element wanted, Source source) {
+        this.retained = source.retained();
+        this.authorship = new Authorship(current, wanted);
+        current.descendants()
+                .filter(element -> element.name().equals("constraints")
+                        || sets(element).findAny().isPresent())
+                .forEach(owner -> currentOwners.put(key(owner), owner));
+        Stream.of("resources", "tags")
+                .flatMap(section -> wanted.childOrEmpty(section).descendants())
+                .forEach(element -> targets.add(element.id()));
+        this.configuration = retain(wanted);
+    }
+
+    /** The wanted configuration with the retained settings. */
+    public Element configuration() {
+        return configuration;
+    }
+
+    /** One line that says where the result differs from what was wanted; empty if it does not. */
+    public Optional<String> summary() {
+        List<String> sentences = new ArrayList<>();
+        if (!kept.isEmpty()) {
+            sentences.add("Kept, because only an explicit command removes them: " + names(kept) + ".");
+        }
+        if (!ignored.isEmpty()) {
+            sentences.add("Not written, because an agent, a fence handler or Systole maintains them: " + names(ignored)
+                    + ".");
+        }
+        return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
+    }
+
+    private static String names(SortedSet<String> names) {
+        return names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
+    }
+
+    private Element retain(Element wanted) {
+        if (wanted.name().equals("nvpair")) {
+            return wanted;
+        }
+        Element current = currentOwners.getOrDefault(key(wanted), Element.of(wanted.name()));
+        return wanted.name().equals("constraints")
+                ? retainConstraints(current, wanted)
+                : retainPairs(current, withoutChangedRecords(current, wanted.mapChildren(this::retain)));
+    }
+
+    private Element retainConstraints(Element current, Element wanted) {
+        List<Element> result = new ArrayList<>();
+        for (Element constraint : wanted.children()) {
+            Kind kind = Authorship.ofConstraint(constraint);
+            boolean stored = retained.contains(kind) && current.children().contains(constraint);
+            if (isRecord(kind) && !stored) {
+                ignored.add(constraint.id());
+            } else if (!stored || hasTarget(constraint)) {
+                result.add(constraint);
+            }
+        }
+        for (int index = 0; index < current.children().size(); index++) {
+            Element constraint = current.children().get(index);
+            if (retained.contains(Authorship.ofConstraint(constraint))
+                    && hasTarget(constraint)
+                    && result.stream().noneMatch(other -> other.id().equals(constraint.id()))) {
+                result.add(Math.min(index, result.size()), constraint);
+                noteKept(constraint.id());
+            }
+        }
+        return wanted.withChildren(result);
+    }
+
+    private boolean hasTarget(Element constraint) {
+        return constraint.attribute("rsc").map(targets::contains).orElse(true);
+    }
+
+    private Element withoutChangedRecords(Element current, Element wanted) {
+        return wanted.mapChildren(set -> {
+            if (!Authorship.SETS.contains(set.name())) {
+                return set;
+            }
+            Element rest = set.mapChildren(pair -> changesRecord(current, set, pair) ? null : pair);
+            boolean emptied = rest.children().isEmpty() && !set.children().isEmpty();
+            return emptied && indexOf(current, set) < 0 ? null : rest;
+        });
+    }
+
+    private boolean changesRecord(Element current, Element set, Element pair) {
+        List<Element> stored = namesakes(current, set, pair).toList();
+        boolean changes = !stored.contains(pair)
+                && Stream.concat(Stream.of(pair), stored.stream())
+                        .anyMatch(candidate -> isRecord(authorship.ofPair(current, candidate)));
+        if (changes
+                && stored.stream().noneMatch(other -> other.attribute("value").equals(pair.attribute("value")))) {
+            ignored.add(pair.attribute("name", pair.id()));
+        }
+        return changes;
+    }
+
+    private Element retainPairs(Element current, Element wanted) {
+        Element result = wanted;
+        for (Element set : sets(current).toList()) {
+            for (Element pair : set.children()) {
+                Kind kind = authorship.ofPair(current, pair);
+                if (retained.contains(kind)
+                        && namesakes(wanted, set, pair).noneMatch(given -> kind != Kind.RECORD || given.equals(pair))) {
+                    result = insert(result, indexOf(current, set), set, pair);
+                    noteKept(pair.attribute("name", pair.id()));
+                }
+            }
+        }
+        return result;
+    }
+
+    private void noteKept(String name) {
+        if (!ignored.contains(name)) {
+            kept.add(name);
+        }
+    }
+
+    private static Element insert(Element owner, int position, Element set, Element pair) {
+        List<Element> children = new ArrayList<>(owner.children());
+        int index = indexOf(owner, set);
+        if (index < 0) {
+            index = Math.min(position, children.size());
+            children.add(index, set.withChildren(set.children("rule").toList()));
+        }
+        List<Element> pairs = new ArrayList<>(children.get(index).children());
+        pairs.add(Math.min(set.children().indexOf(pair), pairs.size()), pair);
+        children.set(index, children.get(index).withChildren(pairs));
+        return owner.withChildren(children);
+    }
+
+    private boolean isRecord(Kind kind) {
+        return kind == Kind.RECORD && retained.contains(kind);
+    }
+
+    private static Stream<Element> sets(Element owner) {
+        return owner.children().stream().filter(child -> Authorship.SETS.contains(child.name()));
+    }
+
+    /** The pairs of the owner that set the same thing as the given one. */
+    private static Stream<Element> namesakes(Element owner, Element set, Element pair) {
+        return owner.children(set.name())
+                .flatMap(other -> other.children("nvpair"))
+                .filter(other -> other.attribute("name").equals(pair.attribute("name")));
+    }
+
+    private static int indexOf(Element owner, Element set) {
+        return owner.children().stream().map(SettingRetention::key).toList().indexOf(key(set));
+    }
+
+    private static String key(Element element) {
+        return element.name() + " " + element.attribute("uname", element.id());
+    }
+}
