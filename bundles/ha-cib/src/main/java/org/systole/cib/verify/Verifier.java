@@ -20,6 +20,7 @@ public final class Verifier {
     private static final List<Rule> MEANING = List.of(
             new SettingRule(),
             new AliasRule(),
+            new OverriddenValueRule(),
             new OperationRule(),
             new AddressRule(),
             new BuiltInAgentRule(),

@@ -3,6 +3,7 @@ package org.systole.core.status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -224,6 +225,10 @@ public final class StatusModel {
                                 .anyMatch(instance -> !instance.agent().startsWith("stonith:")))
                         .map(Item::id)
                         .toList();
-        return new Forecast(Optional.empty(), coverage.method(), destinations, lost);
+        String method = report.resources().stream()
+                .filter(item -> AgentElections.follow(item, Set.of(node)))
+                .map(item -> "; the agent of " + item.id() + " chooses the new primary")
+                .reduce(coverage.method(), String::concat);
+        return new Forecast(Optional.empty(), method, destinations, lost);
     }
 }
