@@ -23,6 +23,8 @@ record AdministrationRoutes(Screens.Runner runner) {
                     AgentForm.json(output("crm_attribute", "--list-options=cluster", "--output-as=xml")
                             .replaceFirst("(?s).*(<resource-agent.*</resource-agent>).*", "$1")));
             case "/api/audit" -> Optional.of(lines("systole", "history", "audit"));
+            case "/api/audit-records" -> Optional.of(output("systole", "history", "audit", "--output-as=json"));
+            case "/api/constraints" -> Optional.of(output("systole", "constraint", "show", "--output-as=json"));
             case "/api/users" -> Optional.of(lines("systole", "user", "list"));
             case "/api/user" -> Optional.of(user(form));
             case "/api/plugin" -> Optional.of(output(

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -218,10 +217,6 @@ final class ConsoleSite implements WebServer.Site {
                 form.getOrDefault("object", ""),
                 form.getOrDefault("verb", ""),
                 form.getOrDefault("node", ""));
-        List<String> words = new ArrayList<>(order.words());
-        if (!form.getOrDefault("run", "").equals("yes")) {
-            words.add("--dry-run");
-        }
-        return Response.json(OK, Screens.answer(order.line(), runner.run(words, "")));
+        return Response.json(OK, Screens.carry(order.words(), "", form, runner));
     }
 }

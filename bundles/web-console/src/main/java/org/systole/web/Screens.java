@@ -41,7 +41,7 @@ final class Screens {
 
     static final String CLOSED =
             "Only administrators can create reports, read the node's log and edit the configuration in the console."
-                    + " Other users can run 'cibadmin --query' to see the part that they may read.";
+                    + " Other users can run 'systole config export' to see the part that they may read.";
 
     private final Insight insight;
     private final EventLog events;
@@ -160,11 +160,13 @@ final class Screens {
 
     /** Has the cluster's own scheduler plan for something that did not happen. */
     private static String whatIf(Map<String, String> form, Runner runner) {
-        List<String> words = new ArrayList<>(List.of("crm_simulate", "--live-check", "--simulate"));
+        List<String> words = new ArrayList<>();
         PRETENCES.keySet().stream().sorted().forEach(what -> lines(form, what)
                 .forEach(node -> words.addAll(List.of(PRETENCES.get(what), node))));
         lines(form, "fail").forEach(operation -> words.addAll(List.of("--op-inject", operation)));
-        String line = Order.line(words);
+        // The route answers with the JSON of crm_simulate, and shows the command that a person would type.
+        String line = ("systole simulate " + Order.line(words)).strip();
+        words.addAll(0, List.of("crm_simulate", "--live-check", "--simulate"));
         words.addAll(List.of("--output-as", "json"));
         Reply reply = runner.run(words, "");
         return reply.exitCode() == 0

@@ -16,7 +16,7 @@ public record ConsoleUser(Browser browser) {
             """
             const scope = document.querySelector('dialog[open]') ?? document.body;
             const find = (selector, text) => [...scope.querySelectorAll(selector)].find((e) =>
-                e.checkVisibility() && e.firstChild?.textContent === text);
+                e.checkVisibility() && [e.firstChild?.textContent, e.ariaLabel].includes(text));
             """;
 
     public ConsoleUser click(String label) {

@@ -47,6 +47,7 @@ class ConsoleFormsIT {
                 await().atMost(QuickstartSteps.LIMIT).ignoreExceptions().until(() -> user.text()
                         .contains("Nodes online"));
                 user.logIn(DemoAccess.USER, access.password()).sees("demo (administrator)");
+                anEmptyClusterBeginsWithFencing();
                 build(390);
                 user.click("Overview").click("web").click("Stop").execute();
                 steps.run("node1", "crm_resource --wait");
@@ -61,6 +62,7 @@ class ConsoleFormsIT {
                 theOtherGuidesGiveValidPlans();
                 editsRestartsAndBans();
                 editsTheSettings();
+                editsConstraints();
                 aViewerCannotChangeAnything();
 
                 cluster.bed().powerCut("node1");
@@ -100,11 +102,22 @@ class ConsoleFormsIT {
                 "user = " + DemoAccess.USER + ":" + access.password());
     }
 
+    private void anEmptyClusterBeginsWithFencing() throws IOException, InterruptedException {
+        user.browser().look(1280, 900, false);
+        user.sees("Not set up yet").sees("no nodes without fencing").inspect("empty", 1280);
+        user.click("Add a fence device")
+                .sees("Begin with a fence device")
+                .sees("Emits audible beeps")
+                .inspect("first-step", 1280);
+        user.click("Overview");
+    }
+
     private void build(int width) throws IOException, InterruptedException {
         user.browser().look(width, 900, width < 600);
         user.click("Create").sees("Agent catalogue").inspect("create", width);
         user.click("Fence device")
                 .search("apc_snmp")
+                .sees("APC")
                 .click("stonith:fence_apc_snmp")
                 .fill("Name", "power")
                 .fill("Nodes", "node1:1;node2:2")
@@ -113,9 +126,10 @@ class ConsoleFormsIT {
                 .inspect("fence-form", width);
         assertThat(user.click("Preview").sees("systole stonith create power").text())
                 .doesNotContain(PowerUnit.COMMUNITY);
-        user.click("Execute").sees("The test passed.").click("×");
+        user.click("Execute").sees("The test passed.").click("×").sees("Healthy");
         webForm("web", cluster.example().address(0)).inspect("web-form", width);
-        user.click("Preview").sees("systole batch").inspect("web-preview", width);
+        user.click("Preview").sees("start web-server").inspect("web-preview", width);
+        assertThat(user.text()).contains("systole batch").doesNotContainIgnoringCase("warning");
         user.execute();
         steps.awaitWebServer("node1");
         user.click("Fencing").sees("power").inspect("fencing", width);
@@ -124,6 +138,8 @@ class ConsoleFormsIT {
                         .sees("The console is at")
                         .text())
                 .doesNotContain(PowerUnit.COMMUNITY);
+        assertThat(user.browser().ask("return document.querySelector('.audit td[data-label=User]').innerText"))
+                .isEqualTo(DemoAccess.USER);
         user.inspect("logs", width);
     }
 
@@ -192,13 +208,16 @@ class ConsoleFormsIT {
     }
 
     private void editsRestartsAndBans() throws IOException, InterruptedException {
-        assertThat(user.click("power").sees("pcmk_host_map").text()).doesNotContain(PowerUnit.COMMUNITY);
+        assertThat(user.click("power").sees("in the secret store").text()).doesNotContain(PowerUnit.COMMUNITY);
         user.inspect("details", 1280);
         user.click("Edit parameters")
                 .fill("pcmk_host_map", "node2:2;node1:1")
                 .click("Preview")
                 .execute();
-        assertThat(steps.run("node1", "cibadmin -Q")).contains("node2:2;node1:1", PowerUnit.COMMUNITY);
+        assertThat(steps.run("node1", "cibadmin -Q"))
+                .contains("node2:2;node1:1")
+                .doesNotContain(PowerUnit.COMMUNITY);
+        assertThat(steps.run("node1", "cibsecret get power community")).contains(PowerUnit.COMMUNITY);
         String process = steps.run("node1", "cat /run/nginx.pid");
         user.click("web").click("Restart").execute();
         assertThat(steps.run("node1", "cat /run/nginx.pid")).isNotEqualTo(process);
@@ -266,6 +285,38 @@ class ConsoleFormsIT {
         user.browser().look(1280, 900, false);
         user.click("Remove").sees("constraint delete location-web-node1").execute();
         assertThat(steps.run("node1", "systole constraint list")).doesNotContain("location-web-node1");
+    }
+
+    private void editsConstraints() throws IOException, InterruptedException {
+        user.sees("pair should not run with web (score -5).").sees("pair starts after helper-clone starts.");
+        user.click("Edit location-pair-node2").fill("Relation", "avoids").fill("Score", "50");
+        user.inspect("edit-location", 1280);
+        user.click("Preview").execute().sees("pair avoids node2 (score -50).");
+        user.click("Edit order-helper-clone-pair")
+                .fill("Kind", "Optional")
+                .click("Preview")
+                .execute()
+                .sees("if both happen together");
+        user.click("Add location rule")
+                .fill("Resource", "pair")
+                .fill("Score", "3")
+                .fill("Nodes where", "site eq \"a b\" or (defined rack and date gt 2020-01-01)")
+                .click("Preview")
+                .execute();
+        int before = Integer.parseInt(epoch());
+        user.click("Edit location-pair")
+                .fill("Score", "4")
+                .click("Preview")
+                .execute()
+                .sees("pair prefers nodes where site is a b or (rack is set and it is after 2020-01-01) (score 4).");
+        assertThat(epoch()).isEqualTo(String.valueOf(before + 1));
+        user.inspect("constraints", 1280);
+        user.click("Overview").click("pair").sees("pair avoids node2").click("×");
+    }
+
+    private String epoch() {
+        return steps.run("node1", "cibadmin -Q | grep -oPm1 ' epoch=.\\K[0-9]+'")
+                .strip();
     }
 
     private void aViewerCannotChangeAnything() throws IOException, InterruptedException {

@@ -61,8 +61,17 @@ public interface Insight {
      * @param open whether names and states may be shown to people who did not say who they are: they may not where
      *     rights are kept by ACLs
      * @param places by resource, then by node: what is where
+     * @param needsFenceDevice whether fencing is enabled, and there is neither a device nor a watchdog
      */
-    record Overview(ClusterView view, boolean open, SortedMap<String, SortedMap<String, Presence>> places) {
+    record Overview(
+            ClusterView view,
+            boolean open,
+            SortedMap<String, SortedMap<String, Presence>> places,
+            boolean needsFenceDevice) {
+        public Overview(ClusterView view, boolean open, SortedMap<String, SortedMap<String, Presence>> places) {
+            this(view, open, places, false);
+        }
+
         public Overview {
             places = Collections.unmodifiableSortedMap(new TreeMap<>(places));
         }

@@ -69,7 +69,7 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
     static Board of(Overview overview, Outlook.Known known) {
         ClusterView view = overview.view();
         Map<String, String> open = new HashMap<>();
-        open.put("cluster", Json.HTML_SAFE.write(cluster(view)));
+        open.put("cluster", Json.HTML_SAFE.write(cluster(view, overview.needsFenceDevice())));
         open.put(
                 "nodes",
                 Json.HTML_SAFE.write(view.nodes().stream().map(Board::node).toList()));
@@ -99,7 +99,7 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
         return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
     }
 
-    private static Map<String, Object> cluster(ClusterView view) {
+    private static Map<String, Object> cluster(ClusterView view, boolean needsFenceDevice) {
         return Json.object(
                 "name",
                 view.cluster(),
@@ -127,7 +127,9 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
                 "tolerated",
                 Math.max(0, view.votes().toleratedFailures()),
                 "needed",
-                view.votes().needed());
+                view.votes().needed(),
+                "needsFenceDevice",
+                needsFenceDevice);
     }
 
     private static Map<String, Object> node(NodeView node) {

@@ -1,9 +1,10 @@
 // The Create screen: guided set-ups, and a catalogue of agents with a form for each.
 
-import { el, some } from "./dom.js";
+import { catalogue } from "./catalogue.js";
+import { el } from "./dom.js";
 import { assignments, fields, form, load, parameterFields, proposeBatch, valuesOf } from "./forms.js";
 import { GUIDES } from "./guides.js";
-import { part, resource } from "./live.js";
+import { needsFenceDevice, part, resource } from "./live.js";
 import { post, show } from "./orders.js";
 
 export const title = "Create";
@@ -23,10 +24,14 @@ export function open(content) {
   screen = content;
   load(screen, async () => {
     agents = (await post("api/agents", {})).map((line) => line.split("\t")[0]);
+    const choose = (agent) => page(agent, () => agentForm(agent));
+    const services = GUIDES.map((guide) => card(guide.title, guide.summary, () => [guideForm(guide)]));
+    const device = card("Fence device", "Switches a failed node off. It is tested once it is created.", () => catalogue(agents.filter(isFenceDevice), choose));
+    const first = needsFenceDevice();
     return [el("h2", {}, "Guided set-ups"),
-      el("div", { class: "cards" }, GUIDES.map((guide) => card(guide.title, guide.summary, () => [guideForm(guide)])),
-        card("Fence device", "Switches a failed node off. It is tested once it is created.", () => catalogue(agents.filter(isFenceDevice)))),
-      el("h2", {}, "Agent catalogue"), ...catalogue(agents.filter((agent) => !isFenceDevice(agent)))];
+      first ? el("p", {}, "Begin with a fence device. Without one, the cluster cannot safely take over from a failed node.") : "",
+      el("div", { class: "cards" }, first ? [device, ...services] : [...services, device]),
+      el("h2", {}, "Agent catalogue"), ...catalogue(agents.filter((agent) => !isFenceDevice(agent)), choose)];
   });
 }
 
@@ -41,18 +46,6 @@ async function page(heading, produce) {
     el("button", { type: "button", class: "small", onclick: () => open(screen) }, "Back")), content);
   await load(content, produce);
   content.querySelector("input")?.focus();
-}
-
-function catalogue(names) {
-  const sorted = [...names].sort((a, b) => b.startsWith("ocf:") - a.startsWith("ocf:") || a.localeCompare(b));
-  const list = el("div", {});
-  const entry = (agent) => el("li", {}, el("button", { type: "button", class: "link", onclick: () => page(agent, () => agentForm(agent)) }, agent));
-  const draw = (text) => {
-    const found = sorted.filter((agent) => agent.toLowerCase().includes(text.trim().toLowerCase()));
-    list.replaceChildren(found.length ? some(found, 24, (shown) => el("ul", { class: "catalogue" }, shown.map(entry))) : "No agent matches.");
-  };
-  draw("");
-  return [el("input", { type: "search", placeholder: "Find an agent", "aria-label": "Find an agent", oninput: (event) => draw(event.target.value) }), list];
 }
 
 function guideForm(guide) {

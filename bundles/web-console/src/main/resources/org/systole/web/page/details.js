@@ -1,11 +1,13 @@
 // One service or node in full: what can be done with it, and what is known of it.
 
+import { readConstraints } from "./constraints.js";
 import { byId, command, el, fill, line, long, quoted, table } from "./dom.js";
 import { load } from "./forms.js";
 import { part, resource, updates, whoAmI } from "./live.js";
 import { button, logIn, show } from "./orders.js";
 import { parameterSection } from "./parameters.js";
 import { read } from "./read.js";
+import { sentence } from "./sentences.js";
 import { ago, clock, plural, span, state } from "./words.js";
 
 const wish = (kind, object, verb, node = "") => ({ kind, object, verb, node });
@@ -26,14 +28,15 @@ function orders(service) {
     service.kind !== "clone" && !service.parent && others.length ? move : "");
 }
 
-function story(told) {
+function story(told, constraints) {
   const runs = told.operations.map((o) => el("tr", { class: o.failed ? "failed" : "" },
     el("td", {}, el("time", { title: clock(o.at) }, o.at ? `${ago(o.at)} ago` : "")),
     el("td", {}, `${o.task} of ${o.resource}`, o.every ? ` every ${span(o.every / 1000)}` : ""),
     el("td", {}, o.node), el("td", {}, o.outcome, ` in ${(o.took / 1000).toFixed(1)} s`, o.reason ? el("br") : "", o.reason ? long(o.reason) : "")));
   const distinct = new Map(told.causes.map((c) => [`${c.node} ${c.score} ${c.sentence}`, c]));
   const causes = [...distinct.values()].map((c) => line(c.node || "all nodes", c.score, c.sentence));
-  const ties = told.constraints.map((c) => el("li", {}, el("strong", {}, c.id), ` (${c.kind}${c.leftover ? ", left by a move" : ""})`, el("pre", {}, c.says)));
+  const ties = told.constraints.flatMap(({ id, leftover }) => constraints.filter((c) => c.id === id)
+    .map((c) => el("li", {}, sentence(c), " ", el("span", { class: "quiet" }, `${id}${leftover ? ", left by a move" : ""}`))));
   return [
     el("h3", {}, "Placement scores"), causes.length ? table(["Node", "Score", "Reason"], causes) : el("p", { class: "quiet" }, "No scores apply to any node."),
     el("h3", {}, "Constraints"), ties.length ? el("ul", { class: "ties" }, ties) : el("p", { class: "quiet" }, "No constraints refer to this resource."),
@@ -76,7 +79,8 @@ export async function service(id) {
   more.before(parameters);
   load(parameters, () => parameterSection(known));
   try {
-    more.replaceChildren(...story(await read(`api/resource?id=${encodeURIComponent(id)}`)));
+    const told = await read(`api/resource?id=${encodeURIComponent(id)}`);
+    more.replaceChildren(...story(told, told.constraints.length ? await readConstraints() : []));
   } catch (refusal) {
     more.replaceChildren(el("p", { class: "problem" }, refusal.message));
   }

@@ -51,6 +51,13 @@ export function table(head, rows) {
 /** A row of it. */
 export const line = (...cells) => el("tr", {}, cells.map((c) => el("td", {}, c)));
 
+/** A table whose rows, each a list of cells, become labelled blocks on a narrow screen. */
+export function stackingTable(head, rows) {
+  const box = table(head, rows.map((cells) => el("tr", {}, cells.map((cell, column) => el("td", { "data-label": head[column] }, cell)))));
+  box.classList.add("stacking");
+  return box;
+}
+
 /** A list of which so much is shown first, and the rest when asked for. */
 export function some(items, limit, draw) {
   const box = el("div", {}, draw(items.slice(0, limit)));

@@ -10,7 +10,7 @@ export function field({ name, label = name, help = "", required = false, secret 
   const id = `field-${++lastId}`;
   const common = { id, name, required, "aria-describedby": `${id}-help` };
   const input = options
-    ? el("select", common, options.map((option) => el("option", { selected: option === value }, option)))
+    ? el("select", common, (value && !options.includes(value) ? [value, ...options] : options).map((option) => el("option", { selected: option === value }, option)))
     : el("input", {
       ...common, value, type: secret ? "password" : "text", placeholder: fallback, list: choices.length > 0 && `${id}-choices`,
       autocomplete: secret ? "new-password" : "off", autocapitalize: "none", spellcheck: "false",
@@ -48,14 +48,16 @@ export function parameterFields(parameters, common = []) {
 export const assignments = (values, previous = {}) => Object.entries(values)
   .filter(([name, value]) => value !== (previous[name] ?? "")).map(([name, value]) => `${name}=${value}`);
 
-/** Previews commands as one change. Each command is a list of arguments; secret `parameters` are masked on the screen. */
+/**
+ * Previews commands as one change. Each command is a list of arguments. The values of secret `parameters` go to the secret
+ * store, and are masked on the screen.
+ */
 export function proposeBatch(title, commands, { parameters = [], done } = {}) {
-  const text = (transform) => commands.map((command) => command.map(transform).map(quoted).join(" ")).join("\n");
-  const masked = (argument) => {
-    const secret = parameters.find((parameter) => parameter.secret && argument.startsWith(`${parameter.name}=`));
-    return secret && argument !== `${secret.name}=` ? `${secret.name}=***` : argument;
-  };
-  const shown = commands.length === 1 ? `systole ${text(masked)}` : `systole batch <<'END'\n${text(masked)}\nEND`;
+  const secretIn = (argument) => parameters.find(({ secret, name }) => secret && argument.startsWith(`${name}=`) && argument !== `${name}=`);
+  const masked = (argument) => (secretIn(argument) ? `${secretIn(argument).name}=***` : argument);
+  const complete = commands.map((command) => (command.some(secretIn) ? [...command, "--store-secrets"] : command));
+  const text = (transform) => complete.map((command) => command.map(transform).map(quoted).join(" ")).join("\n");
+  const shown = (options) => (commands.length === 1 ? `systole ${text(masked)}${options}` : `systole batch${options} <<'END'\n${text(masked)}\nEND`);
   return propose(title, "api/batch", { text: text((argument) => argument), reason: title }, { shown, done });
 }
 

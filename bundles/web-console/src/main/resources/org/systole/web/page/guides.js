@@ -12,6 +12,8 @@ const address = ({ ip }) => ({ suffix: "address", agent: "ocf:heartbeat:IPaddr2"
 const mount = ({ device, directory }) => ({ suffix: "disk", agent: "ocf:heartbeat:Filesystem", parameters: { device, directory } });
 
 const WEB_SERVERS = ["systemd:nginx", "systemd:apache2", "systemd:httpd", "ocf:heartbeat:nginx", "ocf:heartbeat:apache"];
+// The agent's validation rejects the URL that it derives from a configuration without a status page.
+const NGINX = { status10url: "http://localhost/" };
 
 export const GUIDES = [
   {
@@ -34,7 +36,7 @@ export const GUIDES = [
       help: "Install it on every node, and disable its start at boot.",
     }, ...disk(false)],
     members: (values) => [...(values.device || values.directory ? [mount(values)] : []), address(values),
-      { suffix: "server", agent: values.server, parameters: {} }],
+      { suffix: "server", agent: values.server, parameters: values.server === "ocf:heartbeat:nginx" ? NGINX : {} }],
   },
   {
     title: "NFS export",

@@ -31,6 +31,7 @@ async function comeAlong() {
 
 export const part = (name) => parts.get(name);
 export const resource = (id) => parts.get(`resource ${id}`);
+export const needsFenceDevice = () => Boolean(part("cluster")?.needsFenceDevice);
 export const updates = new EventTarget(); // an event is named after the part that changed
 export const whoAmI = () => session;
 

@@ -14,6 +14,11 @@ const PROBLEMS = 8;
 const STEPS = 9;
 let allProblems = false;
 
+function tolerance(cluster, nodes) {
+  if (!cluster.quorate) return "no nodes";
+  return cluster.needsFenceDevice ? "no nodes without fencing" : plural(cluster.tolerated, cluster.voters < nodes ? "more voter" : "more node");
+}
+
 function verdict() {
   const cluster = part("cluster");
   const box = byId("verdict");
@@ -25,12 +30,13 @@ function verdict() {
   }
   const problems = part("problems") ?? [];
   const grave = problems.filter((p) => p.critical).length;
-  const words = !cluster.quorate ? "No quorum" : problems.length === 0 ? "Healthy"
+  const fresh = cluster.needsFenceDevice && part("resources").length === 0 && cluster.online === part("nodes").length && !grave;
+  const words = !cluster.quorate ? "No quorum" : fresh ? "Not set up yet" : problems.length === 0 ? "Healthy"
     : `Degraded (${plural(problems.length, "problem")}${grave ? `, ${grave} critical` : ""})`;
-  const look = !cluster.quorate || grave ? "bad" : problems.length ? "warn" : "good";
+  const look = !cluster.quorate || grave ? "bad" : problems.length || fresh ? "warn" : "good";
   if (byId("headline").textContent !== words) byId("headline").textContent = words;
   box.className = look;
-  document.title = `${look === "good" ? "" : `(${problems.length}) `}${cluster.name || "Systole"}: ${words}`;
+  document.title = `${problems.length === 0 && cluster.quorate ? "" : `(${problems.length}) `}${cluster.name || "Systole"}: ${words}`;
   byId("cluster").textContent = cluster.name || "Systole";
   const nodes = part("nodes").length;
   const fact = (name, value) => el("div", {}, el("dt", {}, name), el("dd", {}, value));
@@ -38,7 +44,7 @@ function verdict() {
   fill(byId("facts"),
     fact("Nodes online", `${cluster.online} of ${nodes}`),
     fact("Quorum", cluster.quorate ? `yes, needs ${cluster.needed}` : `no, needs ${cluster.needed}`),
-    fact("Can lose", cluster.quorate ? plural(cluster.tolerated, cluster.voters < nodes ? "more voter" : "more node") : "no nodes"),
+    fact("Can lose", tolerance(cluster, nodes)),
     fact("Coordinator", cluster.coordinator || "none"),
     change?.by ? fact("Last change by", change.by.replace(/^(\S+) (?!node$)(.+)/, "$1, with $2")) : "");
 }
@@ -79,10 +85,10 @@ function changed(names) {
   const any = (...wanted) => [...names].some((name) => wanted.some((w) => name.startsWith(w)));
   const shown = Boolean(part("cluster"));
   for (const id of ["services", "nodes"]) byId(id).hidden = !shown;
-  if (!shown || any("cluster", "nodes", "problems", "change", "session")) verdict();
+  if (!shown || any("cluster", "nodes", "problems", "change", "session", "resources")) verdict();
   if (any("problems", "acknowledged", "failures")) problems();
   if (any("doing")) doing();
-  if (any("nodes", "resource")) matrix.draw();
+  if (any("nodes", "resource", "cluster")) matrix.draw();
   if (any("nodes", "cluster")) drawNodes();
   if (any("session")) who();
   drawEvents(names);

@@ -1,7 +1,7 @@
 // Services by nodes: what runs where, since when, why there, and where it would go.
 
 import { byId, el, fill } from "./dom.js";
-import { part, resource } from "./live.js";
+import { needsFenceDevice, part, resource } from "./live.js";
 import { ago, because, clock, plural, presence, state } from "./words.js";
 
 const WIDE = 9; // with more nodes there is no column for each
@@ -82,6 +82,10 @@ function unfolded(id, nodes, depth) {
 
 const rank = (service) => ["bad", "busy", "off", "good"].indexOf(state(service)[1]);
 
+const firstStep = () => (needsFenceDevice()
+  ? ["Before it runs services, the cluster must be able to switch a failed node off. ", el("a", { href: "#create" }, "Add a fence device")]
+  : ["No services are configured. ", el("a", { href: "#create" }, "Create one")]);
+
 /** The whole table; with many services those in trouble come first. */
 export function draw() {
   const nodes = part("nodes") ?? [];
@@ -103,6 +107,6 @@ export function draw() {
   const more = found.length > shown.length
     && el("button", { type: "button", onclick: () => { all = true; draw(); } }, `Show all ${plural(found.length, "service")}`);
   const none = found.length === 0
-    && el("p", { class: "quiet" }, ids.length ? "No matching services." : ["No services are configured. ", el("a", { href: "#create" }, "Create one")]);
+    && el("p", { class: "quiet" }, ids.length ? "No matching services." : firstStep());
   fill(byId("matrix"), found.length ? el("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": "Services by node" }, table) : "", more || "", none || "");
 }

@@ -71,11 +71,11 @@ export async function logOut() {
   await connect();
 }
 
-const UNSAFE = 107; // the exit code of a command that would stop services, and was not told to
+const UNSAFE = 107; // the exit code of a command that would cause an outage, and was not told to
 
 /**
  * Shows a command and what it would do, and does it when asked to; "done" follows when it was done, "failed" says what it
- * means when it was not. "shown" replaces the command that the node reports.
+ * means when it was not. "shown" replaces the command that the node reports; it gets the options that were added.
  */
 export async function propose(title, path, values, { shown, upload, grave = false, done = () => {}, failed = "The command failed; see the reason above." } = {}) {
   const plan = el("pre", { tabindex: "0", "aria-label": "Preview" }, "Computing the plan…");
@@ -86,14 +86,26 @@ export async function propose(title, path, values, { shown, upload, grave = fals
   show(title, line, plan, status, el("div", { class: "buttons" }, cancel, go));
   const ask = async (run) => {
     const said = await post(path, { ...values, run }, upload);
-    line.replaceChildren(command(shown ?? said.command));
+    line.replaceChildren(command(shown?.(values.yes === "yes" ? " --yes" : "") ?? said.command));
     plan.textContent = said.text;
     return said.exit;
   };
+  const offersYes = (exit) => {
+    if (exit !== UNSAFE || values.yes === "yes" || !plan.textContent.includes("--yes")) return false;
+    const stops = /\bstop/.test(plan.textContent);
+    values.yes = "yes";
+    status.textContent = `Not executed yet: this change ${stops ? "would stop services" : "needs your confirmation"}.`;
+    go.textContent = stops ? "Execute and stop services" : "Execute anyway";
+    go.classList.add("grave");
+    go.disabled = false;
+    return true;
+  };
   try {
-    const possible = (await ask("no")) === 0;
-    go.disabled = !possible;
-    status.textContent = possible ? "" : "This command cannot be executed; see the reason above.";
+    const exit = await ask("no");
+    if (!offersYes(exit)) {
+      go.disabled = exit !== 0;
+      status.textContent = exit === 0 ? "" : "This command cannot be executed; see the reason above.";
+    }
   } catch (refusal) {
     plan.textContent = refusal.message;
   }
@@ -102,14 +114,7 @@ export async function propose(title, path, values, { shown, upload, grave = fals
     status.textContent = "Waiting for the cluster…";
     try {
       const exit = await ask("yes");
-      if (exit === UNSAFE && values.yes !== "yes") {
-        values.yes = "yes";
-        status.textContent = "Not executed yet: this change would stop services.";
-        go.textContent = "Execute and stop services";
-        go.classList.add("grave");
-        go.disabled = false;
-        return;
-      }
+      if (offersYes(exit)) return;
       status.textContent = exit === 0 ? "Done." : failed;
       if (exit === 0) done();
     } catch (refusal) {

@@ -1,18 +1,17 @@
 // The Settings screen: constraints, clones, alerts and cluster options, each with its forms.
 
-import { el, line, long, some, table } from "./dom.js";
+import { CONSTRAINT_FORMS, editorOf, readConstraints, resources } from "./constraints.js";
+import { el, long, some, stackingTable } from "./dom.js";
 import { assignments, fields, form, load, proposeBatch } from "./forms.js";
 import { part, resource } from "./live.js";
 import { post, show } from "./orders.js";
+import { sentence } from "./sentences.js";
 
 export const title = "Settings";
 export const role = "administrator";
 
-const SCORE = { name: "score", label: "Score", required: true, help: "INFINITY makes it mandatory; a number is a preference." };
-const ACTIONS = ["start", "promote", "demote", "stop"];
 const YES_NO = ["false", "true"];
 
-const resources = (name, label, options = part("resources") ?? []) => ({ name, label, required: true, options });
 const small = (label, onclick, more = {}) => el("button", { type: "button", class: "small", onclick, ...more }, label);
 
 const alertForm = (path, recipient, parameters) => ({
@@ -22,23 +21,7 @@ const alertForm = (path, recipient, parameters) => ({
 });
 
 const SECTIONS = [
-  { type: "constraint", heading: "Constraints", remove: "delete", forms: {
-    "Add location": {
-      inputs: () => [resources("id", "Resource"), { name: "relation", label: "Relation", options: ["prefers", "avoids"] },
-        { name: "node", label: "Node", options: (part("nodes") ?? []).map(({ name }) => name) }, { ...SCORE, value: "100" }],
-      command: ({ id, relation, node, score }) => ["location", id, relation, `${node}=${score}`],
-    },
-    "Add colocation": {
-      inputs: () => [resources("id", "Resource"), resources("other", "Runs with"), { name: "state", label: "In the role", options: ["Started", "Promoted"] },
-        { ...SCORE, value: "INFINITY", help: `${SCORE.help} A negative score keeps them apart.` }],
-      command: ({ id, other, state, score }) => ["colocation", id, "with", state, other, `score=${score}`],
-    },
-    "Add order": {
-      inputs: () => [resources("first", "First"), { name: "before", label: "First action", options: ACTIONS }, resources("second", "Then"),
-        { name: "after", label: "Then action", options: ACTIONS }, { name: "kind", label: "Kind", options: ["Mandatory", "Optional", "Serialize"] }],
-      command: ({ first, before, second, after, kind }) => ["order", before, first, "then", after, second, `kind=${kind}`],
-    },
-  } },
+  { type: "constraint", heading: "Constraints", remove: "delete", forms: CONSTRAINT_FORMS },
   { type: "clone", heading: "Clones", remove: "delete", forms: {
     "Add clone": {
       inputs: () => [resources("id", "Resource", (part("resources") ?? []).filter((id) => resource(id)?.kind !== "clone")),
@@ -58,20 +41,30 @@ const SECTIONS = [
   { type: "property", heading: "Cluster options", remove: "unset", forms: {} },
 ];
 
+/** The objects of a section, each with its name, its definition as text and, for a constraint, its editor. */
+async function list(type) {
+  if (type === "constraint") {
+    return (await readConstraints()).map((constraint) => ({ name: constraint.id, definition: sentence(constraint), editor: editorOf(constraint) }));
+  }
+  return (await post("api/objects", { type })).map((text) => {
+    const [kind, id, ...details] = text.split(" ");
+    return { name: id.replace(/:$/, ""), definition: [...(kind === type ? [] : [kind]), ...details].join(" ").replace(/^value=/, "") };
+  });
+}
+
 export function open(content) {
-  const change = (heading, command, parameters) => proposeBatch(heading, [command], { parameters, done: () => open(content) });
+  const done = () => open(content);
+  const change = (heading, command, parameters) => proposeBatch(heading, [command], { parameters, done });
+  const edit = (heading, { inputs, commands }) => show(heading, form(fields(inputs), (values) => proposeBatch(heading, commands(values), { done })));
   load(content, () => Promise.all(SECTIONS.map(async ({ type, heading, remove, forms }) => {
-    const row = (text) => {
-      const [kind, id, ...details] = text.split(" ");
-      const name = id.replace(/:$/, "");
-      return line(name, long([...(kind === type ? [] : [kind]), ...details].join(" ").replace(/^value=/, "")),
-        small("Remove", () => change(`Remove ${name}`, [type, remove, name]), { "aria-label": `Remove ${name}` }));
-    };
-    const objects = await post("api/objects", { type });
+    const row = ({ name, definition, editor }) => [name, long(definition), el("span", { class: "together" },
+      editor && small("Edit", () => edit(`Edit ${name}`, editor), { "aria-label": `Edit ${name}` }),
+      small("Remove", () => change(`Remove ${name}`, [type, remove, name]), { "aria-label": `Remove ${name}` }))];
+    const objects = await list(type);
     const buttons = Object.entries(forms).map(([label, { inputs, command }]) =>
       small(label, () => show(label, form(fields(inputs()), (values) => change(label, [type, ...command(values)], inputs())))));
     return el("section", {}, el("h2", {}, heading),
-      objects.length ? some(objects, 20, (shown) => table(["Name", "Definition", "Actions"], shown.map(row))) : el("p", { class: "quiet" }, "None."),
+      objects.length ? some(objects, 20, (shown) => stackingTable(["Name", "Definition", "Actions"], shown.map(row))) : el("p", { class: "quiet" }, "None."),
       el("div", { class: "buttons left" }, type === "property" ? small("Set option", () => setOption(change)) : buttons));
   })));
 }

@@ -46,9 +46,7 @@ final class ConstraintType implements ObjectType {
                         "create location|colocation|order ...", "the same as these three", ConstraintType::create),
                 new Subcommand("update NAME OPTION=VALUE...", "change one", this::update),
                 new Subcommand(
-                        "delete NAME",
-                        "delete one",
-                        (draft, arguments) -> draft.replace(next(draft, arguments), List.of())));
+                        "delete NAME", "delete one", (draft, arguments) -> draft.delete(next(draft, arguments))));
     }
 
     private static void create(Draft draft, Arguments arguments) throws Refusal, UsageError {

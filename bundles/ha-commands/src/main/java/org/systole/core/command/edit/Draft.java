@@ -88,6 +88,15 @@ public final class Draft {
         replace(object, List.of(object));
     }
 
+    /** Removes the object, and frees its ids for a later line of a batch. A reference has the id of its target. */
+    void delete(Element object) {
+        replace(object, List.of());
+        object.descendants()
+                .filter(part -> !part.name().endsWith("_ref"))
+                .map(Element::id)
+                .forEach(usedIds::remove);
+    }
+
     void replace(Element object, List<Element> replacements) {
         configuration = replaced(configuration, object, replacements);
     }

@@ -30,6 +30,7 @@ import org.systole.core.console.Insight.Operation;
 import org.systole.core.console.Insight.Overview;
 import org.systole.core.console.Insight.Presence;
 import org.systole.core.console.Insight.Story;
+import org.systole.core.controller.FencingReport;
 import org.systole.policy.Plan;
 
 /** What a snapshot tells beyond the view: the same that {@code systole status} and {@code systole why} print. */
@@ -68,7 +69,17 @@ public final class Insights {
             }
         }
         boolean open = !Access.inForce(snapshot.cib());
-        return new Overview(view, open, places);
+        return new Overview(view, open, places, needsFenceDevice(view));
+    }
+
+    private boolean needsFenceDevice(ClusterView view) {
+        if (view.nodes().size() < 2
+                || view.resources().stream()
+                        .anyMatch(resource -> resource.agent().startsWith("stonith:"))) {
+            return false;
+        }
+        FencingReport fencing = snapshot.status().readiness().fencingReport();
+        return fencing.enabled() && fencing.nodes().stream().noneMatch(FencingReport.Target::verified);
     }
 
     private static SortedMap<String, Presence> presences(List<Instance> instances, int all, Whereabouts whereabouts) {
