@@ -46,10 +46,12 @@ class QuickstartPageIT {
             steps.createCluster();
             assertThat(steps.run("node1", "! systole stonith create power fence_apc_snmp"))
                     .contains("has no address");
-            steps.type(3);
-            steps.type(4);
+            assertThat(steps.type(3) + steps.type(4)).doesNotContainIgnoringCase("warning");
             String first = steps.awaitWebServer("node[12]");
             steps.awaitHealthy();
+            assertThat(steps.run("node1", "systole diagnose; echo exit $?"))
+                    .contains("exit 0")
+                    .doesNotContainIgnoringCase("warning");
             assertThat(steps.run(
                             "node1", QuickstartSteps.BLOCKS.get(5).commands().strip() + " --dry-run"))
                     .contains("ipmi1");

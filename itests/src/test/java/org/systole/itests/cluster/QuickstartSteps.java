@@ -53,11 +53,14 @@ record QuickstartSteps(TestCluster cluster) {
                 .contains(text));
     }
 
-    void type(int index) {
+    /** Returns what the commands have printed. */
+    String type(int index) {
         Block block = BLOCKS.get(index);
+        StringBuilder output = new StringBuilder();
         for (String node : block.where().equals("node1") ? List.of("node1") : cluster.members()) {
-            run(node, withOwnAddresses(block.commands()));
+            output.append(run(node, withOwnAddresses(block.commands())));
         }
+        return output.toString();
     }
 
     /** Replaces the manual's addresses with those of the test bed. */

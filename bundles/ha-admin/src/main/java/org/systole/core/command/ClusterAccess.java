@@ -83,6 +83,11 @@ public interface ClusterAccess {
         return Clock.systemDefaultZone();
     }
 
+    /** Whether a configuration change can bring secrets. It cannot while a node runs an earlier version. */
+    default boolean storesSecretsWithChanges() {
+        return false;
+    }
+
     /** The value kept for a parameter that the configuration only refers to. */
     default Optional<String> secret(ResourceId resource, String name) {
         return Optional.empty();

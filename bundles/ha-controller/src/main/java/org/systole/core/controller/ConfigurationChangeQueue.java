@@ -16,6 +16,7 @@ import org.systole.core.request.Caller;
 import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
+import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.OptionCompatibility;
 import org.systole.core.state.RenderedCib;
 
@@ -71,6 +72,11 @@ final class ConfigurationChangeQueue {
             known.effect(new Effect.Reply(change.ticket(), forbidden.get()));
             return;
         }
+        Optional<String> unsupported = new FeatureLevelGate(known.state.level()).changeConfiguration(change.verb());
+        if (unsupported.isPresent()) {
+            known.effect(NodeController.refuse(change.ticket(), Requests.NOT_NOW, unsupported.get()));
+            return;
+        }
         NodeRetention retention = new NodeRetention(
                 before,
                 change.verb().request(),
@@ -95,14 +101,20 @@ final class ConfigurationChangeQueue {
         Element patch = CibPatch.between(base, changed(base, edited.cib()));
         long term = known.leadership.term();
         busyTerm = term;
-        known.submit(new Entry.Configure(patch, request.user(), request.client(), request.reason(), known.at()), s -> {
+        KeptSecrets secrets = change.verb().secrets();
+        boolean onlySecrets = !secrets.all().isEmpty()
+                && base.child("configuration").equals(edited.cib().child("configuration"));
+        String sentence = onlySecrets ? "the new secret is stored on all nodes" : edited.sentence();
+        Entry entry =
+                new Entry.Configure(patch, request.user(), request.client(), request.reason(), known.at(), secrets);
+        known.submit(entry, s -> {
             busyTerm = busyTerm == term ? NO_TERM : busyTerm;
             boolean outdated = s.how() == How.REFUSED
                     && !known.state.configurationDocument().equals(base);
             if (outdated && change.attempt() < ATTEMPTS) {
                 waiting.addFirst(new Change(change.ticket(), change.verb(), change.caller(), change.attempt() + 1));
             } else {
-                known.effect(new Effect.Reply(change.ticket(), Requests.answer(s, edited.sentence())));
+                known.effect(new Effect.Reply(change.ticket(), Requests.answer(s, sentence)));
             }
         });
     }

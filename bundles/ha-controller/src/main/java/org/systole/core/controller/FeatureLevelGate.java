@@ -24,7 +24,9 @@ final class FeatureLevelGate implements Verb.Visitor<Optional<String>> {
 
     @Override
     public Optional<String> changeConfiguration(Verb.ChangeConfiguration request) {
-        return Optional.empty();
+        return request.secrets().all().isEmpty()
+                ? Optional.empty()
+                : require(LogLevel.SECRETS_WITH_CHANGES, "secrets as part of a change");
     }
 
     @Override

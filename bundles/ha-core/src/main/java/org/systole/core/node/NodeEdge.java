@@ -43,6 +43,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.SecretReferences;
 import org.systole.core.state.TwoNodeMode;
 import org.systole.core.thread.EssentialThread;
 
@@ -323,7 +324,10 @@ final class NodeEdge implements Effect.Visitor<Void> {
     @Override
     public Void announce(Effect.Announce effect) {
         if (!effect.logged()) { // AlertRounds reads the others off the log, on every node
-            parts.alerts().announce(effect.event(), parts.now().get().state().configuration());
+            parts.alerts()
+                    .announce(
+                            effect.event(),
+                            SecretReferences.withAlertSecrets(parts.now().get().state()));
         }
         return null;
     }

@@ -71,6 +71,7 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.LogLevel;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
 public final class RunningNode implements ClusterAccess, AutoCloseable {
@@ -251,6 +252,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     @Override
     public ConfigurationVersions versions() {
         return versions;
+    }
+
+    @Override
+    public boolean storesSecretsWithChanges() {
+        return now().state().level() >= LogLevel.SECRETS_WITH_CHANGES;
     }
 
     @Override

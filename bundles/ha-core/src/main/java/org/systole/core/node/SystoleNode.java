@@ -191,6 +191,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     }
 
     @Override
+    public boolean storesSecretsWithChanges() {
+        return running().storesSecretsWithChanges();
+    }
+
+    @Override
     public Optional<String> secret(ResourceId resource, String name) {
         return running().secret(resource, name);
     }

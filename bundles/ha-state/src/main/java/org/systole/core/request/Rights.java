@@ -1,6 +1,7 @@
 package org.systole.core.request;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
@@ -11,6 +12,8 @@ import org.systole.cib.access.WriteJudge;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.verify.Secrets;
+import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.SecretReferences;
 
 /**
  * What a caller may read and do, by the cluster's document. Administrators may do everything. Where ACLs are not in
@@ -87,7 +90,7 @@ public final class Rights {
             return forbidden(Duties.VIEWER.refusal(caller.name()));
         }
         if (verb instanceof Verb.ChangeConfiguration change && access.isPresent()) {
-            return configuration(change.request(), access.get());
+            return configuration(change.request(), access.get()).or(() -> secrets(change.secrets(), access.get()));
         }
         AccessRules.Rule rule = verb.accept(rules);
         if (duties.isPresent()) {
@@ -158,6 +161,16 @@ public final class Rights {
                         .flatMap(place -> forbidden("permission denied: no role allows " + caller.name()
                                 + " to make this change at " + place + ". Nothing was changed."))
                 : Optional.empty();
+    }
+
+    /** A new value for an existing reference is not part of the patch, and needs the right to write the reference. */
+    private Optional<Answer.Refused> secrets(KeptSecrets given, Access by) {
+        return given.keys().stream()
+                .flatMap(key -> Stream.ofNullable(SecretReferences.owners(cib.childOrEmpty("configuration"))
+                                .get(key.owner()))
+                        .flatMap(owner -> SecretReferences.in(owner, key.name())))
+                .flatMap(pair -> need(by, pair).stream())
+                .findFirst();
     }
 
     /** Why a change is refused, if the caller could have known it. */

@@ -11,6 +11,7 @@ import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LoginUpdate;
 
 /** What can be asked for. */
@@ -72,7 +73,12 @@ public sealed interface Verb {
      *
      * @param force makes it although an agent refuses a value in it
      */
-    record ChangeConfiguration(CibRequest request, String origin, boolean force) implements Verb {
+    record ChangeConfiguration(CibRequest request, String origin, boolean force, KeptSecrets secrets) implements Verb {
+        /** Without secrets to store with it. */
+        public ChangeConfiguration(CibRequest request, String origin, boolean force) {
+            this(request, origin, force, KeptSecrets.NONE);
+        }
+
         /** Only if no agent refuses it. */
         public ChangeConfiguration(CibRequest request, String origin) {
             this(request, origin, false);

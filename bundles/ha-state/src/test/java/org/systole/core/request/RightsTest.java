@@ -29,6 +29,7 @@ import org.systole.cib.Xml;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
+import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LoginUpdate;
 
 class RightsTest {
@@ -89,6 +90,7 @@ class RightsTest {
                 CibRequest.class,
                 request("<primitive id='mail' description='changed'/>")));
         samples.put(LoginUpdate.class, new LoginUpdate.Logout("ola", "id", 9));
+        samples.put(KeptSecrets.class, KeptSecrets.NONE);
         samples.put(List.class, List.of("10.0.0.2"));
         samples.put(NodesChange.class, new NodesChange.Witness(new NodeId("node2"), true));
         return Optional.ofNullable(samples.get(component.getType()))
@@ -198,6 +200,22 @@ class RightsTest {
         assertThat(may(ola, CIB, changing(CibRequest.Operation.MODIFY, "<primitive id='mail' description='new'/>")))
                 .isFalse();
         assertThat(may(Caller.of("vic", Role.VIEWER), CIB, meta("target-role", "Stopped")))
+                .isFalse();
+    }
+
+    @Test
+    void anOperatorCannotReplaceASecretWithAChangeThatLeavesTheConfigurationAlone() {
+        Element cib = parse("<cib admin_epoch='0' epoch='1' num_updates='0' validate-with='pacemaker-3.9'>"
+                + "<configuration><crm_config/><nodes/><resources><primitive id='mail' class='lsb' type='mail'>"
+                + "<instance_attributes id='set'><nvpair id='pair' name='password' value='lrm://'/>"
+                + "</instance_attributes></primitive></resources><constraints/></configuration><status/></cib>");
+        Caller ola = Caller.of("ola", Role.OPERATOR);
+        CibRequest nothing = request("<primitive id='mail'/>");
+        KeptSecrets secret = KeptSecrets.NONE.with(new ResourceId("mail"), "password", Optional.of("new"));
+
+        assertThat(may(ola, cib, new Verb.ChangeConfiguration(nothing, "", false)))
+                .isTrue();
+        assertThat(may(ola, cib, new Verb.ChangeConfiguration(nothing, "", false, secret)))
                 .isFalse();
     }
 

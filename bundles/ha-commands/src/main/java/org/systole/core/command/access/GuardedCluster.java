@@ -163,7 +163,8 @@ public final class GuardedCluster implements ClusterAccess {
                         request.client(),
                         request.reason()),
                 change.origin(),
-                change.force());
+                change.force(),
+                change.secrets());
     }
 
     @Override
@@ -183,6 +184,11 @@ public final class GuardedCluster implements ClusterAccess {
     @Override
     public Clock clock() {
         return cluster.clock();
+    }
+
+    @Override
+    public boolean storesSecretsWithChanges() {
+        return cluster.storesSecretsWithChanges();
     }
 
     @Override

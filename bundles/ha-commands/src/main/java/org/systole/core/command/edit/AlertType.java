@@ -9,7 +9,8 @@ import org.systole.core.command.words.UsageError;
 
 /** {@code systole alert}. */
 final class AlertType implements ObjectType {
-    private static final String CLAUSES = "[PARAMETER=VALUE...] [meta OPTION=VALUE...] [recipient ADDRESS]...";
+    private static final String CLAUSES =
+            "[PARAMETER=VALUE...] [meta OPTION=VALUE...] [recipient ADDRESS]...\n[--store-secrets]";
 
     @Override
     public String noun() {
@@ -43,7 +44,7 @@ final class AlertType implements ObjectType {
     }
 
     private static Element readClauses(Draft draft, Element alert, Arguments arguments) throws Refusal, UsageError {
-        Element result = NameValueSets.PARAMETERS.write(draft, alert, arguments.assignments());
+        Element result = NameValueSets.PARAMETERS.write(draft, alert, arguments.parameters(alert));
         while (true) {
             if (arguments.accept("meta")) {
                 result = NameValueSets.META.write(draft, result, arguments.assignments());

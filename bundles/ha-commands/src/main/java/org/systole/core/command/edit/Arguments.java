@@ -11,10 +11,12 @@ import org.systole.cib.XmlCharacters;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.state.KeptSecrets;
 import org.systole.support.InputLimit;
 
 /** Reads a subcommand's operands from left to right. No message repeats a value, which may be a secret. */
@@ -23,16 +25,18 @@ public final class Arguments {
 
     private final Parsed parsed;
     private final Optional<Terminal> terminal;
+    private final Session session;
     private final Deque<String> remaining;
     private String previous = "";
-    private boolean inputRead;
+    private Optional<String> readFromInput = Optional.empty();
     private Optional<List<Element>> shown = Optional.empty();
 
     /** The first operands are the keywords of the subcommand. A line of a batch has no terminal. */
-    public Arguments(Parsed parsed, int keywords, Optional<Terminal> terminal) throws UsageError {
+    public Arguments(Session session, Parsed parsed, int keywords, Optional<Terminal> terminal) throws UsageError {
         if (parsed.operands().size() > MAX_OPERANDS) {
             throw new UsageError("a command takes at most " + MAX_OPERANDS + " arguments; use systole apply");
         }
+        this.session = session;
         this.parsed = parsed;
         this.terminal = terminal;
         this.remaining =
@@ -130,6 +134,33 @@ public final class Arguments {
         return all;
     }
 
+    /**
+     * As {@link #assignments}, for the parameters of an object. For a primitive or an alert, a secret from standard
+     * input, or any with {@code --store-secrets}, goes to the secret store, and its reference is returned.
+     */
+    Map<String, String> parameters(Element owner) throws UsageError, Refusal {
+        Map<String, String> all = assignments();
+        if (!owner.name().matches("primitive|alert")) {
+            return all;
+        }
+        Map<String, String> previous = NameValueSets.PARAMETERS.read(owner);
+        for (Map.Entry<String, String> parameter : all.entrySet()) {
+            String name = parameter.getKey();
+            String value = parameter.getValue();
+            if ((hasOption("store-secrets") || readFromInput.equals(Optional.of(name)))
+                    && Secrets.inClear(name, value)
+                    && !value.equals(Secrets.STARS)
+                    && session.secrets()
+                            .add(owner.id(), name, value, KeptSecrets.REFERENCE.equals(previous.get(name)))) {
+                parameter.setValue(KeptSecrets.REFERENCE);
+                if (!session.words().has("quiet")) {
+                    session.remark("Using the secret store for " + name + " of " + owner.id() + ".");
+                }
+            }
+        }
+        return all;
+    }
+
     private String value(String name, String given) throws Refusal, UsageError {
         if (!Secrets.inClear(name, given)) {
             return given;
@@ -139,12 +170,12 @@ public final class Arguments {
                     + "=- reads the value from standard input.\n"));
             return given;
         }
-        if (inputRead) {
+        if (readFromInput.isPresent()) {
             throw new UsageError("only one value can come from standard input; set " + name + " with update");
         }
-        inputRead = true;
-        Terminal input =
-                terminal.orElseThrow(() -> new UsageError("in a batch, write the value of " + name + " itself"));
+        readFromInput = Optional.of(name);
+        Terminal input = terminal.orElseThrow(
+                () -> new UsageError("in a batch, write the value of " + name + " itself, and add --store-secrets"));
         String secret = Texts.read(input, "-", InputLimit.SECRET).replaceFirst("\\R$", "");
         if (secret.isEmpty()) {
             throw new UsageError("standard input has no value for " + name);

@@ -46,10 +46,14 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
                 : "\n[clone|promotable [OPTION=VALUE...]] [--group GROUP [--before|--after RESOURCE]]";
         List<Subcommand> common = List.of(
                 new Subcommand(
-                        "create NAME AGENT " + CLAUSES + placement + "\n[--disabled] [--no-default-ops]",
+                        "create NAME AGENT " + CLAUSES + placement
+                                + "\n[--disabled] [--no-default-ops] [--store-secrets]",
                         "create one",
                         this::create),
-                new Subcommand("update NAME " + CLAUSES, "change it; an empty VALUE removes a setting", this::update),
+                new Subcommand(
+                        "update NAME " + CLAUSES + "\n[--store-secrets]",
+                        "change it; an empty VALUE removes a setting",
+                        this::update),
                 new Subcommand(
                         "remove-op NAME ACTION [interval=TIME] [role=ROLE]",
                         "remove an operation",
@@ -114,8 +118,8 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
     private void create(Draft draft, Arguments arguments) throws Refusal, UsageError {
         String id = draft.claimId(arguments.next("the name"));
         String agent = agents.next(arguments, fenceDevices);
-        Element primitive =
-                NameValueSets.PARAMETERS.write(draft, AgentNames.primitive(id, agent), arguments.assignments());
+        Element primitive = AgentNames.primitive(id, agent);
+        primitive = NameValueSets.PARAMETERS.write(draft, primitive, arguments.parameters(primitive));
         OperationEditor operations = new OperationEditor(draft, primitive);
         if (!arguments.hasOption("no-default-ops")) {
             agents.describe(agent).ifPresent(operations::addRecommended);
@@ -161,7 +165,7 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
 
     private void update(Draft draft, Arguments arguments) throws Refusal, UsageError {
         Element resource = next(draft, arguments);
-        Map<String, String> parameters = arguments.assignments();
+        Map<String, String> parameters = arguments.parameters(resource);
         Element changed = NameValueSets.PARAMETERS.write(draft, resource, parameters);
         OperationEditor operations = new OperationEditor(draft, resource);
         draft.update(operations.applyTo(readClauses(draft, changed, operations, arguments)));

@@ -37,6 +37,7 @@ final class ObjectCommand {
             Option.value(' ', "after", "RESOURCE", "place it after this member of the group"),
             Option.flag(' ', "disabled", "do not start it"),
             Option.flag(' ', "no-default-ops", "omit the agent's recommended operations"),
+            Option.flag(' ', "store-secrets", "keep passwords out of the configuration, as PARAMETER=- does"),
             FORCE);
 
     private final Session session;
@@ -107,7 +108,7 @@ final class ObjectCommand {
                 .filter(candidate -> declaration.usage().equals(name + " " + candidate.usage()))
                 .findFirst()
                 .orElseThrow(() -> new UsageError(declaration.name() + " cannot be part of a batch"));
-        Arguments arguments = new Arguments(parsed, declaration.path().size(), terminal);
+        Arguments arguments = new Arguments(session, parsed, declaration.path().size(), terminal);
         try {
             form.action().run(draft, arguments);
             arguments.end();

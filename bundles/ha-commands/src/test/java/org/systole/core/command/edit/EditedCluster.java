@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.command.ClusterAccess;
@@ -26,6 +27,7 @@ import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
+import org.systole.core.state.KeptSecrets;
 
 /** Runs {@code systole} commands against the real verifier and patch code, with a few agents. */
 final class EditedCluster implements ClusterAccess {
@@ -57,6 +59,8 @@ final class EditedCluster implements ClusterAccess {
     final List<String> audit = new ArrayList<>();
     private final Map<String, String> agents = new TreeMap<>(AGENTS);
     private final FakeCluster cluster;
+    private KeptSecrets secrets = KeptSecrets.NONE;
+    private boolean hasSecretStore;
 
     EditedCluster() {
         this("<resources/><constraints/>");
@@ -106,7 +110,27 @@ final class EditedCluster implements ClusterAccess {
 
     @Override
     public CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
+        if (verb instanceof Verb.ChangeConfiguration change) {
+            for (KeptSecrets.Key key : change.secrets().keys()) {
+                secrets = secrets.with(key.owner(), key.name(), change.secrets().value(key.owner(), key.name()));
+            }
+        }
         return cluster.submit(verb, timeout);
+    }
+
+    EditedCluster withSecretStore() {
+        hasSecretStore = true;
+        return this;
+    }
+
+    @Override
+    public boolean storesSecretsWithChanges() {
+        return hasSecretStore;
+    }
+
+    @Override
+    public Optional<String> secret(ResourceId resource, String name) {
+        return secrets.value(resource, name);
     }
 
     @Override

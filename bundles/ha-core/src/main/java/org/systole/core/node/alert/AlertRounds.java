@@ -35,6 +35,7 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.SecretReferences;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.DaemonThreads;
@@ -107,7 +108,7 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
                     news.look(now.get());
                     ClusterState state = now.get().state();
                     worker.check(
-                            state.configuration(),
+                            SecretReferences.withAlertSecrets(state),
                             RuleZone.of(ClusterZone.of(state).orElse(ZoneOffset.UTC)));
                     if (hasAlerts(state)) {
                         takeOver();
@@ -142,7 +143,8 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
             List<ClusterEvent> events = events(position, time, before, after);
             List<ClusterEvent> agentEvents = forAgents.ofCluster();
             if (keeps && !(events.isEmpty() && agentEvents.isEmpty())) {
-                worker.logged(after.clusterId(), position, events, agentEvents, after.configuration());
+                worker.logged(
+                        after.clusterId(), position, events, agentEvents, SecretReferences.withAlertSecrets(after));
                 takeOver();
             }
         });
@@ -159,7 +161,8 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
         NodeSnapshot present = now.get();
         Incarnation life = present.view().members().get(present.self());
         if (after.node(present.self()).incarnation().filter(i -> i.equals(life)).isPresent()) {
-            events.operationsOn(present.self()).forEach(event -> worker.announceToAgents(event, after.configuration()));
+            events.operationsOn(present.self())
+                    .forEach(event -> worker.announceToAgents(event, SecretReferences.withAlertSecrets(after)));
         }
     }
 

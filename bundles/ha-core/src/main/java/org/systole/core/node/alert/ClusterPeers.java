@@ -10,6 +10,7 @@ import org.systole.cib.Element;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.SecretReferences;
 
 /** The cluster of a running node, for {@link AlertForwarding}. */
 record ClusterPeers(Supplier<NodeSnapshot> now, Dispatch dispatch) implements AlertForwarding.Peers {
@@ -42,7 +43,7 @@ record ClusterPeers(Supplier<NodeSnapshot> now, Dispatch dispatch) implements Al
 
     @Override
     public Element configuration() {
-        return now.get().state().configuration();
+        return SecretReferences.withAlertSecrets(now.get().state());
     }
 
     @Override

@@ -14,6 +14,7 @@ import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.ClusterEvent.Kind;
 import org.systole.cib.Element;
 import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.state.SecretReferences;
 import org.systole.core.transport.LostNetwork;
 
 /** Tells people when a network is lost to a node, and when it is back. The coordinator alone does, as it sees it. */
@@ -67,6 +68,6 @@ public final class NetworkNews {
                                         + " that network fails as well."
                                 : "",
                         Map.of("network", network)),
-                present.state().configuration());
+                SecretReferences.withAlertSecrets(present.state()));
     }
 }

@@ -20,6 +20,7 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.SecretReferences;
 
 /**
  * Raises an alert when a problem has lasted for ten seconds, and another when it has been gone for as long. Every node
@@ -102,6 +103,6 @@ public final class ProblemAlerts implements NodeServices.Service {
                         prefix + problem.cause(),
                         kind == Kind.PROBLEM_RAISED ? problem.remedy() : "",
                         details),
-                state.configuration());
+                SecretReferences.withAlertSecrets(state));
     }
 }

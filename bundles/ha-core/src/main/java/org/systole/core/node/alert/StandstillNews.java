@@ -9,6 +9,7 @@ import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.ClusterEvent.Kind;
 import org.systole.cib.Element;
 import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.state.SecretReferences;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -80,7 +81,7 @@ final class StandstillNews {
     }
 
     private void tell(NodeSnapshot now, Kind kind, String resource, String title, String text) {
-        Element configuration = now.state().configuration();
+        Element configuration = SecretReferences.withAlertSecrets(now.state());
         String id = kind.key() + "." + now.time() + "."
                 + (resource.isEmpty() ? now.self().value() : resource);
         String member = resource.replaceFirst(":[0-9]+$", "");

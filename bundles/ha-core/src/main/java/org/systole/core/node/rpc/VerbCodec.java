@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
@@ -18,6 +19,7 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
 import org.systole.core.state.EntryCodec;
+import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LoginUpdate;
 
 /** Verbs and answers as they travel from the node an operator is on to the coordinator and back. */
@@ -47,7 +49,12 @@ public final class VerbCodec {
                     .with("client", r.client())
                     .with("reason", r.reason())
                     .with("force", String.valueOf(v.force()));
-            return r.payload().map(e::and).orElse(e);
+            // A payload can have any name, so the secrets are counted.
+            Element counted = v.secrets().all().isEmpty()
+                    ? e
+                    : e.with("secrets", String.valueOf(v.secrets().keys().size()));
+            return counted.withChildren(
+                    Stream.concat(v.secrets().write(), r.payload().stream()).toList());
         }
 
         @Override
@@ -184,6 +191,10 @@ public final class VerbCodec {
                 .orElse(verb);
     }
 
+    private static int secretCount(Element change) {
+        return Integer.parseInt(change.attribute("secrets", "0"));
+    }
+
     private static Verb verb(Element e) {
         String origin = e.attribute("origin", "");
         return switch (e.name()) {
@@ -191,12 +202,13 @@ public final class VerbCodec {
                     new CibRequest(
                             CibRequest.Operation.valueOf(e.attribute("operation", "")),
                             e.attribute("target", ""),
-                            e.children().stream().findFirst(),
+                            e.children().stream().skip(secretCount(e)).findFirst(),
                             e.attribute("user", ""),
                             e.attribute("client", ""),
                             e.attribute("reason", "")),
                     origin,
-                    Boolean.parseBoolean(e.attribute("force", "false")));
+                    Boolean.parseBoolean(e.attribute("force", "false")),
+                    KeptSecrets.read(e.children().stream().limit(secretCount(e))));
             case "attribute" -> new Verb.SetTransientAttribute(
                     node(e),
                     e.attribute("name", ""),

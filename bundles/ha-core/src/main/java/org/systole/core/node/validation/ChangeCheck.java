@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.model.NodeId;
@@ -46,6 +47,7 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
+import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.RenderedCib;
 import org.systole.support.DaemonThreads;
@@ -102,6 +104,11 @@ public final class ChangeCheck {
      */
     record Verdict(List<String> refusals, List<String> warnings, boolean forceable) {
         static final Verdict NOTHING = new Verdict(List.of(), List.of(), true);
+
+        Verdict warning(List<String> more) {
+            return new Verdict(
+                    refusals, Stream.concat(warnings.stream(), more.stream()).toList(), forceable);
+        }
     }
 
     /**
@@ -112,7 +119,7 @@ public final class ChangeCheck {
      */
     public CompletableFuture<Answer> before(
             NodeSnapshot now, Verb.ChangeConfiguration change, Supplier<CompletableFuture<Answer>> commit) {
-        return of(now, change.request()).thenCompose(verdict -> {
+        return of(now, change.request(), change.secrets()).thenCompose(verdict -> {
             if (!verdict.refusals().isEmpty() && !(change.force() && verdict.forceable())) {
                 return CompletableFuture.completedFuture(new Answer.Refused(
                         INVALID,
@@ -138,15 +145,16 @@ public final class ChangeCheck {
     }
 
     /** Never fails; takes no longer than the limit, and nothing where no agent has to be asked. */
-    private CompletableFuture<Verdict> of(NodeSnapshot now, CibRequest request) {
+    private CompletableFuture<Verdict> of(NodeSnapshot now, CibRequest request, KeptSecrets secrets) {
         if (NEVER.contains(request.operation())) {
             return CompletableFuture.completedFuture(Verdict.NOTHING);
         }
         return CompletableFuture.supplyAsync(
                         () -> CibChanges.draft(cib(now), request).childOrEmpty("configuration"), threads)
                 .thenComposeAsync(
-                        draft -> ask(sheets(now, request, draft))
-                                .thenApply(verdict -> withLockedOutUsers(withAlerts(verdict, now, draft), now, draft)),
+                        draft -> ask(revealed(sheets(now, request, draft), secrets))
+                                .thenApply(verdict -> withLockedOutUsers(withAlerts(verdict, now, draft), now, draft))
+                                .thenApply(verdict -> verdict.warning(SecretWarnings.of(now.state(), draft, secrets))),
                         threads)
                 .exceptionally(e -> new Verdict(
                         List.of(),
@@ -195,6 +203,15 @@ public final class ChangeCheck {
 
     private synchronized Element cib(NodeSnapshot now) {
         return rendered.of(now.state(), true);
+    }
+
+    /** No node has stored these secrets yet, so the questions bring them. */
+    private static Map<NodeId, List<Question>> revealed(Map<NodeId, List<Question>> sheets, KeptSecrets secrets) {
+        Map<NodeId, List<Question>> revealed = new TreeMap<>(sheets);
+        revealed.replaceAll((node, questions) -> questions.stream()
+                .map(q -> q.with(secrets.revealed(q.resource(), q.is()), q.was()))
+                .toList());
+        return revealed;
     }
 
     /** What to ask each node. */

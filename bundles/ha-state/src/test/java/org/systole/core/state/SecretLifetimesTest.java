@@ -1,0 +1,96 @@
+package org.systole.core.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.cib.patch.CibPatch;
+
+class SecretLifetimesTest {
+    private static final ResourceId APP = new ResourceId("app");
+    private static final KeptSecrets GIVEN = KeptSecrets.NONE.with(APP, "password", Optional.of("s3cret <&"));
+
+    private final StateBuilder cluster = StateBuilder.cluster("n1").joined("n1").knowing(LogLevel.NEWEST);
+
+    private static Element withPassword(Element owner, String value) {
+        return owner.and(Element.of("instance_attributes", "id", "set")
+                .and(Element.of("nvpair", "id", "pair", "name", "password", "value", value)));
+    }
+
+    private static Element app(String password) {
+        return withPassword(
+                Element.of("primitive", "id", "app", "class", "ocf", "provider", "x", "type", "Y"), password);
+    }
+
+    private Entry.Configure change(KeptSecrets secrets, String section, Element... objects) {
+        Element base = cluster.state().configurationDocument();
+        Element changed = base.with(
+                        "epoch", String.valueOf(cluster.state().version().epoch() + 1))
+                .replacing(base.childOrEmpty("configuration")
+                        .replacing(Element.of(section).withChildren(List.of(objects))));
+        return new Entry.Configure(CibPatch.between(base, changed), "ana", "systole", "", 100, secrets);
+    }
+
+    private Optional<String> stored() {
+        KeptSecrets secrets = cluster.state().secrets();
+        assertThat(StateCodec.decode(StateCodec.encode(cluster.state())).secrets())
+                .isEqualTo(secrets);
+        return secrets.value(APP, "password");
+    }
+
+    @Test
+    void aSecretComesAndGoesWithItsReference() {
+        Entry entry = change(GIVEN, "resources", app("lrm://"));
+        cluster.apply(entry);
+        assertThat(stored()).contains("s3cret <&");
+        assertThat(entry + " " + cluster.state().configuration()).doesNotContain("s3cret");
+
+        cluster.apply(change(KeptSecrets.NONE, "resources"));
+        assertThat(cluster.state().secrets()).isEqualTo(KeptSecrets.NONE);
+    }
+
+    @Test
+    void aRefusedChangeStoresNothingAndNeitherDoesOneWithoutTheReference() {
+        Entry outdated = change(GIVEN, "resources", app("lrm://"));
+        cluster.apply(change(GIVEN, "resources", app("file:/etc/password"))).apply(outdated);
+
+        assertThat(cluster.last()).isNotEqualTo(Verdict.DONE);
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void aDeletedResourceKeepsItsSecretUntilItHasStopped() {
+        cluster.apply(change(GIVEN, "resources", app("lrm://")))
+                .absent("app", "n1")
+                .started("app", "n1");
+
+        cluster.apply(change(KeptSecrets.NONE, "resources")).intent("stop", "app", "n1");
+        assertThat(stored()).isPresent();
+
+        cluster.result("app", "n1", 0);
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void aSecretOfCibsecretOutlivesItsResource() {
+        cluster.apply(new Entry.Secret(APP, "password", Optional.of("kept"), 100));
+        cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://")));
+
+        cluster.apply(change(KeptSecrets.NONE, "resources"));
+
+        assertThat(stored()).contains("kept");
+    }
+
+    @Test
+    void anAlertGetsItsSecret() {
+        cluster.apply(
+                change(GIVEN, "alerts", withPassword(Element.of("alert", "id", "app", "path", "email"), "lrm://")));
+
+        assertThat(SecretReferences.withAlertSecrets(cluster.state()).descendants())
+                .anyMatch(pair -> pair.attribute("value", "").equals("s3cret <&"));
+        assertThat(LogLevel.inUse(cluster.state())).anyMatch(use -> use.level() == LogLevel.SECRETS_WITH_CHANGES);
+    }
+}
