@@ -63,6 +63,7 @@ class ConsoleFormsIT {
                 editsRestartsAndBans();
                 editsTheSettings();
                 editsConstraints();
+                offersToConfirmAnOutage();
                 aViewerCannotChangeAnything();
 
                 cluster.bed().powerCut("node1");
@@ -312,6 +313,20 @@ class ConsoleFormsIT {
         assertThat(epoch()).isEqualTo(String.valueOf(before + 1));
         user.inspect("constraints", 1280);
         user.click("Overview").click("pair").sees("pair avoids node2").click("×");
+    }
+
+    private void offersToConfirmAnOutage() {
+        steps.run("node1", "systole resource disable helper-clone --wait");
+        String stopped = epoch();
+        steps.run("node1", "systole resource enable helper-clone --wait");
+        user.click("Configuration")
+                .click("Roll back to version 0." + stopped)
+                .click("Execute")
+                .sees("Not executed yet")
+                .click("Execute and stop services")
+                .sees("Done.")
+                .click("Close");
+        assertThat(steps.run("node1", "systole resource show helper-clone")).contains("target-role=Stopped");
     }
 
     private String epoch() {

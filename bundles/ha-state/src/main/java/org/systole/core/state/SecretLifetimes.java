@@ -6,7 +6,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
-import org.systole.core.state.KeptSecrets.Key;
 import org.systole.core.state.KeptSecrets.Lifetime;
 
 /**
@@ -23,7 +22,7 @@ final class SecretLifetimes {
         }
         SortedMap<ResourceId, Element> owners = SecretReferences.owners(state.configuration());
         KeptSecrets secrets = state.secrets();
-        for (Key key : given.keys()) {
+        for (KeptSecrets.Key key : given.keys()) {
             Element owner = owners.get(key.owner());
             if (owner != null
                     && SecretReferences.in(owner, key.name()).findAny().isPresent()) {
@@ -50,7 +49,8 @@ final class SecretLifetimes {
 
     private static KeptSecrets reclassified(ClusterState state) {
         SortedMap<ResourceId, Element> owners = SecretReferences.owners(state.configuration());
-        SortedMap<Key, Lifetime> lifetimes = new TreeMap<>(state.secrets().lifetimes());
+        SortedMap<KeptSecrets.Key, Lifetime> lifetimes =
+                new TreeMap<>(state.secrets().lifetimes());
         lifetimes.replaceAll(
                 (key, previous) -> owners.containsKey(key.owner()) && mayRefer(owners.get(key.owner()), key)
                         ? Lifetime.REFERENCED
@@ -59,13 +59,13 @@ final class SecretLifetimes {
     }
 
     /** The reference may have been moved to a template or a shared set. */
-    private static boolean mayRefer(Element owner, Key key) {
+    private static boolean mayRefer(Element owner, KeptSecrets.Key key) {
         return SecretReferences.in(owner, key.name()).findAny().isPresent()
                 || owner.attribute("template").isPresent()
                 || owner.descendants().anyMatch(part -> part.attribute("id-ref").isPresent());
     }
 
-    private static boolean isInUse(ClusterState state, Key key) {
+    private static boolean isInUse(ClusterState state, KeptSecrets.Key key) {
         return state.nodes().values().stream()
                 .flatMap(node -> node.resources().entrySet().stream())
                 .filter(entry -> KeptSecrets.owner(entry.getKey()).equals(key.owner()))
