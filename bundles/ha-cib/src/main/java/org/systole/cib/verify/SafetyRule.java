@@ -71,7 +71,9 @@ final class SafetyRule implements Rule {
                     nvpair,
                     nvpair.text() + " contains " + name
                             + " in plain text, visible to every user who can read the configuration",
-                    "restrict who may read the CIB; change the secret if this file was ever shared");
+                    "set it again with systole resource, stonith or alert update NAME " + name
+                            + "=-, which reads it from standard input into the secret store; change the secret if"
+                            + " this configuration was ever shared");
         }
     }
 }

@@ -34,6 +34,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         }
         Applied applied = entry.accept(new Applier(state, position));
         ClusterState next = withGraceDeadline(state, LiveMigration.settled(state, applied.state(), entry.at()));
+        next = SecretLifetimes.expire(state, next);
         return new Applied(PluginEntries.settled(LogLevel.settled(state, next)), applied.verdict());
     }
 
@@ -317,6 +318,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                         document.childOrEmpty("configuration"),
                         CibVersion.of(document),
                         entry.user() + "\t" + entry.client() + "\t" + entry.at() + "\t" + entry.reason());
+        next = SecretLifetimes.store(next, entry.secrets());
         return new Applied(
                 Orphans.forgotten(NewResources.configured(state, ShutdownLocks.configured(next))), Verdict.DONE);
     }

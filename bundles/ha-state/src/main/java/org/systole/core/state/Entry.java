@@ -270,7 +270,12 @@ public sealed interface Entry {
      * A configuration change, as a patch to exactly the configuration it was made from: base version, what is touched
      * and the digest of the result stand in it, so that nodes of different versions apply alike, or refuse alike.
      */
-    record Configure(Element patch, String user, String client, String reason, long at) implements Entry {
+    record Configure(Element patch, String user, String client, String reason, long at, KeptSecrets secrets)
+            implements Entry {
+        public Configure(Element patch, String user, String client, String reason, long at) {
+            this(patch, user, client, reason, at, KeptSecrets.NONE);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.configure(this);

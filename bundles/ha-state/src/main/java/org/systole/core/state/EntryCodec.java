@@ -135,11 +135,7 @@ public final class EntryCodec {
 
         @Override
         public Element configure(Entry.Configure e) {
-            return of("configure", "at", e.at())
-                    .with("user", e.user())
-                    .with("client", e.client())
-                    .with("reason", e.reason())
-                    .and(e.patch());
+            return ConfigureEntryCodec.write(of("configure", "at", e.at()), e);
         }
 
         @Override
@@ -431,8 +427,9 @@ public final class EntryCodec {
     }
 
     private static Entry readConfigure(Element e, long at) {
-        return new Entry.Configure(
-                withoutLocations(only(e)), need(e, "user"), need(e, "client"), need(e, "reason"), at);
+        Element patch = withoutLocations(only(ConfigureEntryCodec.withPatchOnly(e)));
+        KeptSecrets secrets = KeptSecrets.read(e.children("secret"));
+        return new Entry.Configure(patch, need(e, "user"), need(e, "client"), need(e, "reason"), at, secrets);
     }
 
     private static Entry readAddNode(Element e, long at) {

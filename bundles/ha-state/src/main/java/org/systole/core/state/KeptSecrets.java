@@ -1,6 +1,7 @@
 package org.systole.core.state;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,9 +13,10 @@ import org.systole.cib.Element;
  * Values of parameters for which the configuration only has a reference: known to every node through the log, and never
  * rendered into a document. Text forms tell none.
  *
- * @param all by resource, then parameter
+ * @param all by resource or alert, then parameter
+ * @param lifetimes of those that came with a configuration change; the others stay until {@code cibsecret} deletes them
  */
-public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all) {
+public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, SortedMap<Key, Lifetime> lifetimes) {
     /** What the configuration has in place of such a value. */
     public static final String REFERENCE = "lrm://";
 
@@ -28,6 +30,36 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all) 
             }
         });
         all = Collections.unmodifiableSortedMap(copy);
+        lifetimes = Collections.unmodifiableSortedMap(new TreeMap<>(lifetimes));
+    }
+
+    public KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all) {
+        this(all, new TreeMap<>());
+    }
+
+    /** A parameter of a resource or an alert. */
+    public record Key(ResourceId owner, String name) implements Comparable<Key> {
+        @Override
+        public int compareTo(Key other) {
+            return owner.equals(other.owner) ? name.compareTo(other.name) : owner.compareTo(other.owner);
+        }
+    }
+
+    /** Why a secret is still stored; see {@link SecretLifetimes}. */
+    public enum Lifetime {
+        REFERENCED,
+        UNTIL_STOPPED
+    }
+
+    /** The instances of a clone share their secrets. */
+    public static ResourceId owner(ResourceId instance) {
+        return instance.value().contains(":") ? new ResourceId(instance.value().replaceFirst(":\\d+$", "")) : instance;
+    }
+
+    public List<Key> keys() {
+        return all.entrySet().stream()
+                .flatMap(owner -> owner.getValue().keySet().stream().map(name -> new Key(owner.getKey(), name)))
+                .toList();
     }
 
     public Optional<String> value(ResourceId resource, String name) {
@@ -35,18 +67,23 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all) 
     }
 
     /** The same with this value; without any where it is empty. */
-    KeptSecrets with(ResourceId resource, String name, Optional<String> value) {
+    public KeptSecrets with(ResourceId resource, String name, Optional<String> value) {
+        return with(new Key(resource, name), value, Optional.empty());
+    }
+
+    KeptSecrets with(Key key, Optional<String> value, Optional<Lifetime> lifetime) {
         TreeMap<ResourceId, SortedMap<String, String>> next = new TreeMap<>(all);
-        TreeMap<String, String> values = new TreeMap<>(all.getOrDefault(resource, new TreeMap<>()));
-        value.ifPresentOrElse(v -> values.put(name, v), () -> values.remove(name));
-        next.put(resource, values);
-        return new KeptSecrets(next);
+        TreeMap<String, String> values = new TreeMap<>(all.getOrDefault(key.owner(), new TreeMap<>()));
+        values.compute(key.name(), (name, previous) -> value.orElse(null));
+        next.put(key.owner(), values);
+        TreeMap<Key, Lifetime> nextLifetimes = new TreeMap<>(lifetimes);
+        nextLifetimes.compute(key, (same, previous) -> lifetime.orElse(null));
+        return new KeptSecrets(next, nextLifetimes);
     }
 
     /** Parameters as an agent or a device needs them. A reference to what nobody has set stays. */
     public SortedMap<String, String> revealed(ResourceId resource, SortedMap<String, String> parameters) {
-        SortedMap<String, String> values =
-                all.get(new ResourceId(resource.value().replaceFirst(":\\d+$", "")));
+        SortedMap<String, String> values = all.get(owner(resource));
         if (values == null) {
             return parameters;
         }
@@ -55,17 +92,25 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all) 
         return revealed;
     }
 
-    Stream<Element> write() {
-        return all.entrySet().stream().flatMap(r -> r.getValue().entrySet().stream()
-                .map(v -> Element.of(
-                        "secret", "resource", r.getKey().value(), "name", v.getKey(), "value", v.getValue())));
+    public Stream<Element> write() {
+        return keys().stream().map(key -> {
+            String value = all.get(key.owner()).get(key.name());
+            Element secret = Element.of("secret", "resource", key.owner().value(), "name", key.name(), "value", value);
+            return lifetimes.containsKey(key)
+                    ? secret.with("lifetime", lifetimes.get(key).name())
+                    : secret;
+        });
     }
 
-    static KeptSecrets read(Stream<Element> written) {
+    public static KeptSecrets read(Stream<Element> written) {
         TreeMap<ResourceId, SortedMap<String, String>> all = new TreeMap<>();
-        written.forEach(e -> all.computeIfAbsent(new ResourceId(e.attribute("resource", "")), r -> new TreeMap<>())
-                .put(e.attribute("name", ""), e.attribute("value", "")));
-        return new KeptSecrets(all);
+        TreeMap<Key, Lifetime> lifetimes = new TreeMap<>();
+        written.forEach(e -> {
+            Key key = new Key(new ResourceId(e.attribute("resource", "")), e.attribute("name", ""));
+            all.computeIfAbsent(key.owner(), r -> new TreeMap<>()).put(key.name(), e.attribute("value", ""));
+            e.attribute("lifetime").ifPresent(lifetime -> lifetimes.put(key, Lifetime.valueOf(lifetime)));
+        });
+        return new KeptSecrets(all, lifetimes);
     }
 
     @Override

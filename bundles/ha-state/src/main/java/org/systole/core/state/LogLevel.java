@@ -193,6 +193,9 @@ public final class LogLevel {
     /** A successful start removes every earlier failure from the operation history, not only a monitor's. */
     public static final int RECOVERED_FAILURES = 6;
 
+    /** A configuration change brings secrets, also for alerts, which are deleted once nothing needs them. */
+    public static final int SECRETS_WITH_CHANGES = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 
@@ -209,6 +212,9 @@ public final class LogLevel {
         }
         if (!state.secrets().all().isEmpty()) {
             uses.add(new Use(SECRETS, "secrets stored with cibsecret"));
+        }
+        if (!state.secrets().lifetimes().isEmpty()) {
+            uses.add(new Use(SECRETS_WITH_CHANGES, "secrets from standard input or the console"));
         }
         if (!state.users().all().isEmpty()) {
             uses.add(new Use(USERS, "user accounts"));

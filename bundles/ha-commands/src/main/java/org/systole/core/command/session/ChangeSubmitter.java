@@ -157,6 +157,7 @@ public record ChangeSubmitter(Session session) {
         return session.wantsData()
                 && !(verb instanceof Verb.ProveDevices)
                 && !(verb instanceof Verb.ChangeConfiguration change
+                        && change.secrets().all().isEmpty()
                         && CibChanges.apply(session.cib(), change.request()) instanceof Outcome.Unchanged);
     }
 }

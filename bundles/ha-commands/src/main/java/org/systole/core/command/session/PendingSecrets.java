@@ -8,12 +8,9 @@ import org.systole.core.state.KeptSecrets;
 
 /** The secrets that a command has read. They are stored in the same log entry as its configuration change. */
 public final class PendingSecrets {
-    private final ClusterAccess cluster;
     private KeptSecrets values = KeptSecrets.NONE;
 
-    PendingSecrets(ClusterAccess cluster) {
-        this.cluster = cluster;
-    }
+    PendingSecrets() {}
 
     /**
      * Adds the value of a parameter of a primitive or an alert.
@@ -21,16 +18,16 @@ public final class PendingSecrets {
      * @param referenced whether the parameter refers to a secret already, so that the same value changes nothing
      * @return false if the cluster cannot store it, and the value must go into the configuration
      */
-    public boolean add(String owner, String name, String value, boolean referenced) {
+    public boolean add(ClusterAccess cluster, String owner, String name, String value, boolean referenced) {
         if (!cluster.storesSecretsWithChanges()) {
             return false;
         }
         ResourceId id = new ResourceId(owner);
-        values = values.with(id, name, Optional.of(value).filter(given -> !referenced || !isStored(id, name, given)));
+        values = values.with(id, name, Optional.of(value).filter(given -> !referenced || !isStored(cluster, id, name, given)));
         return true;
     }
 
-    private boolean isStored(ResourceId owner, String name, String value) {
+    private static boolean isStored(ClusterAccess cluster, ResourceId owner, String name, String value) {
         try {
             return cluster.secret(owner, name).equals(Optional.of(value));
         } catch (NotAllowed e) {

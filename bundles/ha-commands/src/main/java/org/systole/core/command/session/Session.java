@@ -41,6 +41,7 @@ public final class Session {
     private final List<String> line;
     private final Parsed words;
     private final Optional<Supplier<List<String>>> reviewWarnings;
+    private final PendingSecrets secrets;
 
     /**
      * What all sessions of a node share.
@@ -98,7 +99,7 @@ public final class Session {
      * @param words its options and operands
      */
     public Session(Surroundings surroundings, Terminal terminal, List<String> line, Parsed words) {
-        this(surroundings, terminal, line, words, Optional.empty());
+        this(surroundings, terminal, line, words, Optional.empty(), new PendingSecrets());
     }
 
     private Session(
@@ -106,22 +107,24 @@ public final class Session {
             Terminal terminal,
             List<String> line,
             Parsed words,
-            Optional<Supplier<List<String>>> reviewWarnings) {
+            Optional<Supplier<List<String>>> reviewWarnings,
+            PendingSecrets secrets) {
         this.reviewWarnings = reviewWarnings;
         this.surroundings = surroundings.seenBy(terminal.caller());
         this.terminal = terminal;
         this.line = List.copyOf(line);
         this.words = words;
+        this.secrets = secrets;
     }
 
     /** The same command with its arguments in another form. */
     public Session with(Parsed other) {
-        return new Session(surroundings, terminal, line, other);
+        return new Session(surroundings, terminal, line, other, Optional.empty(), secrets);
     }
 
     /** The same command, for submitting a change that has passed its {@link ChangeReview}. */
     Session reviewed(Supplier<List<String>> warnings) {
-        return new Session(surroundings, terminal, line, words, Optional.of(warnings));
+        return new Session(surroundings, terminal, line, words, Optional.of(warnings), secrets);
     }
 
     /** Empty unless the change has passed its review. To be computed once the cluster has accepted the change. */
@@ -132,6 +135,11 @@ public final class Session {
     /** Whether ACLs hide a part of the configuration, so that the caller gets no plan. */
     boolean readsPart() {
         return surroundings.cluster() instanceof GuardedCluster guarded && !guarded.readsAll();
+    }
+
+    /** The secrets that {@link #change} stores together with the configuration. */
+    public PendingSecrets secrets() {
+        return secrets;
     }
 
     public Parsed words() {
@@ -285,7 +293,7 @@ public final class Session {
     public ExitCode change(Operation operation, String target, Optional<Element> payload) throws Refusal {
         String reason = words.value("reason").orElse("");
         CibRequest request = new CibRequest(operation, target, payload, terminal.user(), program(), reason);
-        return submit(new Verb.ChangeConfiguration(request, origin(), words.has("force")));
+        return submit(new Verb.ChangeConfiguration(request, origin(), words.has("force"), secrets.values()));
     }
 
     /** Asks for a configuration change to what the payload names. */
