@@ -11,7 +11,7 @@ SUBSTITUTIONS = {
     "192.0.2.": "10.0.5.",
     "/dev/sdb": "/dev/vde",
     # Under emulation, shell agents exceed the timeouts that they recommend.
-    "crm_resource --wait": "crm_resource --wait --timeout=500s",
+    "systole wait": "systole wait --timeout=500s",
     "drbd_resource=r0": "drbd_resource=r0 op monitor role=Promoted interval=120s timeout=120s"
     " op monitor role=Unpromoted interval=121s timeout=120s op promote timeout=300s",
     "no_root_squash": "no_root_squash op monitor interval=120s timeout=120s op start timeout=120s",

@@ -213,6 +213,11 @@ if [ "$name" = systole ]; then
         SYSTOLE_HOME=$home SYSTOLE_LOG=${SYSTOLE_LOG:-WARN} exec "$java" $common -Djava.awt.headless=true \
             -cp "$client:$platform" org.systole.cli.Main systole "$@"
         ;;
+    verify)
+        # shellcheck disable=SC2086
+        SYSTOLE_HOME=$home SYSTOLE_LOG=${SYSTOLE_LOG:-ERROR} exec "$java" $common -cp "$client:$platform" \
+            org.systole.cli.Main systole "$@"
+        ;;
     fence-device)
         shift
         # shellcheck disable=SC2086

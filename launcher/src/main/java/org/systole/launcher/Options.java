@@ -42,8 +42,11 @@ record Options(
             throw new Refusal(
                     Refusal.USAGE,
                     words.stream().anyMatch(word -> word.matches("(un)?(standby|maintenance)|attribute|utilization"))
-                            ? "this runs a node; to change one, use systole standby, systole online or crm_attribute --node"
-                            : e.getMessage());
+                            ? "this runs a node; to change one, use systole standby, systole online, systole maintenance"
+                                    + " or systole attribute"
+                            : words.stream().anyMatch(word -> word.matches("list|show|status"))
+                                    ? "this runs a node; to list the nodes, run: systole status"
+                                    : e.getMessage());
         }
     }
 

@@ -57,10 +57,10 @@ final class FileCluster implements ClusterAccess {
                 return new FileCluster(path, named ? cib : cib.with("validate-with", LegacyImport.SCHEMA));
             }
         } catch (Xml.Malformed e) {
-            throw new Refusal(ExitCode.DATA, e.getMessage() + "; run crm_verify -x " + path + " for details.");
+            throw new Refusal(ExitCode.DATA, e.getMessage() + "; run systole verify -f " + path + " for details.");
         }
         throw new Refusal(
-                ExitCode.DATA, path + " is not a valid configuration; run crm_verify -x " + path + " for details.");
+                ExitCode.DATA, path + " is not a valid configuration; run systole verify -f " + path + " for details.");
     }
 
     @Override

@@ -150,7 +150,10 @@ public final class Main {
             case "crm_verify" -> line.stream().noneMatch(w -> w.equals("--live-check") || w.matches("-[VQ]*L[VQ]*"));
             case "crm_simulate" -> line.stream().anyMatch(w -> w.matches(FILE_TO_SIMULATE));
             case "cibadmin" -> !Collections.disjoint(line, WITHOUT_NODE);
-            case "systole" -> line.size() == 1 || line.get(1).equals("-h");
+            case "systole" -> line.size() == 1
+                    || line.get(1).matches("-h|help")
+                    || (line.get(1).matches("verify|simulate")
+                            && line.stream().anyMatch(w -> w.matches("(-V*f|--file).*")));
             case "crm_diff", "crm_error", "iso8601" -> true;
             case "crm_rule" -> line.stream().anyMatch(w -> w.matches("-[cV]*X.*|--xml-text(=.*)?"));
             default -> false;
@@ -160,7 +163,7 @@ public final class Main {
     /** A configuration with fencing devices is checked against the drivers of the installation this belongs to. */
     private int withoutNode(List<String> line, Optional<String> base) {
         String home = environment.getOrDefault("SYSTOLE_HOME", "");
-        if (home.isEmpty() || line.isEmpty() || !line.get(0).equals("crm_verify")) {
+        if (home.isEmpty() || !String.join(" ", line).matches("(?s)(crm_verify|systole verify)( .*)?")) {
             return local(line, new NoCluster());
         }
         try (DeployedTools drivers = new DeployedTools(Path.of(home), node(base), terminal::err)) {

@@ -49,7 +49,7 @@ final class NodeClient {
         } catch (IOException e) {
             terminal.err(line.get(0)
                     + ": The connection to the node was closed before the command finished. A change may still have"
-                    + " been applied: check with crm_mon -1.\n");
+                    + " been applied: check with systole status.\n");
         }
         return ExitCode.NOT_CONNECTED.number();
     }

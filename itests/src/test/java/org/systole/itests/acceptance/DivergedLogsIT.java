@@ -134,7 +134,7 @@ class DivergedLogsIT {
 
     private static void startAndConfirm(TestCluster cluster, String node, String peer) {
         start(cluster, node);
-        awaitStatus(cluster, node, "--confirm " + peer);
+        awaitStatus(cluster, node, "fence confirm " + peer);
         await().atMost(TestCluster.LIMIT).untilAsserted(() -> cluster.require(node, "stonith_admin --confirm " + peer));
         cluster.awaitService(node);
     }

@@ -21,11 +21,11 @@ class OperatorRemediesIT {
             cluster.onEachNode(cluster::cutPower);
             cluster.restorePower("node1");
             await().atMost(TestCluster.LIMIT)
-                    .until(() -> cluster.run("node1", "systole status").text().contains("--confirm node2"));
+                    .until(() -> cluster.run("node1", "systole status").text().contains("systole fence confirm node2"));
 
-            assertThat(cluster.require("node1", "stonith_admin --release-brake --reason test 2>&1"))
+            assertThat(cluster.require("node1", "systole fence release --reason test 2>&1"))
                     .contains("has quorum again");
-            cluster.require("node1", "stonith_admin --confirm node2");
+            cluster.require("node1", "systole fence confirm node2 --is-off");
             cluster.awaitService("node1");
             cluster.restorePower("node2");
             cluster.awaitSettled();

@@ -94,7 +94,7 @@ class TwoNodesIT {
     }
 
     private void assertWaits(String node) {
-        cluster.awaitStatus(node, "stonith_admin --confirm " + peerOf(node));
+        cluster.awaitStatus(node, "systole fence confirm " + peerOf(node));
         int orders = story.power().journal().size();
         await().during(NO_FENCING).atMost(LIMIT).until(() -> !story.served().containsValue(node));
         assertThat(story.power().journal().stream().skip(orders))

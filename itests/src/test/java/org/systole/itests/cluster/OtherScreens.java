@@ -230,7 +230,7 @@ final class OtherScreens {
                 "node2",
                 "crm_resource --wait && crm_resource --fail -r records_server"
                         + " -N $(crm_resource --locate --quiet -r records_server) && crm_resource --wait");
-        order("cleanup records", "systole history audit | grep 'web.*--cleanup'");
+        order("cleanup records", "systole history audit | grep 'web.*resource cleanup'");
         order("maintain node3", "crm_attribute -N node3 -n maintenance -G | grep true");
         order("maintain ", "crm_attribute -n maintenance-mode -G | grep true");
         order("resume node3", "crm_attribute -N node3 -n maintenance -G | grep false");

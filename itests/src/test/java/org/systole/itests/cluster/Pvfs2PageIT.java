@@ -60,7 +60,7 @@ class Pvfs2PageIT {
     private static final Map<String, Consumer<PageHosts>> BEFORE = Map.of(
             "systole configure /var/tmp/trial --import /etc/ha.d", Pvfs2PageIT::placeHeartbeatsFiles,
             "stonith_admin --confirm node3", hosts -> hosts.loseWithItsFencing("node3"),
-            "crm_attribute -n maintenance-mode -v true", Pvfs2PageIT::awaitAllServers);
+            "systole maintenance on", Pvfs2PageIT::awaitAllServers);
 
     private static final Map<String, Consumer<PageHosts>> AFTER =
             Map.of("stonith_admin --confirm node3", hosts -> hosts.repairStripAndStart("node3"));

@@ -103,7 +103,7 @@ class RecoveryIT {
     }
 
     private void anotherSiteBegins() throws IOException {
-        type("node1", command("cibadmin -Q"));
+        type("node1", command("config xml"));
         Files.copy(
                 cluster.bed().inside("node1", "/var/tmp/site.xml"),
                 cluster.bed().inside("node4", "/var/tmp/site.xml"));

@@ -112,14 +112,18 @@ class SitesIT {
                         booth(NORTH).contains("ticket: shop") && booth(SOUTH).contains("ticket: shop"));
     }
 
-    private void configure(List<String> site, String lossPolicy) throws IOException {
+    private void configure(List<String> site, String lossPolicy) {
         String node = site.get(0);
         await().atMost(SOON).until(() -> cluster.status().online(node).containsAll(site));
-        String file = "/var/tmp/booth.xml";
-        Files.writeString(bed.inside(node, file), PAGE.files().get(file).replace(FIRST_SITE, address(site)));
         cluster.require(node, "crm_attribute -t rsc_defaults -n resource-stickiness -v 100");
         cluster.require(node, "cibadmin -C -o resources -X '" + SHOP.formatted(shopAddress()) + "'");
-        cluster.require(node, "set -e\n" + PAGE.commands().get(0).replace("\"stop\"", '"' + lossPolicy + '"'));
+        cluster.require(
+                node,
+                "set -e\n"
+                        + PAGE.commands()
+                                .get(0)
+                                .replace(FIRST_SITE, address(site))
+                                .replace("=stop", "=" + lossPolicy));
     }
 
     private String address(List<String> site) {

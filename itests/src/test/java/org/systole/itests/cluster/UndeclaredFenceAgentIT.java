@@ -63,7 +63,7 @@ class UndeclaredFenceAgentIT {
         try (TestCluster cluster = TestCluster.start("undeclared-power", ClusterSpec.of(Layout.PAIR))) {
             Bed bed = cluster.bed();
             useAgent(cluster, "");
-            String remedy = "crm_resource -r site --meta -p fencing-kind -v power";
+            String remedy = "systole stonith meta site fencing-kind=power";
             assertThat(cluster.run("node1", "crm_verify -LV").text()).contains(remedy);
             assertThat(cluster.run("node1", "systole diagnose").text()).contains(remedy);
             long machine = bed.pid1("node2").orElseThrow();

@@ -68,7 +68,7 @@ class BadInputIT {
             refuses("crm_verify -x " + file, 78, words);
             ends(78, words);
             assertThat(node.printed())
-                    .contains("The node cannot start with this configuration", "crm_verify -x " + file);
+                    .contains("The node cannot start with this configuration", "systole verify -f " + file);
         }
 
         @Test

@@ -74,35 +74,47 @@ public record Order(Kind kind, String object, String verb, String node) {
         return switch (kind) {
             case CLUSTER -> verb.equals("drill")
                     ? List.of("systole", "fencing", "drill")
-                    : List.of("crm_attribute", "--name", "maintenance-mode", "--update", maintenance());
+                    : List.of("systole", "maintenance", maintenance());
             case NODE -> ofNode();
             case RESOURCE -> ofResource();
         };
     }
 
     private String maintenance() {
-        return String.valueOf(verb.equals("maintain"));
+        return verb.equals("maintain") ? "on" : "off";
     }
 
     private List<String> ofNode() {
         return switch (verb) {
-            case "fence", "reboot" -> List.of("stonith_admin", "--" + verb, object, "--no-wait");
-            case "confirmDown" -> List.of("stonith_admin", "--confirm", object);
-            case "maintain", "resume" -> List.of(
-                    "crm_attribute", "--node", object, "--name", "maintenance", "--update", maintenance());
+            case "fence" -> List.of("systole", "fence", "off", object, "--no-wait");
+            case "reboot" -> List.of("systole", "fence", "reboot", object, "--no-wait");
+            case "confirmDown" -> List.of("systole", "fence", "confirm", object, "--is-off");
+            case "maintain", "resume" -> List.of("systole", "maintenance", maintenance(), "node=" + object);
             default -> List.of("systole", verb, object);
         };
     }
 
     private List<String> ofResource() {
         return switch (verb) {
+            case "start" -> List.of("systole", "resource", "enable", object);
+            case "stop" -> List.of("systole", "resource", "disable", object);
+            case "move" -> List.of("systole", "move", object, node);
+            case "ban", "fail" -> List.of("systole", "resource", verb, object, node);
+            default -> List.of("systole", "resource", verb, object);
+        };
+    }
+
+    /**
+     * The command line of an MBean operation. Those that start or manage a resource write an explicit value, which
+     * also overrides that of its group; programs may depend on that.
+     */
+    public List<String> mbeanArguments() {
+        return switch (verb) {
             case "start" -> option("target-role", "Started");
             case "stop" -> option("target-role", "Stopped");
             case "manage" -> option("is-managed", "true");
             case "unmanage" -> option("is-managed", "false");
-            case "move" -> List.of("systole", "move", object, node);
-            case "ban", "fail" -> List.of("crm_resource", "--" + verb, "--resource", object, "--node", node);
-            default -> List.of("crm_resource", "--" + verb, "--resource", object);
+            default -> words();
         };
     }
 

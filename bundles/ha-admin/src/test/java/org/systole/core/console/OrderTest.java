@@ -9,15 +9,15 @@ class OrderTest {
     @Test
     void isTheCommandThatAPersonWouldType() {
         assertThat(Order.resource("server1", "move", "node3").line()).isEqualTo("systole move server1 node3");
-        assertThat(Order.node("node2", "fence").line()).isEqualTo("stonith_admin --fence node2 --no-wait");
-        assertThat(Order.cluster("resume").line()).isEqualTo("crm_attribute --name maintenance-mode --update false");
+        assertThat(Order.node("node2", "fence").line()).isEqualTo("systole fence off node2 --no-wait");
+        assertThat(Order.cluster("resume").line()).isEqualTo("systole maintenance off");
         assertThat(Order.cluster("drill").line()).isEqualTo("systole fencing drill");
     }
 
     @Test
     void aNameStaysOneWordOfTheShell() {
         assertThat(Order.resource("it's; rm -r $HOME", "cleanup", "").line())
-                .isEqualTo("crm_resource --cleanup --resource 'it'\\''s; rm -r $HOME'");
+                .isEqualTo("systole resource cleanup 'it'\\''s; rm -r $HOME'");
     }
 
     @Test

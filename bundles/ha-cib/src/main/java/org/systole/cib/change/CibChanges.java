@@ -129,7 +129,7 @@ public final class CibChanges {
 
     static Edit statusRefused() {
         return Edit.bad("the status section is maintained by the cluster and cannot be edited;"
-                + " use crm_resource --cleanup, crm_attribute --lifetime reboot or crm_standby");
+                + " use systole resource cleanup, systole attribute set --until-reboot or systole standby");
     }
 
     private static Edit delete(Element cib, CibRequest request, boolean firstOnly) {

@@ -43,7 +43,7 @@ record AclRule(boolean evaluate) implements Rule {
 
     private Optional<String> failure(String xpath, Function<String, Selection> select) {
         return evaluate && select.apply(xpath) instanceof Selection.Unusable
-                ? Optional.of("correct it; cibadmin --query --xpath shows the error")
+                ? Optional.of("correct it; to see the error, run: systole config xml XPATH")
                 : Optional.empty();
     }
 

@@ -60,8 +60,8 @@ final class AliasRule implements Rule {
         // Following the advice must not switch fencing off.
         boolean currentDisablesFencing =
                 current.name().equals(ClusterOptions.FENCING_ENABLED) && !Text.truth(current.value(), true);
-        String remedy =
-                "delete one of them: crm_attribute --delete --name " + (currentDisablesFencing ? current : old).name();
+        Assignment kept = currentDisablesFencing ? old : current;
+        String remedy = "keep one value: systole property set " + kept.name() + "=" + kept.value();
         if (SAFETY_OPTIONS.contains(old.setting().name())) {
             report.error(CODE, old.at(), sentence, remedy);
         } else {

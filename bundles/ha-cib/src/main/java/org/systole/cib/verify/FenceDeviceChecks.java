@@ -105,8 +105,8 @@ final class FenceDeviceChecks {
             return;
         }
         String unknown = "fence device " + device.id() + " uses " + device.type() + ", which is not known to cut power";
-        String remedy = "if it stops the machine, run: crm_resource -r " + device.id()
-                + " --meta -p fencing-kind -v power; if it only blocks storage or a network, set the value fabric";
+        String remedy = "if it stops the machine, run: systole stonith meta " + device.id()
+                + " fencing-kind=power; if it only blocks storage or a network, set the value fabric";
         if (twoNodes) {
             report.warning(
                     "fence-device-kind",

@@ -58,7 +58,7 @@ final class SafetyRule implements Rule {
                     "two-node",
                     at,
                     "without two-node=true, two nodes lose quorum when either one stops",
-                    "add a witness, or run: crm_attribute -n two-node -v true (a new cluster sets it by default)");
+                    "add a witness, or run: systole property set two-node=true (a new cluster sets it by default)");
         }
     }
 

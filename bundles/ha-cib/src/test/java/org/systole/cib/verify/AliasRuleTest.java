@@ -21,14 +21,13 @@ class AliasRuleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"enabled, true, false, stonith", "enabled, false, true, fencing", "watchdog-timeout, 30s, 0, stonith"})
-    void aContradictionAboutSafetyIsAnError(String suffix, String current, String old, String deleted) {
-        only(
-                both(suffix, current, old),
-                Severity.ERROR,
-                "conflicting-options",
-                "old",
-                "--name " + deleted + "-" + suffix);
+    @CsvSource({
+        "enabled, true, false, fencing-enabled=true",
+        "enabled, false, true, stonith-enabled=true",
+        "watchdog-timeout, 30s, 0, fencing-watchdog-timeout=30s"
+    })
+    void aContradictionAboutSafetyIsAnError(String suffix, String current, String old, String kept) {
+        only(both(suffix, current, old), Severity.ERROR, "conflicting-options", "old", "systole property set " + kept);
     }
 
     @Test

@@ -52,7 +52,7 @@ class FenceAgentClassTest {
 
     @ParameterizedTest
     @CsvSource({
-        "fence_site, '', true, warning.*-r d --meta -p fencing-kind -v power.*",
+        "fence_site, '', true, warning.*systole stonith meta d fencing-kind=power.*",
         "fence_site, '', false, info.*confirmed only by its exit code.*",
         "fence_site, power, true, ''",
         "fence_site, fabric, true, ''",

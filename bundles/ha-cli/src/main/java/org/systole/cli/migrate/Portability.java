@@ -21,8 +21,9 @@ final class Portability {
                 found.add(resource.id() + " is a remote or guest node, which is not supported");
             }
             if (hasPair(resource, "value", "lrm://"::equals)) {
-                found.add(resource.id()
-                        + " has a value that cibsecret stores; run cibsecret unstash, and stash it again afterwards");
+                found.add(
+                        resource.id()
+                                + " has a value that is stored as a secret; run systole secret unstash, and stash it again afterwards");
             }
         });
         boolean sbd =

@@ -114,7 +114,7 @@ public final class IncarnationSource {
             LOG.warn(
                     "SY-1221 this machine's firmware ID or network addresses differ from those in {}, so it counts as"
                             + " another machine. It joins after the previous one has shut down, has been fenced, or"
-                            + " has been confirmed down with 'stonith_admin --confirm'",
+                            + " has been confirmed down with 'systole fence confirm'",
                     machineFile);
         }
         if (moved || read(file).isEmpty()) {

@@ -135,7 +135,7 @@ public final class ClusterNode implements AutoCloseable {
         return "the cluster has continued without " + settings.self()
                 + ", so its Raft log is outdated. After 'systole give-up', remove " + settings.base()
                 + ", then add the machine as a new node with 'systole invite' and 'systole join'. After"
-                + " 'stonith_admin --confirm' in two-node mode, only move "
+                + " 'systole fence confirm' in two-node mode, only move "
                 + settings.base().resolve("var/raft")
                 + " away and start the node again";
     }

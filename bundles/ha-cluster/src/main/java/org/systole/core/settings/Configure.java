@@ -407,12 +407,9 @@ public final class Configure {
         out.println((Files.exists(directory.resolve("cib.xml"))
                         ? "Next: review cib.xml"
                         : "Next: if you have a configuration, save it there as cib.xml")
-                + " (check it with: crm_verify -x " + directory + "/cib.xml),");
+                + " (check it with: systole verify -f " + directory + "/cib.xml),");
         boolean usedByUnit = directory.toString().equals("/var/lib/systole");
         out.println("then start the node: "
                 + (usedByUnit ? "systemctl enable --now systole" : "systole node --base " + directory));
-        if (usedByUnit) {
-            out.println("crm_verify and the other commands need: export PATH=/opt/systole/bin:$PATH");
-        }
     }
 }

@@ -126,8 +126,8 @@ final class Coordinator {
                         record.node(),
                         record.node()
                                 + " is absent. During maintenance it is not fenced, and resources that it may run are not"
-                                + " started elsewhere; it will be declared lost when maintenance ends: crm_attribute -n"
-                                + " maintenance-mode -v false"))
+                                + " started elsewhere; it will be declared lost when maintenance ends:"
+                                + " systole maintenance off"))
                 .forEach(all::add);
         all.addAll(ProblemCode.FENCING_BLOCKED.each("", heldFencings.problems()));
         all.addAll(ProblemCode.NODE_OFFLINE.each("", fabricFenced.problems()));

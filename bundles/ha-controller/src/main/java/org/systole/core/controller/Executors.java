@@ -76,7 +76,7 @@ final class Executors {
                             .flatMap(l -> l.devices().stream())
                             .toList();
         }
-        String byHand = "make sure that it is off and run: stonith_admin --confirm " + target;
+        String byHand = "make sure that it is off and run: systole fence confirm " + target;
         String left = levels.unusable().isEmpty() ? "" : " (" + String.join("; ", levels.unusable()) + ")";
         if (levels.levels().isEmpty()) {
             return target + " must be fenced, but no device covers it" + left

@@ -62,7 +62,7 @@ final class FabricFencedNodes {
         return Optional.ofNullable(known.state.nodes().get(node))
                 .filter(this::holdsName)
                 .map(record -> "the machine that was fenced as " + node + " may still be running, because a fabric"
-                        + " device does not cut its power. Power it off, then run: stonith_admin --confirm " + node);
+                        + " device does not cut its power. Power it off, then run: systole fence confirm " + node);
     }
 
     List<String> problems() {
@@ -83,7 +83,7 @@ final class FabricFencedNodes {
         }
         return name + " cannot join: its fencing may have left it running, and the cluster cannot verify that this is"
                 + " the same machine. Make sure that the fenced machine has rebooted or is off, then run:"
-                + " stonith_admin --confirm " + name;
+                + " systole fence confirm " + name;
     }
 
     /** Whether the history shows that the node's latest confirmed fencing ended its boot. */

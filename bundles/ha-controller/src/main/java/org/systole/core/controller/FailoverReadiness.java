@@ -91,7 +91,7 @@ public final class FailoverReadiness {
             return Coverage.none(
                     ProblemCode.FAILOVER_NO_FENCING.of(
                             "",
-                            "fencing is disabled, but only a fencing or 'stonith_admin --confirm' releases the resources of a lost worker"));
+                            "fencing is disabled, but only a fencing or 'systole fence confirm' releases the resources of a lost worker"));
         }
         String detection =
                 "detected in " + state.node(lost).deadtime().plusMillis(999).toSeconds() + " s, ";

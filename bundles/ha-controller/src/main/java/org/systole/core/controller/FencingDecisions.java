@@ -108,7 +108,7 @@ final class FencingDecisions {
         if (kind == Kind.ON && isGivenUp(target, round)) {
             problems.put(
                     target,
-                    target + " could not be unfenced by its devices; to retry, run: stonith_admin --unfence " + target);
+                    target + " could not be unfenced by its devices; to retry, run: systole fence on " + target);
             return;
         }
         pauseAfterARound(target, round);
@@ -152,7 +152,7 @@ final class FencingDecisions {
     private String whyNoAttempt(NodeId target, Levels levels, Kind kind) {
         if (kind == Kind.OFF && watchdogs.covers(target)) {
             return target + " must be fenced, and no device can do that; waiting for its watchdog to reset it. If it"
-                    + " is not reset, switch it off and run: stonith_admin --confirm " + target;
+                    + " is not reset, switch it off and run: systole fence confirm " + target;
         }
         return executors.nobody(target, levels, kind) + watchdogs.trouble(target);
     }

@@ -50,6 +50,6 @@ final class ManualUnfencingGuard {
                 ? Optional.empty()
                 : Optional.of(name + " may still use what other nodes have taken over: its fencing may have left"
                         + " it running, and the cluster has not seen it reboot. Reboot it or power it off, then run:"
-                        + " stonith_admin --unfence " + name + " --rebooted");
+                        + " systole fence on " + name + " --rebooted");
     }
 }

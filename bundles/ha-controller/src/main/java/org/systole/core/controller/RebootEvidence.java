@@ -63,7 +63,7 @@ final class RebootEvidence {
                 .filter(member -> isInconclusive(known.state.node(member.getKey()), member.getValue()))
                 .map(member -> member.getKey() + " joins only after it has been fenced: it ran an earlier version,"
                         + " whose reboot cannot be told from a clone of its disk. If it has rebooted, you can run:"
-                        + " stonith_admin --confirm " + member.getKey())
+                        + " systole fence confirm " + member.getKey())
                 .toList();
     }
 }

@@ -51,7 +51,7 @@ final class ResultSubmitter {
             if (batch.size() == 1) {
                 rejected.add("the result of " + batch.get(0).operation() + " of "
                         + batch.get(0).resource() + " on " + known.self() + " cannot be recorded: " + answer.text()
-                        + ". Run crm_resource --cleanup, and report this with the output of systole report");
+                        + ". Run systole resource cleanup, and report this with the output of systole report");
             }
         }
         if (--unanswered == 0) {

@@ -136,8 +136,8 @@ final class Takeover {
         if (!confirmsLate && took.plus(delays.deadtime()).compareTo(delays.headStart()) >= 0) {
             known.warn("SY-1146 " + order.device() + " needed " + took.toSeconds() + " s to switch " + order.target()
                     + " off, but the head start is only " + delays.headStart().toSeconds()
-                    + " s including deadtime, so both nodes could lose power if their link breaks. Run: crm_attribute -n"
-                    + " priority-fencing-delay -v "
+                    + " s including deadtime, so both nodes could lose power if their link breaks. Run:"
+                    + " systole property set priority-fencing-delay="
                     + delays.deadtime().plus(took.multipliedBy(2)).toSeconds() + "s");
         }
     }

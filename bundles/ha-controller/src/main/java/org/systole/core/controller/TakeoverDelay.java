@@ -82,8 +82,9 @@ final class TakeoverDelay {
         return headStart.compareTo(deadtime().plusSeconds(1)) > 0
                 ? Optional.empty()
                 : Optional.of("the head start of " + headStart.toSeconds() + " s leaves no time for a fencing after"
-                        + " deadtime, so both nodes could lose power if their link breaks. Run: crm_attribute -n"
-                        + " priority-fencing-delay -v " + sufficientHeadStart().toSeconds() + "s");
+                        + " deadtime, so both nodes could lose power if their link breaks. Run:"
+                        + " systole property set priority-fencing-delay="
+                        + sufficientHeadStart().toSeconds() + "s");
     }
 
     private Duration commonDelay() {

@@ -18,7 +18,7 @@ final class TwoNodeQuorum {
     static final long LONGEST_PAUSE_MILLIS = 20_000;
 
     static final String NO_FAILOVER = "this cluster has two nodes and loses quorum when either one stops. Add a"
-            + " witness, or run: crm_attribute -n two-node -v true";
+            + " witness, or run: systole property set two-node=true";
 
     private final RebootCompletion reboots;
     private final Knowledge known;
@@ -170,14 +170,14 @@ final class TwoNodeQuorum {
         }
         if (TwoNodeMode.isAwaitedAfterCleanStop(known.peer()) && !known.seesPeer()) {
             return Optional.of("both nodes were shut down, so " + known.self() + " starts resources when " + peer
-                    + " has joined. To continue without it, run: stonith_admin --fence " + peer);
+                    + " has joined. To continue without it, run: systole fence off " + peer);
         }
         Optional<Instant> paused = FenceLoopGuard.pausedUntil(known, known.peer());
         if (paused.isPresent() && !known.seesPeer()) {
             return Optional.of(known.self() + " has rebooted soon after it fenced " + peer + " again, so " + peer
                     + " may have fenced " + known.self() + " and be serving. Repair the cluster network. "
                     + known.self()
-                    + " waits until " + paused.get() + "; to continue now, run: stonith_admin --fence " + peer);
+                    + " waits until " + paused.get() + "; to continue now, run: systole fence off " + peer);
         }
         if (known.peer().life() == Life.UNSEEN && !known.seesPeer()) {
             return Optional.of(known.self() + " was the last voter. It starts resources when " + peer
@@ -189,14 +189,14 @@ final class TwoNodeQuorum {
         if (TwoNodeMode.wouldBeAwaitedAfterRestart(known.state, known.peer())) {
             return Optional.of("if " + known.self() + " restarts while " + peer
                     + " is shut down, its resources stay stopped until " + peer
-                    + " joins or you run: stonith_admin --fence " + peer);
+                    + " joins or you run: systole fence off " + peer);
         }
         return fencing.whyNoTakeover(known.me(), vote.mayTakeOver())
                 .or(() -> fencing.delays().problem());
     }
 
     private String confirmAdvice() {
-        return "If you are sure that it is off, run: stonith_admin --confirm "
+        return "If you are sure that it is off, run: systole fence confirm "
                 + known.peer().node();
     }
 

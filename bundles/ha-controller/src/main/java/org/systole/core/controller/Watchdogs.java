@@ -55,7 +55,7 @@ final class Watchdogs {
                 || !OptionCompatibility.readsWatchdogTimeout(known.state, target)) {
             return ". Watchdog fencing cannot be used: " + target
                     + " was lost before it received stonith-watchdog-timeout, and may still be feeding its"
-                    + " watchdog. Bring the node back, or make sure that it is off and run: stonith_admin --confirm "
+                    + " watchdog. Bring the node back, or make sure that it is off and run: systole fence confirm "
                     + target;
         }
         Optional<ResourceId> brought = known.state.node(target).resources().entrySet().stream()
@@ -65,7 +65,7 @@ final class Watchdogs {
         if (brought.isPresent()) {
             return ". Watchdog fencing cannot be used: " + brought.get() + " was being migrated to " + target
                     + " and may have arrived after the reset, when no watchdog runs yet. Start the node, or make sure"
-                    + " that it is off and run: stonith_admin --confirm " + target;
+                    + " that it is off and run: systole fence confirm " + target;
         }
         Duration enough = Duration.ofMillis(needed.getAsLong());
         Duration waited = SelfFencing.waited(known.state, enough);

@@ -193,7 +193,7 @@ final class WorkerFencingGuard {
                                         "the fencing of " + NodeRanges.fold(entry.getValue()) + " is suspended: "
                                                 + entry.getKey())
                                 .withRemedy(
-                                        "Their resources may still be running. Repair the network, or resume fencing: stonith_admin --release-brake --reason TEXT"))
+                                        "Their resources may still be running. Repair the network, or resume fencing: systole fence release --reason TEXT"))
                 .toList();
     }
 }

@@ -159,6 +159,6 @@ final class WorkerRegistration {
                                 "these workers have not joined, so the resources that they may run cannot start: "
                                         + NodeRanges.fold(names))
                         .withRemedy(
-                                "Start or reconnect them. If one is switched off, run: stonith_admin --confirm NODE"));
+                                "Start or reconnect them. If one is switched off, run: systole fence confirm NODE"));
     }
 }

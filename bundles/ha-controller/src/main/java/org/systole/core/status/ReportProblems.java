@@ -51,7 +51,7 @@ final class ReportProblems {
                 .filter(constraint -> report.leftovers().contains(constraint.id()))
                 .forEach(constraint -> problems.found.add(ProblemCode.LEFTOVER_CONSTRAINT.of(
                         constraint.attribute("rsc", ""),
-                        "leftover constraint " + constraint.id() + " (crm_resource --clear removes it)")));
+                        "leftover constraint " + constraint.id() + " (systole resource clear removes it)")));
         return problems.found;
     }
 
@@ -76,7 +76,7 @@ final class ReportProblems {
                     ? unclean
                     : unclean.withRemedy("It may still be running its resources, so they start elsewhere only"
                             + " after it is fenced. If fencing cannot work, power it off manually,"
-                            + " verify that it is off, and only then run: stonith_admin --confirm " + name);
+                            + " verify that it is off, and only then run: systole fence confirm " + name);
         }
         if (!node.online() || node.pending()) {
             return ProblemCode.NODE_OFFLINE
@@ -89,13 +89,11 @@ final class ReportProblems {
         if (node.standbyOnFail()) {
             return ProblemCode.NODE_STANDBY
                     .of(name, cause)
-                    .withRemedy("Fix the failed resource, then run: crm_resource --cleanup -N " + name);
+                    .withRemedy("Fix the failed resource, then run: systole resource cleanup node=" + name);
         }
         return node.standby()
                 ? ProblemCode.NODE_STANDBY.of(name, cause)
-                : ProblemCode.MAINTENANCE
-                        .of(name, cause)
-                        .withRemedy("To end it: crm_attribute -N " + name + " -n maintenance -v false");
+                : ProblemCode.MAINTENANCE.of(name, cause).withRemedy("To end it: systole maintenance off node=" + name);
     }
 
     private void resource(Item item) {

@@ -44,7 +44,7 @@ class FabricFencedNodesTest {
 
         assertThat(cluster.settle().state().node(NODE1).online()).isFalse();
         assertThat(cluster.operations).isEmpty();
-        assertThat(cluster.problems()).singleElement().asString().endsWith("stonith_admin --confirm node1");
+        assertThat(cluster.problems()).singleElement().asString().endsWith("systole fence confirm node1");
 
         cluster.members.apply(new Entry.ConfirmDown(NODE1, "root", 100));
 
@@ -107,7 +107,7 @@ class FabricFencedNodesTest {
         cluster.members.see(NODE1, CLONE);
 
         assertThat(cluster.settle().state().node(NODE1).online()).isFalse();
-        assertThat(cluster.problems()).singleElement().asString().endsWith("stonith_admin --confirm node1");
+        assertThat(cluster.problems()).singleElement().asString().endsWith("systole fence confirm node1");
 
         cluster.members.apply(new Entry.ConfirmDown(NODE1, "root", 700));
 
@@ -139,7 +139,7 @@ class FabricFencedNodesTest {
                 List.of(new Verb.RemoveNode(NODE1, "root", "test"), new Verb.ChangeNodes(replace, "root", "test"))) {
             new Requests(members.known).asked(1, verb);
 
-            assertThat(members.effects()).singleElement().asString().contains("stonith_admin --confirm node1");
+            assertThat(members.effects()).singleElement().asString().contains("systole fence confirm node1");
         }
     }
 

@@ -203,7 +203,7 @@ class FencingDecisionsTest {
                 .containsExactly(
                         "node3 must be fenced, but no other node is available to operate [power (stonith:strip)], and a"
                                 + " node cannot confirm its own fencing; start another node, or make sure that it is off and"
-                                + " run: stonith_admin --confirm node3");
+                                + " run: systole fence confirm node3");
     }
 
     @Test

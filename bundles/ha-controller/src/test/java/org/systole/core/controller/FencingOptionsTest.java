@@ -155,7 +155,7 @@ class FencingOptionsTest {
 
         assertThat(cluster.replace(options("stonith-enabled=false", "fencing-enabled=true")))
                 .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.toString())
-                        .contains("conflicting-options", "crm_attribute --delete --name stonith-enabled"));
+                        .contains("conflicting-options", "systole property set fencing-enabled=true"));
     }
 
     @Test

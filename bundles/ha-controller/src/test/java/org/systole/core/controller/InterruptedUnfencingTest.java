@@ -31,7 +31,7 @@ class InterruptedUnfencingTest {
 
         assertThat(cluster.running()).containsExactly("web on node1");
         assertThat(cluster.problems()).anySatisfy(problem -> assertThat(problem)
-                .contains("node1 may still send", "stonith_admin --confirm node1"));
+                .contains("node1 may still send", "systole fence confirm node1"));
     }
 
     @Test

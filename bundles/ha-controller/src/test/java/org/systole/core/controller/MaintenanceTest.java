@@ -141,7 +141,7 @@ class MaintenanceTest {
                 .filteredOn(problem -> problem.startsWith("n2"))
                 .singleElement()
                 .asString()
-                .contains("n2 is absent", "maintenance-mode -v false");
+                .contains("n2 is absent", "systole maintenance off");
     }
 
     @Test

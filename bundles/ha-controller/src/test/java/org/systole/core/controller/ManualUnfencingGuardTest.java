@@ -49,7 +49,7 @@ class ManualUnfencingGuardTest {
     void anUnreachableNodeGetsItsAccessBackOnlyIfTheOperatorConfirmsAReboot(String trait) {
         CoordinatedCluster cluster = fenced(trait + "z", "");
 
-        assertThat(unfence(cluster, NODE1, false)).get().asString().endsWith("--unfence node1 --rebooted");
+        assertThat(unfence(cluster, NODE1, false)).get().asString().endsWith("systole fence on node1 --rebooted");
         assertThat(unfence(cluster, NODE1, true)).isEmpty();
         assertThat(unfence(cluster, NODE2, false)).isEmpty();
     }

@@ -42,7 +42,7 @@ class OwnVoteTest {
 
         assertThat(node.steps).isEmpty();
         assertThat(node.operations).isEmpty();
-        assertThat(node.problems()).contains("waits and fences nothing", "stonith_admin --confirm node2");
+        assertThat(node.problems()).contains("waits and fences nothing", "systole fence confirm node2");
     }
 
     @Test
@@ -109,7 +109,7 @@ class OwnVoteTest {
 
         assertThat(node.restartIn("fourth-boot").elect().after(1700).state.fencings())
                 .isEmpty();
-        assertThat(node.problems()).contains("may have fenced node1", "stonith_admin --fence node2");
+        assertThat(node.problems()).contains("may have fenced node1", "systole fence off node2");
         assertThat(node.after(101).state.fencings()).containsKey(NODE2);
     }
 
@@ -151,7 +151,7 @@ class OwnVoteTest {
 
         assertThat(node.reboot().elect().after(600).fences).isEmpty();
         assertThat(node.operations).doesNotContain("start web");
-        assertThat(node.problems()).contains("stonith_admin --fence node2");
+        assertThat(node.problems()).contains("systole fence off node2");
         assertThat(node.tell(new Event.Asked(1, new Verb.Fence(NODE2, "off", "test", "root")))
                         .after(1)
                         .fences)

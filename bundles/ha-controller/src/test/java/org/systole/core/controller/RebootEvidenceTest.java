@@ -36,7 +36,7 @@ class RebootEvidenceTest {
 
         assertThat(cluster.runFor(5).state().node(NODE1).online()).isFalse();
         assertThat(cluster.operations).contains("reboot node1").noneMatch(one -> one.startsWith("start web"));
-        assertThat(cluster.problems()).anyMatch(problem -> problem.endsWith("stonith_admin --confirm node1"));
+        assertThat(cluster.problems()).anyMatch(problem -> problem.endsWith("systole fence confirm node1"));
         assertThat(cluster.confirmFencings().state().node(NODE1).isLiving(NEW_BOOT))
                 .isTrue();
     }

@@ -124,8 +124,7 @@ class SelfFencingTest {
 
         assertThat(watchdogs.wait(Members.NODE1)).isEmpty();
         assertThat(watchdogs.trouble(Members.NODE1))
-                .contains(
-                        "node1 was lost before it received stonith-watchdog-timeout", "stonith_admin --confirm node1");
+                .contains("node1 was lost before it received stonith-watchdog-timeout", "systole fence confirm node1");
     }
 
     @Test
@@ -321,7 +320,7 @@ class SelfFencingTest {
                 .asString()
                 .contains(
                         "Watchdog fencing cannot be used: web was being migrated to node1",
-                        "stonith_admin --confirm node1");
+                        "systole fence confirm node1");
     }
 
     private static TreeMap<NodeId, Walk.Fence> due() {

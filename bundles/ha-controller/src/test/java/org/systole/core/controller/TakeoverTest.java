@@ -64,7 +64,7 @@ class TakeoverTest {
     @Test
     void aHeadStartThatIsTooShortIsAProblem() {
         assertThat(new OneOfTwo(NODE1, ON, "priority-fencing-delay=3s").problems())
-                .contains("head start of 3 s", "priority-fencing-delay -v 10s");
+                .contains("head start of 3 s", "priority-fencing-delay=10s");
     }
 
     @Test
@@ -101,7 +101,7 @@ class TakeoverTest {
                 .after(10)
                 .endStep(How.REFUSED)
                 .after(60);
-        assertThat(node.problems()).contains("keeps retrying: no response", "stonith_admin --confirm node2");
+        assertThat(node.problems()).contains("keeps retrying: no response", "systole fence confirm node2");
 
         assertThat(node.endStep(How.ACCEPTED).after(14).stepNames()).containsExactly("PowerOff", "CheckDevices");
         assertThat(node.after(1).stepNames()).endsWith("PowerOff");

@@ -236,6 +236,6 @@ class UnfencingTest {
         theirs.decide(new TreeMap<>());
 
         assertThat(plain.submitted()).isEmpty();
-        assertThat(theirs.problems()).singleElement().asString().contains("stonith_admin --unfence node1");
+        assertThat(theirs.problems()).singleElement().asString().contains("systole fence on node1");
     }
 }

@@ -330,7 +330,7 @@ final class DeviceCalls implements AutoCloseable {
     private static String notAsked(List<Problem> unknown) {
         return "the device was not contacted, because "
                 + unknown.stream().map(Problem::sentence).collect(Collectors.joining(", and "))
-                + "; run crm_verify -L for suggested corrections";
+                + "; run systole verify for suggested corrections";
     }
 
     @Override

@@ -211,7 +211,7 @@ final class LinkMonitor {
                 .whenComplete((answer, failure) -> {
                     if (!(answer instanceof Answer.Done)) {
                         LOG.warn(
-                                "SY-1432 The failures of {} may not have been cleared. Run: crm_resource --cleanup -r {}",
+                                "SY-1432 The failures of {} may not have been cleared. Run: systole resource cleanup {}",
                                 resource,
                                 resource);
                     }

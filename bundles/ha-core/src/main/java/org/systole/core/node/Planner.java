@@ -53,7 +53,7 @@ final class Planner implements AutoCloseable {
                     request,
                     Optional.empty(),
                     "the scheduler failed with " + e.getClass().getSimpleName()
-                            + "; see this node's log file, and save the output of cibadmin -Q for a bug report. No actions"
+                            + "; see this node's log file, and save the output of systole config xml for a bug report. No actions"
                             + " will be started until the cluster state changes");
         }
     }

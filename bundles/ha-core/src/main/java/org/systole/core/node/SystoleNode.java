@@ -161,7 +161,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
                 .forEach(
                         p -> reserved.refusal(p.id(), p.agent(), p.parameters()).ifPresent(all::add));
         if (!all.isEmpty()) {
-            all.add("The node cannot start with this configuration; see: crm_verify -x " + file);
+            all.add("The node cannot start with this configuration; see: systole verify -f " + file);
             throw new BadSettings(all);
         }
     }

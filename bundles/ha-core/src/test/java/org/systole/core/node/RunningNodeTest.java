@@ -289,8 +289,7 @@ class RunningNodeTest {
     void whatAnOperatorDoesByHandIsFoundOut() throws Exception {
         LocalAgents.Outcome managed = byHand(ResourceAgent.Operation.START);
         assertThat(managed.end()).isEqualTo(LocalAgents.End.REFUSED);
-        assertThat(managed.reason())
-                .contains("elsewhere at the same time", "crm_resource -r web --meta -p maintenance -v true");
+        assertThat(managed.reason()).contains("elsewhere at the same time", "systole maintenance on web");
 
         Element maintenance = Xml.parse(
                 "test",

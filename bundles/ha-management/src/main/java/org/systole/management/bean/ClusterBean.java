@@ -226,7 +226,7 @@ final class ClusterBean implements ClusterMXBean {
 
     @Override
     public String stopResource(String resource) {
-        return operator.run(Order.resource(resource, "stop", "").words());
+        return operator.run(Order.resource(resource, "stop", "").mbeanArguments());
     }
 
     @Override

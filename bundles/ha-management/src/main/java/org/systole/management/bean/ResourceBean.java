@@ -110,7 +110,7 @@ final class ResourceBean implements ResourceMXBean {
     }
 
     private List<String> words(String verb, String node) {
-        return Order.resource(id, verb, node).words();
+        return Order.resource(id, verb, node).mbeanArguments();
     }
 
     @Override

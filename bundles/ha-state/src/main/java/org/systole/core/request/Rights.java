@@ -77,7 +77,7 @@ public final class Rights {
 
     private static String withoutRead(Access access) {
         return access.lockout()
-                .map(defect -> defect + "; ask an administrator to correct it (see crm_verify --live-check)")
+                .map(defect -> defect + "; ask an administrator to correct it (see systole verify)")
                 .orElse("no ACL role grants it; ask an administrator to assign one");
     }
 

@@ -219,8 +219,8 @@ public final class Admission {
                     return "it may still be active on " + n.node() + " (" + n.life()
                             + (n.online()
                                     ? ", " + known + ")" + first(known)
-                                    : "): that node must be fenced first; if you are certain that it is off, run: stonith_admin"
-                                            + " --confirm " + n.node());
+                                    : "): that node must be fenced first; if you are certain that it is off, run: systole"
+                                            + " fence confirm " + n.node());
                 });
     }
 

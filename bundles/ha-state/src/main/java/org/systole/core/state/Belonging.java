@@ -60,12 +60,12 @@ public final class Belonging {
         }
         if (record.hasLeftResources()) {
             return Optional.of(node + " has left unmanaged resources running. Start Systole there and stop them, or"
-                    + " switch the machine off and run: stonith_admin --confirm " + node);
+                    + " switch the machine off and run: systole fence confirm " + node);
         }
         if (record.life() != Life.DOWN) {
             return Optional.of(node + " is " + record.life().name().toLowerCase(java.util.Locale.ROOT)
                     + "; only a node that is confirmed down can be removed. Drain it with 'systole drain " + node
-                    + "', or fence it: stonith_admin --fence " + node);
+                    + "', or fence it: systole fence off " + node);
         }
         if (state.isWorker(node)
                 && state.view().remotes().stream()

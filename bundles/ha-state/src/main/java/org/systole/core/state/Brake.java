@@ -135,8 +135,8 @@ public record Brake(List<Cut> cuts, Release released) {
         return endsQuorum
                 ? Optional.of(target + " is not fenced: the circuit breaker has tripped, because the cluster would lose"
                         + " quorum, and stonith-action=off would not switch the node on again. The node's resources are"
-                        + " not recovered. Start the voters that are down; to fence it now, run: stonith_admin"
-                        + " --release-brake --reason TEXT")
+                        + " not recovered. Start the voters that are down; to fence it now, run: systole"
+                        + " fence release --reason TEXT")
                 : Optional.empty();
     }
 
@@ -190,6 +190,6 @@ public record Brake(List<Cut> cuts, Release released) {
                 + ", and this cluster can spare " + limit
                 + ". The node's resources are not recovered. Find the common cause of these failures; to"
                 + " resume fencing" + over
-                + ", run: stonith_admin --release-brake --reason TEXT";
+                + ", run: systole fence release --reason TEXT";
     }
 }

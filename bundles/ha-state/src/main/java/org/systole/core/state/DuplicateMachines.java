@@ -127,8 +127,8 @@ public final class DuplicateMachines {
         }
         if (!matches.get(0).equals(recorded(state, node)) && !state.node(node).isDownAndIdle()) {
             return Optional.of("the machine " + shown(recorded(state, node)) + " may be running resources as " + node
-                    + "; first run 'systole drain " + node + "', or switch that machine off and run 'stonith_admin"
-                    + " --confirm " + node + "'");
+                    + "; first run 'systole drain " + node + "', or switch that machine off and run 'systole"
+                    + " fence confirm " + node + "'");
         }
         return Optional.empty();
     }

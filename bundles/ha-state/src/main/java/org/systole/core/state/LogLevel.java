@@ -211,7 +211,7 @@ public final class LogLevel {
             uses.add(new Use(TICKETS, "tickets"));
         }
         if (!state.secrets().all().isEmpty()) {
-            uses.add(new Use(SECRETS, "secrets stored with cibsecret"));
+            uses.add(new Use(SECRETS, "secrets stored with systole secret"));
         }
         if (!state.secrets().lifetimes().isEmpty()) {
             uses.add(new Use(SECRETS_WITH_CHANGES, "secrets from standard input or the console"));

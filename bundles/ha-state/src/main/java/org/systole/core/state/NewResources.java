@@ -51,7 +51,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
                         .of(id, id + " is blocked, because " + blocked(id).orElseThrow())
                         .withRemedy("Nothing was started or stopped. Correct or delete the resource, or fix the node."
                                 + " The probe is retried every minute, or at once after:"
-                                + " crm_resource --cleanup --resource " + primitive(id)))
+                                + " systole resource cleanup " + primitive(id)))
                 .toList();
     }
 

@@ -94,7 +94,7 @@ public final class UnrecordedActivity {
                             "",
                             "no resource can start until these workers have reported what they run, because the Raft log"
                                     + " may be older than their resources: " + NodeRanges.fold(silent))
-                    .withRemedy("Start or reconnect them. If one is switched off, run: stonith_admin --confirm NODE"));
+                    .withRemedy("Start or reconnect them. If one is switched off, run: systole fence confirm NODE"));
         }
         for (NodeRecord node : state.nodes().values()) {
             for (String resource : node.capabilities().unrecorded()) {

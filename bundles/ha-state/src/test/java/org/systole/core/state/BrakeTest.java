@@ -45,7 +45,7 @@ class BrakeTest {
 
         assertThat(cluster.last().text())
                 .contains("n4 is not fenced: the circuit breaker has tripped", "[n2, n3]", "1970-01-01T00:26:40Z")
-                .contains("stonith_admin --release-brake");
+                .contains("systole fence release");
         assertThat(cluster.node("n4").life()).isEqualTo(Life.UNCLEAN);
     }
 

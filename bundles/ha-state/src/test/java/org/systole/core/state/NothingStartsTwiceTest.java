@@ -30,7 +30,7 @@ class NothingStartsTwiceTest {
 
         cluster.lost("n2").intent("start", "web", "n1");
         assertThat(cluster.last().text())
-                .contains("n2 (UNCLEAN): that node must be fenced", "stonith_admin --confirm n2");
+                .contains("n2 (UNCLEAN): that node must be fenced", "systole fence confirm n2");
     }
 
     @Test

@@ -56,7 +56,7 @@ final class Excerpt {
                 Optional.empty());
         String refusal = "permission denied: " + caller
                 + " may read only a part of the cluster's state, so a status report would"
-                + " be incorrect; use cibadmin --query to print the readable part.";
+                + " be incorrect; use systole config xml to print the readable part.";
         return new Snapshot(
                 whole.self(),
                 left,

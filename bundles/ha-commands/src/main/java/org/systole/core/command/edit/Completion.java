@@ -23,6 +23,13 @@ public record Completion(AgentCatalog agents, Draft draft) {
         if (typed.equals(List.of("agent", "describe"))) {
             return agentNames(false);
         }
+        String keywords = String.join(" ", typed);
+        if (keywords.matches("fence( (reboot|off|on|confirm|history|forget))?|attribute (list|set|delete)")) {
+            return draft.resources().nodes();
+        }
+        if (keywords.matches("maintenance (on|off)")) {
+            return concat(draft.resources().nodes(), draft.resources().ids());
+        }
         ObjectType type = typed.isEmpty() ? null : ObjectType.all(agents).get(typed.get(0));
         if (type == null || typed.size() == 1) {
             return List.of();

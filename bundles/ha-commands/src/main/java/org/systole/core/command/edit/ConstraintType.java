@@ -43,7 +43,11 @@ final class ConstraintType implements ObjectType {
                         "order two actions",
                         ConstraintType::order),
                 new Subcommand(
-                        "create location|colocation|order ...", "the same as these three", ConstraintType::create),
+                        "ticket TICKET RESOURCE [loss-policy=POLICY] [OPTION=VALUE...]",
+                        "run it only at the site that holds a ticket",
+                        ConstraintType::ticket),
+                new Subcommand(
+                        "create location|colocation|order ...", "the same as the first three", ConstraintType::create),
                 new Subcommand("update NAME OPTION=VALUE...", "change one", this::update),
                 new Subcommand(
                         "delete NAME", "delete one", (draft, arguments) -> draft.delete(next(draft, arguments))));
@@ -186,6 +190,16 @@ final class ConstraintType implements ObjectType {
                 draft,
                 NameValueSets.writeAttributes(Element.of("rsc_order"), values),
                 "order-" + values.get("first") + "-" + values.get("then"));
+    }
+
+    private static void ticket(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        String ticket = arguments.next("the ticket");
+        String resource = arguments.next("the resource");
+        add(
+                draft,
+                NameValueSets.writeAttributes(
+                        Element.of("rsc_ticket", "rsc", resource, "ticket", ticket), arguments.assignments()),
+                "ticket-" + ticket + "-" + resource);
     }
 
     /** The action is always written, because an absent {@code then-action} would mean the first action. */

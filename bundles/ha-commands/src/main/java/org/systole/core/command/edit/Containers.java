@@ -45,7 +45,7 @@ final class Containers {
             throw new Refusal(
                     ExitCode.UNIMPLEMENTED,
                     "The members of " + container.id()
-                            + " inherit attributes with a rule or an id-ref; change it with systole apply or cibadmin.");
+                            + " inherit attributes with a rule or an id-ref; change it with systole apply.");
         }
         Element result = member;
         for (NameValueSets sets : List.of(NameValueSets.PARAMETERS, NameValueSets.META)) {

@@ -123,7 +123,7 @@ public final class Draft {
             throw new Refusal(
                     ExitCode.UNIMPLEMENTED,
                     "'" + shared.get().attribute("id-ref", shared.get().id())
-                            + "' is shared through id-ref; change it with systole apply or cibadmin.");
+                            + "' is shared through id-ref; change it with systole apply.");
         }
     }
 }

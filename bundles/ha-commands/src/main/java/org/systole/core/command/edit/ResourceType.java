@@ -65,7 +65,7 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
                         "unmanage NAME...",
                         "leave it as it is",
                         each((draft, arguments) ->
-                                draft.update(withMeta(draft, next(draft, arguments), "is-managed", "false")))),
+                                draft.update(withMeta(draft, nextOrDevice(draft, arguments), "is-managed", "false")))),
                 new Subcommand(
                         "meta NAME OPTION=VALUE...",
                         "change its meta attributes",
@@ -88,6 +88,12 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
                 .toList();
     }
 
+    /** The status lists fence devices among the resources, so they can be started and stopped as such. */
+    private Element nextOrDevice(Draft draft, Arguments arguments) throws Refusal, UsageError {
+        ResourceType devices = new ResourceType(agents, true);
+        return (devices.ids(draft).contains(arguments.peek().orElse("")) ? devices : this).next(draft, arguments);
+    }
+
     private static Action each(Action action) {
         return (draft, arguments) -> {
             do {
@@ -107,7 +113,7 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
     }
 
     private void manage(Draft draft, Arguments arguments) throws Refusal, UsageError {
-        Element resource = next(draft, arguments);
+        Element resource = nextOrDevice(draft, arguments);
         boolean inherits = Stream.concat(
                         draft.resources().need(resource.id()).stream(), Stream.of(draft.section("rsc_defaults")))
                 .anyMatch(other -> !other.equals(resource)
@@ -184,11 +190,11 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
     }
 
     private void disable(Draft draft, Arguments arguments) throws Refusal, UsageError {
-        draft.update(withMeta(draft, next(draft, arguments), "target-role", "Stopped"));
+        draft.update(withMeta(draft, nextOrDevice(draft, arguments), "target-role", "Stopped"));
     }
 
     private void enable(Draft draft, Arguments arguments) throws Refusal, UsageError {
-        Element resource = next(draft, arguments);
+        Element resource = nextOrDevice(draft, arguments);
         List<Element> path = draft.resources().need(resource.id());
         for (Element parent : path.subList(0, path.size() - 1)) {
             if (isDisabled(parent)) {

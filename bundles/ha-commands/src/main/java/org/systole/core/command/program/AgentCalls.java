@@ -102,7 +102,7 @@ final class AgentCalls {
                     ExitCode.UNIMPLEMENTED,
                     "Operation " + task + " for " + given + " (" + primitive.agent()
                             + ") could not be executed (Error: Manual execution of the stonith standard is"
-                            + " unsupported); stonith_admin --query " + id + " queries the device");
+                            + " unsupported); to check the device, run: systole fencing drill");
         }
         if (primitive.unique() && !id.matches(".*:\\d+")) {
             throw new UsageError("the instances of " + id + " are globally unique; specify one, such as " + id + ":0");

@@ -127,7 +127,7 @@ final class Apply {
                     ExitCode.DATA,
                     file + ": <" + found.name()
                             + "> is not a configuration; wrap it in its section, such"
-                            + " as <resources>, as cibadmin -Q -o resources prints it");
+                            + " as <resources>, as systole config xml //resources prints it");
         }
         return Element.of("configuration").and(found);
     }

@@ -171,7 +171,7 @@ final class Cibsecret implements Command {
                 throw new Refusal(
                         ExitCode.NOT_ALLOWED,
                         "permission denied: " + session.terminal().user()
-                                + " may not read the value, and so cannot stash it; use cibsecret set instead.");
+                                + " may not read the value, and so cannot stash it; use systole secret set instead.");
             }
             if (value.equals(KeptSecrets.REFERENCE)) {
                 session.remark(name + " of " + resource.id() + " is already a secret.");

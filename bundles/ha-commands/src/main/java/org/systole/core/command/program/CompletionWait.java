@@ -25,6 +25,12 @@ record CompletionWait(Session session) {
     /** A node that does not coordinate learns of a change a moment later. */
     private static final int POLLS_ON_FOLLOWER = 4;
 
+    /** {@code systole wait}. */
+    static ExitCode untilIdle(Session session) throws Refusal, UsageError {
+        new CompletionWait(session).await(session.patience(DEFAULT_TIMEOUT));
+        return ExitCode.OK;
+    }
+
     ExitCode run(Command command) throws Refusal, UsageError {
         Parsed arguments = session.words();
         Duration timeout =
@@ -52,7 +58,8 @@ record CompletionWait(Session session) {
     /** Pacemaker's commands only wait, and after a stop on request other resources are expected to stop too. */
     private Stream<Problem> outages() {
         Snapshot snapshot = session.snapshot();
-        boolean stops = session.words().operands().stream().limit(2).anyMatch(word -> word.matches("disable|drain"));
+        boolean stops =
+                session.words().operands().stream().limit(2).anyMatch(word -> word.matches("disable|stop|drain"));
         return session.program().equals("systole") && !snapshot.source().isRefused()
                 ? snapshot.status().health().problems().stream()
                         .filter(problem -> problem.code() == ProblemCode.RESOURCE_FAILED

@@ -117,7 +117,7 @@ final class CrmTicket implements Command {
             force(
                     session,
                     "Resources that depend on ticket " + ticket
-                            + " will be handled according to their loss-policy; --standby stops them cleanly");
+                            + " will be handled according to their loss-policy; systole ticket standby stops them cleanly");
         }
         Element before = TicketList.state(session, ticket).orElse(Element.of("ticket_state", "id", ticket));
         if (set.getOrDefault(TicketList.GRANTED, "").equals("true") && !TicketList.isTrue(before, TicketList.GRANTED)) {

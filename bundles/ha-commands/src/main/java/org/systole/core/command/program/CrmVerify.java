@@ -113,6 +113,7 @@ final class CrmVerify implements Command {
     }
 
     private static ExitCode print(Session session, Verdict verdict) {
+        session.data("findings", verdict.lines());
         if (!session.words().has("quiet")) {
             verdict.lines().forEach(line -> print(session, verdict, line));
         }

@@ -20,14 +20,19 @@ final class FencingHistory {
         return new Show(Set.of(), session.clock().instant(), session.clock().getZone());
     }
 
+    /** The attempts on one node, or on all, oldest first. */
+    static List<FencingRecord> of(Session session, Optional<NodeId> node) {
+        return session.snapshot().fencing().stream()
+                .filter(f -> node.isEmpty() || f.target().equals(node.get()))
+                .toList();
+    }
+
     /** @param node nobody for all nodes */
     static ExitCode history(Session session, Optional<NodeId> node) throws Refusal {
         if (session.words().has("cleanup")) {
             return session.submit(new Verb.ForgetFencings(node, session.origin()));
         }
-        List<FencingRecord> found = session.snapshot().fencing().stream()
-                .filter(f -> node.isEmpty() || f.target().equals(node.get()))
-                .toList();
+        List<FencingRecord> found = of(session, node);
         if (session.words().has("quiet")) {
             found.stream()
                     .filter(f -> f.outcome().equals("confirmed"))

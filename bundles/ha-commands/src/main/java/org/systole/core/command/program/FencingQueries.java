@@ -80,6 +80,7 @@ final class FencingQueries {
                 .filter(a -> a.startsWith("stonith:"))
                 .forEach(a -> types.add(a.substring("stonith:".length())));
         types.forEach(session::println);
+        session.data("drivers", List.copyOf(types));
         return ExitCode.OK;
     }
 

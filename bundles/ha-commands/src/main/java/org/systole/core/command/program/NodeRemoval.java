@@ -52,7 +52,7 @@ final class NodeRemoval {
                     ExitCode.UNSAFE,
                     uname
                             + " is not confirmed down and may be running resources; wait until"
-                            + " it is fenced, or power it off and run stonith_admin --confirm " + uname);
+                            + " it is fenced, or power it off and run systole fence confirm " + uname);
         }
         return uname;
     }

@@ -42,7 +42,7 @@ final class NodeRole {
             throw new Refusal(
                     ExitCode.UNSAFE,
                     "Nothing was changed, because --new applies only to new names, and these may be running resources: "
-                            + NodeRanges.fold(awaited) + ". If one is switched off, run: stonith_admin --confirm NODE");
+                            + NodeRanges.fold(awaited) + ". If one is switched off, run: systole fence confirm NODE");
         }
         return session.submit(new Verb.ChangeNodes(
                 new NodesChange.AddWorkers(nodes, !idle), session.terminal().user(), session.program()));

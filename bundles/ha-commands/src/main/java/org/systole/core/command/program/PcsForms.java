@@ -20,6 +20,14 @@ final class PcsForms {
     resource group (add|remove|list) -> group $1
     resource group delete -> group remove
     resource clone -> clone create
+    (resource|stonith) start -> $1 enable
+    (resource|stonith) stop -> $1 disable
+    resource failcount show -> resource failcount
+    resource failcount reset -> resource cleanup
+    stonith fence -> fence reboot
+    stonith (confirm|history) -> fence $1
+    constraint ticket add -> constraint ticket
+    secret get -> secret show
     stonith (cleanup|refresh) -> resource $1
     stonith level (config|show) -> stonith level
     stonith level remove -> stonith level delete
@@ -29,7 +37,11 @@ final class PcsForms {
     private static final List<Form> EQUIVALENTS = forms(
             """
     (resource|stonith|cluster) status -> systole status
-    status (nodes|resources|cluster|xml) -> systole status, or crm_mon -1
+    status (nodes|resources|cluster|xml) -> systole status
+    nodes|node (list|show|status) -> systole status
+    (start|stop) -> systole resource $1 NAME, or systemctl $1 systole
+    unfence -> systole fence on NODE
+    unstandby -> systole online NODE
     resource (describe|agents|providers|standards) -> systole agent list, or systole agent describe TYPE
     stonith describe -> systole fence-device TYPE metadata
     resource promotable -> systole clone create RESOURCE promotable
@@ -37,26 +49,23 @@ final class PcsForms {
     resource ungroup -> systole group delete GROUP, or systole group remove GROUP RESOURCE
     (resource|stonith) op add -> systole $1 update NAME op ACTION OPTION=VALUE
     resource relocate -> systole rebalance
-    resource move-with-constraint -> crm_resource --move --resource RESOURCE --node NODE
+    resource move-with-constraint -> systole resource move RESOURCE NODE lifetime=TIME, or systole constraint location
     resource safe-disable -> systole resource disable NAME --safe
-    resource failcount -> crm_mon -1 --failcounts
-    resource utilization -> crm_resource --resource RESOURCE --utilization -p NAME -v VALUE
-    resource debug-monitor -> crm_resource --force-check --resource RESOURCE
-    resource debug-(start|stop|promote|demote) -> crm_resource --force-$1 --resource RESOURCE
-    resource relations|constraint ref -> crm_resource --stack --resource RESOURCE
-    stonith fence -> stonith_admin --reboot NODE
-    stonith (confirm|history) -> stonith_admin --$1 NODE
+    resource utilization -> systole config export, and systole apply
+    resource debug-monitor -> /opt/systole/bin/crm_resource --force-check --resource RESOURCE
+    resource debug-(start|stop|promote|demote) -> /opt/systole/bin/crm_resource --force-$1 --resource RESOURCE
+    resource relations|constraint ref -> systole constraint list, or systole why RESOURCE --scores
     stonith level (clear|verify) -> systole stonith level delete LEVEL NODE, or systole fencing check
     alert recipient -> systole alert update NAME recipient ADDRESS
     cluster (standby|unstandby) -> systole standby NODE, or systole online NODE
     cluster (start|stop|enable|disable) -> systemctl $1 systole
     cluster setup|host auth -> systole configure
     cluster node -> systole invite, or systole remove NODE
-    cluster verify -> crm_verify --live-check
+    cluster verify -> systole verify
     config (backup|restore) -> systole $1 FILE
     config checkpoint -> systole config history
-    quorum -> corosync-quorumtool -s
-    cluster (cib|cib-push|edit)|acl|tag|constraint (ticket|rule) -> systole config export, and systole apply
+    quorum -> systole status
+    cluster (cib|cib-push|edit)|acl|tag|constraint rule -> systole config export, and systole apply
     """);
 
     private record Form(Pattern keywords, String replacement) {}

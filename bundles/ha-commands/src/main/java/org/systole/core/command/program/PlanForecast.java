@@ -241,7 +241,8 @@ public final class PlanForecast implements Session.Forecast {
         public Preview fail(Verb.Fail request) {
             return new Described("Dry run, nothing was changed.\n" + request.resource()
                     + " would be marked as failed on " + request.node()
-                    + ". To see the consequences, run: crm_simulate -L -R -i " + request.resource() + "_monitor_10000@"
+                    + ". To see the consequences, run: systole simulate --op-inject " + request.resource()
+                    + "_monitor_10000@"
                     + request.node() + "=1\n");
         }
 

@@ -66,7 +66,7 @@ final class PlannedMove {
         String back = whereItWouldGo();
         if (!back.isEmpty()) {
             session.println("Without the constraint " + constraint + " it would move to " + back
-                    + ", so the constraint is kept. To remove it: crm_resource --clear -r " + id);
+                    + ", so the constraint is kept. To remove it: systole resource clear " + id);
             return ExitCode.OK;
         }
         session.change(Operation.DELETE, "", Optional.of(Element.of("rsc_location", "id", constraint)));
@@ -97,7 +97,7 @@ final class PlannedMove {
                         ExitCode.TIMEOUT,
                         id + " is not on " + node + " after " + patience.toSeconds()
                                 + "s. The move is still requested: systole why " + id
-                                + " shows what blocks it, and crm_resource --clear -r " + id + " cancels it.");
+                                + " shows what blocks it, and systole resource clear " + id + " cancels it.");
             }
             ResourceRepair.pause();
         }

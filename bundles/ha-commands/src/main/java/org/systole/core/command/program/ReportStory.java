@@ -66,7 +66,7 @@ final class ReportStory {
                 CONTENTS OF THIS ARCHIVE
                 cluster/    configuration with its versions, status, plans, fencing history
                 NODE/       log file, audit log, settings, state, machine, threads
-                NODE/plans/ scheduler inputs: crm_simulate -S -x FILE recomputes a plan
+                NODE/plans/ scheduler inputs: systole simulate -f FILE recomputes a plan
                 """);
         return story.page.toString();
     }

@@ -104,8 +104,8 @@ final class ResourceMoves {
 
     private static String until(Parsed words, String id) {
         return words.value("lifetime")
-                .map(l -> " for " + l + ", or until: crm_resource --clear -r " + id)
-                .orElse(" until the constraint is removed: crm_resource --clear -r " + id);
+                .map(l -> " for " + l + ", or until: systole resource clear " + id)
+                .orElse(" until the constraint is removed: systole resource clear " + id);
     }
 
     private static void notice(Session session, String text) {

@@ -39,7 +39,9 @@ final class ResourceRepair {
     /** Says that a resource has failed, though no monitor has found that. */
     static ExitCode fail(Session session) throws Refusal, UsageError {
         String id = session.words().need("resource");
-        String name = CrmResource.node(session).orElseThrow(() -> new UsageError("--node is required"));
+        String name = CrmResource.node(session)
+                .orElseThrow(() -> new UsageError(
+                        session.program().equals("systole") ? "the node is missing" : "--node is required"));
         ResourceTree tree = new ResourceTree(session.cib());
         tree.need(id);
         NodeId node = new NodeId(tree.node(name).attribute("uname", name));
@@ -56,7 +58,7 @@ final class ResourceRepair {
         List<String> targets = FailedOperation.only(session, node, targets(session, tree, everything));
         if (targets.isEmpty()) {
             session.println((session.words().has("resource") ? "It has no" : "No resource has")
-                    + " recorded failures; nothing to clean up. Use --refresh to probe again anyway.");
+                    + " recorded failures; nothing to clean up. To probe again anyway, run: systole resource refresh");
             return ExitCode.OK;
         }
         for (String target : targets) {

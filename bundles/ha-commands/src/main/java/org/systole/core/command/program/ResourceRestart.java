@@ -35,14 +35,14 @@ final class ResourceRestart {
         String id = session.words().need("resource");
         if (CrmResource.node(session).isPresent()) {
             throw new UsageError(
-                    "--restart applies to the whole resource; to restart it on one node, run: crm_resource --ban -r "
-                            + id + " -N NODE, then --wait, then --clear -r " + id);
+                    "--restart applies to the whole resource; to restart it on one node, run: systole resource ban "
+                            + id + " NODE --wait, and then: systole resource clear " + id);
         }
         Element resource = new ResourceTree(session.cib()).resource(id);
         if (ResourceMoves.runningOn(session, id).isEmpty()) {
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,
-                    "'" + id + "' is not running, so there is nothing to restart; crm_resource --why -r " + id
+                    "'" + id + "' is not running, so there is nothing to restart; systole why " + id
                             + " shows the cause.");
         }
         return new ResourceRestart(session, resource.id(), session.patience(PATIENCE)).run(resource);
@@ -120,7 +120,7 @@ final class ResourceRestart {
                 throw new Refusal(
                         ExitCode.TIMEOUT,
                         id + " was not " + what
-                                + " within the timeout. Its original target-role was restored; crm_resource --why -r "
+                                + " within the timeout. Its original target-role was restored; systole why "
                                 + id + " shows the cause.");
             }
             ResourceRepair.pause();

@@ -1,5 +1,6 @@
 package org.systole.core.command.program;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
@@ -29,6 +30,17 @@ final class ResourceVerbs {
                 ? PlannedMove.run(session.with(
                         new Parsed(options.options(), List.of("move", options.need("resource"), options.need("node")))))
                 : ResourceMoves.move(session.with(options));
+    }
+
+    static ExitCode failCounts(Session session) {
+        List<List<String>> rows = new ArrayList<>();
+        session.snapshot().report().nodes().forEach(node -> node.history().stream()
+                .filter(history -> !history.failCount().isEmpty())
+                .forEach(history -> rows.add(List.of(history.resource(), node.name(), history.failCount()))));
+        session.data("failcounts", rows, "resource node count", row -> row);
+        rows.add(0, List.of("RESOURCE", "NODE", "FAILURES"));
+        session.print(rows.size() == 1 ? "No resource has a fail count.\n" : Columns.of(rows));
+        return ExitCode.OK;
     }
 
     private static Parsed asOptions(Parsed given) throws UsageError {

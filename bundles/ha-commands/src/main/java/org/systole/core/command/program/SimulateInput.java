@@ -34,7 +34,7 @@ final class SimulateInput {
             throw new Refusal(
                     ExitCode.DATA,
                     root.location() + ": <" + root.name()
-                            + "> is not a <cib> with a <configuration>; use the output of cibadmin -Q");
+                            + "> is not a <cib> with a <configuration>; use the output of systole config xml");
         }
         return LegacyImport.saved(root);
     }
@@ -43,7 +43,7 @@ final class SimulateInput {
         try {
             return Xml.parse(source, text);
         } catch (Xml.Malformed e) {
-            throw new Refusal(ExitCode.DATA, e.getMessage() + "; crm_verify -x FILE --repair OUT may fix it");
+            throw new Refusal(ExitCode.DATA, e.getMessage() + "; systole verify -f FILE --repair OUT may fix it");
         }
     }
 

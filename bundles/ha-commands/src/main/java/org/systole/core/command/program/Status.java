@@ -353,11 +353,7 @@ final class Status {
     }
 
     private String whyHere(Item item, String node) {
-        return whereabouts
-                .why(item, node)
-                .map(r -> r.rule().toLowerCase(Locale.ROOT) + (r.object().isEmpty() ? "" : " " + r.object()) + " ("
-                        + r.score() + ")")
-                .orElse("-");
+        return whereabouts.plainReason(item, node);
     }
 
     /** Where the planner would put it if the node were fenced now. */

@@ -106,7 +106,7 @@ final class StonithAdmin implements Command {
             throw new Refusal(
                     ExitCode.UNSAFE,
                     "Devices and levels are stored in the configuration, so that every node has"
-                            + " them: add a primitive of class stonith, or a fencing-level, with cibadmin.");
+                            + " them: use systole stonith create, or systole stonith level add.");
         }
         List<String> asked = TASKS.stream().filter(words::has).toList();
         if (asked.size() != 1 || !words.operands().isEmpty()) {
@@ -157,7 +157,7 @@ final class StonithAdmin implements Command {
         return new NodeId(new ResourceTree(session.cib()).nodeById(id).attribute("uname", id));
     }
 
-    private static NodeId node(Session session, String name) throws Refusal {
+    static NodeId node(Session session, String name) throws Refusal {
         return new NodeId(new ResourceTree(session.cib()).node(name).attribute("uname", name));
     }
 }

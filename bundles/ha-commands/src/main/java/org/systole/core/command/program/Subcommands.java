@@ -6,6 +6,7 @@ import static org.systole.core.command.words.Subcommand.Access.VIEWER;
 import static org.systole.core.command.words.Subcommand.change;
 import static org.systole.core.command.words.Subcommand.query;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,13 +62,25 @@ final class Subcommands {
         resources();
         topic = "Automate";
         configuration();
+        DelegatingSubcommands.declareXml(this::add);
+        add(
+                query("wait", "wait until no actions are pending", VIEWER, Common.TIMEOUT)
+                        .withDetails("It waits for 100 s unless --timeout is given.\n"),
+                CompletionWait::untilIdle);
         topic = "Maintain";
+        MaintenanceSubcommands.declare(this::add);
         maintenance();
+        DelegatingSubcommands.declareTickets(this::add);
         topic = "Nodes";
         nodes();
+        AttributeSubcommands.declare(this::add);
         topic = "Recover";
+        FenceSubcommands.declare(this::add);
         recovery();
         topic = "Test";
+        DelegatingSubcommands.declareChecks(this::add);
+        add(query("fencing drivers", "list the installed fencing drivers", VIEWER), s -> new FencingQueries(s)
+                .installed());
         add(query("fencing check", "show which devices can fence each node", VIEWER), FencingCoverage::print);
         add(
                 query(
@@ -90,12 +103,18 @@ final class Subcommands {
 
     private void monitoring() {
         add(query("status", "show cluster health and pending actions", VIEWER, ObjectCommand.FULL), Status::print);
-        add(query("why RESOURCE [NODE]", "explain where a resource runs, or why it is stopped", VIEWER), Why::run);
+        add(
+                query(
+                        "why RESOURCE [NODE]",
+                        "explain where a resource runs, or why it is stopped",
+                        VIEWER,
+                        Option.flag(' ', "scores", "also list the score of every rule on every node")),
+                Why::run);
         add(query("diagnose", "list problems and how to fix them", VIEWER), Diagnosis::print);
         add(query("history", "show recent operations and fencing", VIEWER), Chronicle::print);
         add(query("history plans", "list the scheduler's plans", VIEWER, EVERYTHING), PlanHistory::list);
         add(
-                query("history plan PLAN", "print the input of a plan, for crm_simulate", ADMINISTRATOR),
+                query("history plan PLAN", "print the input of a plan, for systole simulate", ADMINISTRATOR),
                 PlanHistory::show);
         add(query("history audit", "show who requested which change", VIEWER, EVERYTHING), AuditHistory::list);
         add(
@@ -110,7 +129,13 @@ final class Subcommands {
                         Option.value(' ', "output", "FILE", "the archive; - for standard output"),
                         Common.DRY_RUN),
                 SupportReport::run);
-        add(query("version", "show the node's version", VIEWER), NodeSubcommands::version);
+        add(
+                change(
+                        "acknowledge [PROBLEM [for=TIME]]",
+                        "accept an intended problem, or list the accepted ones",
+                        OPERATOR),
+                AcknowledgeCommand::add);
+        add(change("unacknowledge PROBLEM", "count a problem again", OPERATOR), AcknowledgeCommand::remove);
     }
 
     private void resources() {
@@ -143,6 +168,10 @@ final class Subcommands {
         add(
                 change("resource restart RESOURCE", "stop it, start it, and wait for both", OPERATOR),
                 ResourceVerbs.of(ResourceRestart::restart));
+        add(
+                change("resource fail RESOURCE NODE", "mark it as failed, so that the cluster recovers it", OPERATOR),
+                ResourceVerbs.of(ResourceRepair::fail));
+        add(query("resource failcount", "list the fail counts", VIEWER), ResourceVerbs::failCounts);
     }
 
     private void configuration() {
@@ -243,13 +272,6 @@ final class Subcommands {
                         OPERATOR,
                         Option.flag('a', "all", "all nodes: shut down the cluster")),
                 NodeSubcommands::drain);
-        add(
-                change(
-                        "acknowledge [PROBLEM [for=TIME]]",
-                        "accept an intended problem, or list the accepted ones",
-                        OPERATOR),
-                AcknowledgeCommand::add);
-        add(change("unacknowledge PROBLEM", "count a problem again", OPERATOR), AcknowledgeCommand::remove);
     }
 
     private void nodes() {
@@ -330,7 +352,10 @@ final class Subcommands {
         add(change("user role NAME ROLE", "change a user's role", ADMINISTRATOR), UserAccounts::run);
         add(change("user password NAME", "prompt for a user's new password", ADMINISTRATOR), UserAccounts::run);
         add(change("user remove NAME", "remove a user", ADMINISTRATOR), UserAccounts::run);
+        DelegatingSubcommands.declareSecrets(this::add);
         local(LocalSubcommands.BACKUP, LocalSubcommands.RESTORE);
+        add(query("version", "show the node's version", VIEWER), NodeSubcommands::version);
+        add(query("help [SUBCOMMAND...]", "list the subcommands, or explain one", VIEWER), SystoleHelp::print);
     }
 
     private void add(Subcommand declaration, Action action) {
@@ -381,8 +406,8 @@ final class Subcommands {
     Entry require(List<String> operands) throws UsageError {
         Optional<Entry> found = find(operands);
         boolean hasStrayKeyword = found.map(Entry::declaration)
-                .filter(d -> d.usage().equals(d.name())
-                        && operands.size() > d.path().size()
+                .filter(d -> !d.usage().contains("...")
+                        && operands.size() > d.usage().split("\\s", -1).length
                         && !next(d.path()).isEmpty())
                 .isPresent();
         if (found.isPresent() && !hasStrayKeyword) {
@@ -393,6 +418,11 @@ final class Subcommands {
             known++;
         }
         List<String> choices = next(operands.subList(0, known));
+        if (known > 0 && operands.size() == known + 2 && choices.contains(operands.get(known + 1))) {
+            List<String> swapped = new ArrayList<>(operands);
+            Collections.swap(swapped, known, known + 1);
+            throw new UsageError("the name comes last. Did you mean 'systole " + String.join(" ", swapped) + "'?");
+        }
         throw new UsageError(
                 known == operands.size()
                         ? "the subcommand (" + String.join(", ", choices) + ") is missing"

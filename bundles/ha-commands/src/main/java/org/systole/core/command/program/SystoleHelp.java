@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Option;
+import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
@@ -28,14 +31,22 @@ final class SystoleHelp {
                         .toList())
                 + """
 
-    Start with systole status. For the details of a subcommand, add --help to it;
-    systole --help-all lists them all.
+    Start with systole status. For the details of a subcommand, run
+    systole help SUBCOMMAND; systole --help-all lists them all.
 
       --dry-run          show what a change would do
       --wait             wait until the cluster has acted on a change
-      --output-as json   print the result for programs
+      --json             print the result for programs
       --base DIR         the node's directory (default: /var/lib/systole)
     """;
+    }
+
+    /** {@code systole help [SUBCOMMAND...]}. */
+    static ExitCode print(Session session) throws UsageError {
+        List<String> operands = session.words().operands();
+        session.print(of(PcsForms.translate(new Parsed(Map.of(), operands.subList(1, operands.size())))
+                .operands()));
+        return ExitCode.OK;
     }
 
     /** The help of the subcommand that the operands name, and a list of those below it. */
@@ -63,7 +74,7 @@ final class SystoleHelp {
         List<Subcommand> all = Subcommands.ALL.below(List.of()).stream()
                 .map(Subcommands.Entry::declaration)
                 .toList();
-        Map<Option, Set<String>> users = new LinkedHashMap<>(Map.of(Option.ignored('V', "verbose", ""), Set.of()));
+        Map<Option, Set<String>> users = new LinkedHashMap<>();
         all.stream()
                 .filter(declaration -> declaration.access() != Subcommand.Access.LOCAL)
                 .forEach(declaration -> {
@@ -75,9 +86,7 @@ final class SystoleHelp {
         Map<String, Option> options = new LinkedHashMap<>();
         users.forEach((option, names) -> options.merge(
                 option.name(),
-                names.isEmpty() || names.size() > 3
-                        ? option
-                        : withHelp(option, String.join(", ", names) + ": " + option.help()),
+                names.size() > 3 ? option : withHelp(option, String.join(", ", names) + ": " + option.help()),
                 (one, other) -> withHelp(one, one.help() + "; " + other.help())));
         return new Syntax(
                 "systole",

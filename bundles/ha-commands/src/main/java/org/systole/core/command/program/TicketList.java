@@ -56,7 +56,8 @@ final class TicketList {
     }
 
     static Refusal noTicket(String ticket) {
-        return new Refusal(ExitCode.NO_SUCH_OBJECT, "there is no ticket '" + ticket + "'; crm_ticket -l lists them");
+        return new Refusal(
+                ExitCode.NO_SUCH_OBJECT, "there is no ticket '" + ticket + "'; to list them, run: systole ticket list");
     }
 
     private List<Element> needing() {
@@ -65,6 +66,19 @@ final class TicketList {
                 .childOrEmpty("constraints")
                 .children("rsc_ticket")
                 .toList();
+    }
+
+    /** {@code systole ticket list}. */
+    ExitCode list() throws Refusal {
+        session.data(
+                "tickets",
+                known(),
+                "name granted standby",
+                ticket -> List.of(ticket.id(), isTrue(ticket, GRANTED), isTrue(ticket, STANDBY)));
+        if (known().isEmpty()) {
+            session.println("No tickets are configured.");
+        }
+        return print();
     }
 
     ExitCode print() throws Refusal {

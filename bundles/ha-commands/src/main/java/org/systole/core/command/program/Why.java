@@ -31,8 +31,10 @@ final class Why {
     private final ClusterReport report;
     private final ResourceTree tree;
     private final Decisive decisive;
+    private final boolean showsScores;
 
-    private Why(Snapshot snapshot, Session.Forecast forecast) {
+    private Why(Snapshot snapshot, Session.Forecast forecast, boolean showsScores) {
+        this.showsScores = showsScores;
         this.snapshot = snapshot;
         this.decisive = new Decisive(snapshot, forecast);
         this.report = snapshot.report();
@@ -43,7 +45,7 @@ final class Why {
     static ExitCode resources(Session session) throws Refusal {
         Optional<String> node = CrmResource.node(session);
         Optional<String> given = session.words().value("resource");
-        Why why = new Why(session.planned(), session.forecast());
+        Why why = new Why(session.planned(), session.forecast(), true);
         if (given.isPresent()) {
             session.print(why.text(given.get(), node));
             return ExitCode.OK;
@@ -63,7 +65,7 @@ final class Why {
     static ExitCode run(Session session) throws Refusal, UsageError {
         String id = session.words().operand(1, "the resource");
         Optional<String> node = session.words().operands().stream().skip(2).findFirst();
-        Why why = new Why(session.planned(), session.forecast());
+        Why why = new Why(session.planned(), session.forecast(), session.words().has("scores"));
         session.print(why.text(id, node));
         why.snapshot.failedFirstProbes().forEach(problem -> session.println("Note: " + problem.cause()));
         session.data("summary", why.verdict(id));
@@ -81,7 +83,7 @@ final class Why {
 
     /** The text for one resource. */
     static String of(Snapshot snapshot, Session.Forecast forecast, String id, Optional<String> node) throws Refusal {
-        return new Why(snapshot, forecast).text(id, node);
+        return new Why(snapshot, forecast, true).text(id, node);
     }
 
     private boolean unhappy(String id) {
@@ -111,8 +113,10 @@ final class Why {
         }
         StringBuilder out = new StringBuilder();
         out.append(verdict(id)).append('\n');
+        List<String> causes = decisive.lines(running(id));
+        (causes.isEmpty() ? placement(path) : causes)
+                .forEach(l -> out.append("  ").append(l).append('\n'));
         general().forEach(l -> out.append("  ").append(l).append('\n'));
-        decisive.lines(running(id)).forEach(l -> out.append("  ").append(l).append('\n'));
         Map<String, Set<String>> byNode = reasons(names(path));
         byNode.getOrDefault("", Set.of())
                 .forEach(l -> out.append("  ").append(l).append('\n'));
@@ -126,6 +130,10 @@ final class Why {
             }
             here.addAll(byNode.getOrDefault(line.name(), Set.of()));
             here.addAll(failures(names(path), line.name()));
+            if (here.isEmpty() && !showsScores) {
+                node.ifPresent(name -> out.append("  Nothing keeps it off " + name + ".\n"));
+                continue;
+            }
             out.append("  on ")
                     .append(line.name())
                     .append(":")
@@ -134,7 +142,22 @@ final class Why {
             here.forEach(l -> out.append("    ").append(l).append('\n'));
         }
         blocked(names(path)).forEach(l -> out.append("  ").append(l).append('\n'));
-        return out.toString();
+        return out.append(showsScores ? "" : "For the scores, run: systole why " + id + " --scores\n")
+                .toString();
+    }
+
+    /** Why a resource that runs on one node is there. */
+    private List<String> placement(List<Element> path) {
+        Whereabouts whereabouts =
+                new Whereabouts(report, snapshot.plan().map(Plan::reasons).orElse(List.of()));
+        return report.resources().stream()
+                .filter(item ->
+                        item.id().equals(path.get(0).id()) && snapshot.plan().isPresent())
+                .filter(item -> item.nodes().size() == 1 && !(item instanceof ClusterReport.Clone))
+                .map(item -> whereabouts.plainReason(item, item.nodes().get(0)))
+                .filter(reason -> !reason.equals("-"))
+                .map(reason -> "Reason: " + reason + ".")
+                .toList();
     }
 
     /** The resource, what is around it and what is in it: a reason for any of them counts. */
@@ -188,7 +211,7 @@ final class Why {
             out.add("This node has no quorum: nothing is started until a majority of the nodes is back.");
         }
         if (report.summary().maintenance()) {
-            out.add("The cluster is in maintenance mode; to end it, run: crm_attribute -n maintenance-mode -v false");
+            out.add("The cluster is in maintenance mode; to end it, run: systole maintenance off");
         }
         if (snapshot.plan().isEmpty()) {
             out.add("This node has not computed a plan yet; reasons are shown once it has.");
@@ -199,13 +222,13 @@ final class Why {
 
     private static String remedy(NodeLine line) {
         if (line.unclean()) {
-            return "; it must be fenced first, or an operator must confirm that it is down: stonith_admin --confirm "
+            return "; it must be fenced first, or an operator must confirm that it is down: systole fence confirm "
                     + line.name();
         }
         if (line.standbyOnFail()) {
-            return "; fix the failed resource, then run: crm_resource --cleanup -N " + line.name();
+            return "; fix the failed resource, then run: systole resource cleanup node=" + line.name();
         }
-        return line.standby() ? "; to end standby, run: crm_standby -N " + line.name() + " -v off" : "";
+        return line.standby() ? "; to end standby, run: systole online " + line.name() : "";
     }
 
     private Map<String, Set<String>> reasons(Set<String> names) {
@@ -213,9 +236,14 @@ final class Why {
         snapshot.plan().stream()
                 .flatMap(p -> p.reasons().stream())
                 .filter(r -> names.contains(r.resource().value().replaceFirst(":[0-9]+$", "")))
+                .filter(r -> showsScores || !isOnlyScore(r))
                 .forEach(r -> out.computeIfAbsent(r.node(), n -> new LinkedHashSet<>())
-                        .add(sentence(r)));
+                        .add(showsScores ? sentence(r) : r.sentence()));
         return out;
+    }
+
+    private static boolean isOnlyScore(Plan.Reason reason) {
+        return reason.rule().equals("TIE-BREAK") || !(reason.score().isEmpty() || Whereabouts.isAgainst(reason));
     }
 
     private static String sentence(Plan.Reason reason) {

@@ -19,7 +19,7 @@ final class ClusterCall {
             return cluster.submit(verb, patience).get(patience.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             return new Answer.Unknown("no response within " + patience.toSeconds()
-                    + "s; the request may still complete. Check with crm_mon -1, then retry if necessary");
+                    + "s; the request may still complete. Check with systole status, then retry if necessary");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Answer.Unknown("the node is stopping; the request may still complete");

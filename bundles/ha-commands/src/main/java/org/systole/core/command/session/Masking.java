@@ -1,6 +1,7 @@
 package org.systole.core.command.session;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -24,6 +25,11 @@ public final class Masking {
 
     /** The words as one line; the value set for a secret parameter and secrets within XML are replaced. */
     public static String line(List<String> words) {
+        int keyword = Collections.indexOfSubList(words, List.of("secret", "set"));
+        if (words.get(0).equals("systole") && keyword > 0) { // a value given by mistake follows two names
+            int end = Math.min(words.size(), keyword + 4);
+            return String.join(" ", words.subList(0, end)) + (end < words.size() ? " " + Secrets.STARS : "");
+        }
         if (words.get(0).equals("cibsecret") && words.contains("set")) {
             return "cibsecret set "
                     + String.join(

@@ -58,7 +58,7 @@ class PcsVerbsTest {
             delimiter = '|',
             textBlock =
                     """
-    stonith fence node1 | stonith_admin --reboot NODE
+    cluster verify | systole verify
     resource debug-start a | crm_resource --force-start
     constraint location a rule x eq 1 or y eq 1 and z eq 1 | use parentheses
     constraint location a rule x is 1 | lacks lt, gt

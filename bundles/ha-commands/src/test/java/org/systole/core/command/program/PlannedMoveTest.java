@@ -98,7 +98,7 @@ class PlannedMoveTest {
         assertThat(run("systole", "move", "server0", "node5", "--timeout", "1")).isEqualTo(ExitCode.TIMEOUT);
 
         assertThat(terminal.err())
-                .contains("server0 is not on node5 after 1s", "systole why server0", "crm_resource --clear -r server0");
+                .contains("server0 is not on node5 after 1s", "systole why server0", "systole resource clear server0");
     }
 
     @Test

@@ -95,8 +95,7 @@ class ResourceRestartTest {
         assertThat(run("crm_resource", "--restart", "-r", "server0", "--timeout", "1"))
                 .isEqualTo(ExitCode.TIMEOUT);
 
-        assertThat(terminal.err())
-                .contains("server0 was not stopped within the timeout", "crm_resource --why -r server0");
+        assertThat(terminal.err()).contains("server0 was not stopped within the timeout", "systole why server0");
         assertThat(role(cluster.snapshot().cib())).isEmpty();
     }
 
@@ -104,7 +103,7 @@ class ResourceRestartTest {
     void saysWhatToTypeForOneNode() {
         assertThat(run("crm_resource", "--restart", "-r", "server0", "-N", "node1"))
                 .isEqualTo(ExitCode.USAGE);
-        assertThat(terminal.err()).contains("crm_resource --ban -r server0 -N NODE");
+        assertThat(terminal.err()).contains("systole resource ban server0 NODE");
     }
 
     @Test

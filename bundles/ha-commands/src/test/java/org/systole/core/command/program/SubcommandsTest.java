@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.change.NodesChange;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.AuditTrail.Change;
@@ -74,6 +75,19 @@ class SubcommandsTest {
     /** A pattern of names, and their operands. The first line that matches counts. */
     private static final String SAMPLES =
             """
+    fence (history|forget)|maintenance .*|attribute list = node2
+    fence confirm = node5 --is-off
+    fence release = --reason repaired
+    fence( .*)? = node2
+    attribute set = node2 rack=8
+    attribute delete = node2 rack
+    secret stash = second pcmk_host_list
+    secret .* = second community
+    ticket (grant|revoke) = site --force
+    ticket (standby|activate) = site
+    constraint ticket = site one
+    resource fail = server0_fs node1
+    resource failcount|verify|simulate|help|config xml =
     resource create = new lsb:new --force
     stonith create = new apc --force
     resource remove-op = one monitor
@@ -132,6 +146,16 @@ class SubcommandsTest {
     user .* = vera
     """;
 
+    /** What gives these subcommands something to show or to change. */
+    private static final Map<String, String> PREPARATIONS = Map.of(
+            "secret show", "secret set second community",
+            "secret unstash", "secret set second community",
+            "attribute list", "attribute set node2 rack=7",
+            "attribute delete", "attribute set node2 rack=7",
+            "maintenance off", "maintenance on node2",
+            "ticket list", "constraint ticket site one",
+            "fence history", "fence node2 --no-wait");
+
     private final FakeCluster cluster =
             FakeCluster.of(PlacementForecast.withNodeDown(FakeCluster.document("/commands/healthy.xml"), "node5"));
     private final FakePluginCluster plugins = new FakePluginCluster();
@@ -163,8 +187,13 @@ class SubcommandsTest {
                                     "ocf:heartbeat:IPaddr2",
                                     "ocf:heartbeat:Filesystem",
                                     "ocf:external:PVFS2")))),
-                    List.of(),
+                    now.fencing(),
                     List.of());
+        }
+
+        @Override
+        public Optional<String> secret(ResourceId resource, String name) {
+            return cluster.secret(resource, name);
         }
 
         @Override
@@ -253,7 +282,8 @@ class SubcommandsTest {
     static Stream<String> names() {
         return declarations()
                 .filter(declaration -> declaration.access() != Subcommand.Access.LOCAL)
-                .map(Subcommand::name);
+                .map(Subcommand::name)
+                .filter(name -> !name.equals("wait")); // this cluster never acts; the transcripts cover it
     }
 
     private static Stream<Subcommand> declarations() {
@@ -300,6 +330,11 @@ class SubcommandsTest {
         assertThat(run(name.equals("user list") ? "user add vera viewer" : "batch -f setup", Role.ADMINISTRATOR))
                 .as(terminal.err())
                 .isEqualTo(ExitCode.OK);
+        if (PREPARATIONS.containsKey(name)) {
+            assertThat(run(PREPARATIONS.get(name), Role.ADMINISTRATOR))
+                    .as(terminal.err())
+                    .isEqualTo(ExitCode.OK);
+        }
         effects.clear();
         failed = name.equals("status");
         Role role = Role.valueOf(declaration.access().name());
@@ -326,7 +361,8 @@ class SubcommandsTest {
             run(line + " --timeout=1 --output-as=json", role);
             data = data();
         }
-        assertThat(fields(data)).isNotEmpty().containsExactlyInAnyOrderElementsOf(documented(declaration));
+        assertThat(fields(data)).containsExactlyInAnyOrderElementsOf(documented(declaration));
+        assertThat(data.isEmpty()).isEqualTo(name.matches("help|simulate|config xml|secret show"));
     }
 
     /** JSON is YAML. */

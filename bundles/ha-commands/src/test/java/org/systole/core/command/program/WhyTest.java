@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.command.session.FakeCluster;
@@ -54,9 +57,9 @@ class WhyTest {
                         server1 failed on node2 and node4.
                           on node1:
                           on node2: Started
-                            the node is UNCLEAN (offline); it must be fenced first, or an operator must confirm that it is down: stonith_admin --confirm node2
+                            the node is UNCLEAN (offline); it must be fenced first, or an operator must confirm that it is down: systole fence confirm node2
                           on node3:
-                            the node is standby; to end standby, run: crm_standby -N node3 -v off
+                            the node is standby; to end standby, run: systole online node3
                           on node4: FAILED
                             FAIL-COUNT [-INFINITY]: it failed to start there
                             the start of fs1 failed with result error (1) after 20 ms: no such device /dev/x
@@ -101,6 +104,40 @@ class WhyTest {
                             throw bug;
                         })
                 .run(List.of("systole", "why", "server1"), terminal);
-        assertThat(terminal.out()).contains("STICKINESS [200]").doesNotContain("not computed a plan");
+        assertThat(terminal.out()).contains("(stickiness)").doesNotContain("not computed a plan", "200");
+    }
+
+    /** The group server1 runs on node2, here without stickiness or a preferred node. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+    version | no preference
+    constraint location server1 prefers node2=50 | preferred node (location-server1-node2)
+    resource meta server1 resource-stickiness=10 | stays where it runs (stickiness)
+    constraint location server1 avoids node1 node3 node4 node5 | only suitable node
+    constraint colocation server1 with server0 -INFINITY | no preference
+    constraint location strip prefers node2;constraint colocation server1 with strip | colocation (colocation-server1-strip)
+    """)
+    void leadsWithThePlainAnswerAsTheStatusDoes(String changes, String reason) {
+        FakeCluster healthy = FakeCluster.of(FakeCluster.document("/commands/healthy.xml"));
+        String others = "constraint delete home1;resource meta server1 resource-stickiness=0;";
+        for (String change : (others + changes).split(";", -1)) {
+            systole(healthy, change);
+        }
+
+        assertThat(systole(healthy, "why server1"))
+                .startsWith("server1 is running on node2.\n  Reason: " + reason + ".\n")
+                .doesNotContain("COLOCATION", "server1_fs is colocated with server1_address on");
+        assertThat(systole(healthy, "status")).containsPattern("(?m)^server1 .* " + Pattern.quote(reason));
+        assertThat(systole(healthy, "why server1 --scores")).contains("COLOCATION [INFINITY] (server1_address)");
+    }
+
+    private static String systole(FakeCluster cluster, String arguments) {
+        FakeTerminal terminal = new FakeTerminal();
+        Typed.on(cluster, terminal, ("systole " + arguments).split(" ", -1));
+        assertThat(terminal.err()).doesNotContain("systole: ");
+        return terminal.out();
     }
 }

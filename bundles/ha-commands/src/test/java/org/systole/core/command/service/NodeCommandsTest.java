@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.api.model.ResourceId;
 import org.systole.boot.NodeProcess;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.socket.Conversation;
@@ -75,6 +76,30 @@ class NodeCommandsTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(audit)))
                 .isEqualTo("rw-------");
         assertThat(commands.view().nodes().get(1).standby()).isTrue();
+    }
+
+    @Test
+    void theConsoleAndJmxRunTheSubcommandsOfAnEmergency() throws IOException {
+        NodeCommands commands = new NodeCommands(cluster, new FakeProcess());
+        for (String line : List.of(
+                "help fence",
+                "fence node2 --no-wait",
+                "fence confirm node3 --is-off",
+                "fence release --reason test",
+                "maintenance on node4",
+                "secret set strip community",
+                "verify",
+                "simulate --node-fail node2")) {
+            List<String> arguments = List.of(("systole " + line).split(" ", -1));
+            Console.Reply reply = commands.run(new Console.Call(arguments, "admin", "web", "", "hunter2\n"));
+            assertThat(reply.exitCode()).as(line + ": " + reply.errors()).isZero();
+        }
+        commands.end();
+
+        assertThat(cluster.secret(new ResourceId("strip"), "community")).contains("hunter2");
+        assertThat(Files.readString(base.resolve("var/log/audit.log")))
+                .contains("way=web command=\"systole fence confirm node3 --is-off\"", "systole secret set strip")
+                .doesNotContain("hunter2");
     }
 
     @Test

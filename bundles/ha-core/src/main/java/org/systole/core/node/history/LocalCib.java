@@ -146,7 +146,7 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
         if (said.lines().noneMatch(line -> line.replace(BEFORE, "").startsWith(digest(found.get()) + " "))) {
             report.accept(
                     copy + " differs from what this node wrote: it was edited, or only partly written when the machine"
-                            + " went down. It is rewritten from the Raft log; to change the configuration use cibadmin");
+                            + " went down. It is rewritten from the Raft log; to change the configuration use systole apply");
         }
     }
 
@@ -162,7 +162,7 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
         if (!same || !digestSame) {
             report.accept(
                     (same ? digest : copy) + (found.isEmpty() ? " was removed" : " was modified outside the cluster")
-                            + "; it is rewritten from the Raft log. To change the configuration use cibadmin");
+                            + "; it is rewritten from the Raft log. To change the configuration use systole apply");
             written = null;
         }
     }
@@ -193,7 +193,7 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
                 .cib()
                 .flatMap(cib -> difference(cib, state))
                 .map(difference -> placed + difference + "; it is ignored, because an existing cluster is changed only"
-                        + " with commands. To load it, run: cibadmin --replace -x " + placed
+                        + " with commands. To load it, run: systole apply --prune -f " + placed
                         + "; otherwise remove it");
         if (told.isPresent() && !Arrays.equals(now, placedSeen)) {
             report.accept(told.get());

@@ -168,7 +168,7 @@ public final class Outliving implements NodeServices.Service, LostMajority {
             return Optional.of(present.get() + " is still reachable");
         }
         if (voters().stream().noneMatch(here::contains)) {
-            return Optional.of("none of " + here + " has a vote. In two-node mode, run 'stonith_admin --confirm' and"
+            return Optional.of("none of " + here + " has a vote. In two-node mode, run 'systole fence confirm' and"
                     + " then 'systole remove' for the lost node");
         }
         if (seen.votes().margin() >= 0) {

@@ -70,7 +70,7 @@ final class Welcome implements Reception.Household {
         boolean itself = place.filter(p -> p.old().equals(name)).isPresent();
         if (UnrecordedActivity.isReportDue(state, name)) {
             return Optional.of("the worker " + name + " may still be running resources. If that machine is off or has"
-                    + " rebooted, first run on a voter: stonith_admin --confirm " + name);
+                    + " rebooted, first run on a voter: systole fence confirm " + name);
         }
         boolean replacesWorker = state.isWorker(name)
                 && (record.isDownAndIdle() || record.incarnation().isEmpty());

@@ -128,7 +128,7 @@ public final class NodeAgents implements LocalAgents {
         }
         String remark = cluster.refusal(forget(call))
                 .map(why -> "Cannot make the cluster probe " + call.resource() + " again (" + why
-                        + "); run this later: crm_resource --refresh -r " + call.resource())
+                        + "); run this later: systole resource refresh " + call.resource())
                 .orElse("The cluster will probe " + call.resource() + " again and act on the result.");
         return new Outcome(outcome.end(), outcome.rc(), outcome.reason(), remark);
     }

@@ -71,9 +71,8 @@ final class StartByHand {
                 ? Optional.empty()
                 : Optional.of("the cluster manages " + p.id() + " and may "
                         + call.operation().key()
-                        + " it elsewhere at the same time. Put the resource into maintenance mode first: crm_resource -r "
-                        + p.id()
-                        + " --meta -p maintenance -v true");
+                        + " it elsewhere at the same time. Put the resource into maintenance mode first:"
+                        + " systole maintenance on " + p.id());
     }
 
     /** Tells all nodes that this one is about to do it; why it must not, if another says the same. */

@@ -57,7 +57,7 @@ class TwoNodeDefaultTest {
         Element running = two.with("dc-uuid", "1");
         String enabled = TwoNodeDefault.apply(running, 2).toString();
         assertThat(notes(two.toString())).doesNotContain("two-node");
-        assertThat(notes(running.toString())).contains("crm_attribute -n two-node -v true");
+        assertThat(notes(running.toString())).contains("systole property set two-node=true");
         assertThat(notes(enabled)).doesNotContain("two-node");
         assertThat(notes(enabled.replace("</nodes>", "<node id='3' uname='c'/></nodes>")))
                 .contains("no effect with 3 nodes");

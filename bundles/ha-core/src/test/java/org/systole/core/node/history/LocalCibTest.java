@@ -180,7 +180,7 @@ class LocalCibTest {
         look();
         assertThat(reports).hasSize(1);
         assertThat(reports.get(0))
-                .contains(base.resolve("cib.xml").toString(), "7.4.0", "is ignored", "cibadmin --replace -x");
+                .contains(base.resolve("cib.xml").toString(), "7.4.0", "is ignored", "systole apply --prune -f");
         assertThat(local.problems()).isEqualTo(reports);
         assertThat(text()).isEqualTo(before);
         Files.delete(base.resolve("cib.xml"));
@@ -214,7 +214,7 @@ class LocalCibTest {
                                 "<resources/>",
                                 "<resources><primitive id='web' class='ocf' provider='x' type='Y'/></resources>"));
         look();
-        assertThat(local.problems()).singleElement().asString().contains("created without", "cibadmin --replace");
+        assertThat(local.problems()).singleElement().asString().contains("created without", "systole apply");
 
         configure("web");
         look();

@@ -83,7 +83,7 @@ public record Subcommand(
     public void refuseExtra(List<String> operands) throws UsageError {
         int most = usage.split("\\s", -1).length - path().size();
         if (!usage.contains("...") && operands.size() > most) {
-            String extra = usage.startsWith("user ")
+            String extra = usage.startsWith("user ") || usage.startsWith("secret set ")
                     ? "; passwords are prompted for, or read from standard input"
                     : usage.contains("TOKEN") ? "" : " '" + operands.get(most).replaceFirst("(?s)=.*", "=...") + "'";
             throw new UsageError("unexpected argument" + extra + "\nUsage: " + synopsis());

@@ -88,6 +88,8 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
             if (word.equals("--")) {
                 operands.addAll(rest);
                 rest.clear();
+            } else if (word.equals("--json") && program.startsWith("systole") && knows("output-as")) {
+                longOption("output-as=json", rest, found);
             } else if (word.startsWith("--")) {
                 longOption(word.substring(2), rest, found);
             } else if (word.startsWith("-") && word.length() > 1 && !isOperand(word)) {

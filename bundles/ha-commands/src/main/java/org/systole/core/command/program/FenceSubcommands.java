@@ -1,0 +1,108 @@
+package org.systole.core.command.program;
+
+import static org.systole.core.command.words.Subcommand.Access.ADMINISTRATOR;
+import static org.systole.core.command.words.Subcommand.Access.OPERATOR;
+import static org.systole.core.command.words.Subcommand.Access.VIEWER;
+import static org.systole.core.command.words.Subcommand.change;
+import static org.systole.core.command.words.Subcommand.query;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.systole.api.model.NodeId;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.Option;
+import org.systole.core.command.words.Subcommand;
+import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Verb;
+
+/** {@code systole fence}, which makes the same requests as {@code stonith_admin}. */
+final class FenceSubcommands {
+    private static final Option NO_WAIT = Option.flag(' ', "no-wait", "do not wait for the fence device");
+
+    private FenceSubcommands() {}
+
+    static void declare(BiConsumer<Subcommand, Subcommands.Action> table) {
+        table.accept(
+                change("fence NODE", "power-cycle a node at once, without a shutdown", OPERATOR, NO_WAIT),
+                s -> new FencingOrders(s).order(node(s, 1), "reboot"));
+        table.accept(change("fence reboot NODE", "the same as fence NODE", OPERATOR, NO_WAIT), s -> new FencingOrders(s)
+                .order(node(s, 2), "reboot"));
+        table.accept(
+                change("fence off NODE", "power off a node at once, and leave it off", OPERATOR, NO_WAIT),
+                s -> new FencingOrders(s).order(node(s, 2), "off"));
+        table.accept(
+                change(
+                        "fence on NODE",
+                        "switch a fenced node on, or reconnect it",
+                        OPERATOR,
+                        NO_WAIT,
+                        Option.flag(' ', "rebooted", "state that the node has rebooted since it was fenced")),
+                s -> new FencingOrders(s).order(node(s, 2), "on"));
+        table.accept(
+                change(
+                                "fence confirm NODE",
+                                "declare a node off that could not be fenced; dangerous",
+                                OPERATOR,
+                                Option.flag(' ', "is-off", "state that you have verified that the machine is off"))
+                        .withDetails(danger("NODE").replace(". ", ".\n") + "\n"),
+                FenceSubcommands::confirm);
+        table.accept(
+                change(
+                        "fence release",
+                        "release the circuit breaker, so that fencing resumes; needs --reason",
+                        OPERATOR),
+                s -> s.submit(new Verb.ReleaseBrake(s.words().need("reason"), s.origin())));
+        table.accept(query("fence history [NODE]", "list the fencing attempts", VIEWER), FenceSubcommands::history);
+        table.accept(
+                change("fence forget [NODE]", "clear the fencing history", ADMINISTRATOR),
+                s -> s.submit(new Verb.ForgetFencings(optionalNode(s), s.origin())));
+    }
+
+    private static ExitCode confirm(Session session) throws Refusal, UsageError {
+        NodeId node = node(session, 2);
+        if (session.words().has("dry-run")) {
+            session.warn("Warning: " + danger(node.value()));
+        } else if (!session.words().has("is-off")) {
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed. " + danger(node.value()) + "\nVerify that the machine has no power, then run:"
+                            + " systole fence confirm " + node + " --is-off");
+        }
+        return session.submit(new Verb.ConfirmDown(node, session.origin()));
+    }
+
+    private static String danger(String node) {
+        return "The cluster cannot check this confirmation, and starts the resources of " + node + " elsewhere. If "
+                + node + " is still running, they run twice, which can destroy data.";
+    }
+
+    private static ExitCode history(Session session) throws Refusal, UsageError {
+        Optional<NodeId> node = optionalNode(session);
+        session.data(
+                "attempts",
+                FencingHistory.of(session, node),
+                "node action outcome device executor requester reason started ended",
+                f -> List.of(
+                        f.target().value(),
+                        f.how(),
+                        f.outcome(),
+                        f.device(),
+                        f.executor(),
+                        f.requester(),
+                        f.reason(),
+                        f.started(),
+                        f.ended()));
+        return FencingHistory.history(session, node);
+    }
+
+    private static Optional<NodeId> optionalNode(Session session) throws Refusal, UsageError {
+        return session.words().operands().size() > 2 ? Optional.of(node(session, 2)) : Optional.empty();
+    }
+
+    private static NodeId node(Session session, int operand) throws Refusal, UsageError {
+        return StonithAdmin.node(session, session.words().operand(operand, "the node"));
+    }
+}

@@ -1,0 +1,78 @@
+package org.systole.core.command.program;
+
+import static org.systole.core.command.words.Subcommand.Access.OPERATOR;
+import static org.systole.core.command.words.Subcommand.change;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.Subcommand;
+import org.systole.core.command.words.UsageError;
+
+/** {@code systole maintenance}: maintenance mode of the cluster, of a node or of a resource. */
+final class MaintenanceSubcommands {
+    private static final String DETAILS =
+            """
+    Without a name, it applies to the whole cluster. In maintenance mode, resources keep running, but the cluster
+    does not start, stop or monitor them. If a node and a resource share a name, write node=NAME or resource=NAME.
+    """;
+
+    private MaintenanceSubcommands() {}
+
+    static void declare(BiConsumer<Subcommand, Subcommands.Action> table) {
+        table.accept(
+                change("maintenance on [NODE|RESOURCE]", "leave resources as they are while you work", OPERATOR)
+                        .withDetails(DETAILS),
+                s -> set(s, true));
+        table.accept(
+                change("maintenance off [NODE|RESOURCE]", "let the cluster manage them again", OPERATOR)
+                        .withDetails(DETAILS),
+                s -> set(s, false));
+    }
+
+    private static ExitCode set(Session session, boolean on) throws Refusal, UsageError {
+        Parsed options = new Parsed(session.words().options(), List.of());
+        String value = String.valueOf(on);
+        if (session.words().operands().size() == 2) {
+            return new CrmAttribute()
+                    .run(session.with(options.with("name", "maintenance-mode").with("update", value)));
+        }
+        String target = session.words().operand(2, "the node or resource");
+        String name = target.replaceFirst("^(node|resource)=", "");
+        if (name.equals(target) ? isNode(session, name) : target.startsWith("node=")) {
+            NodeAttribute attribute = new NodeAttribute(session, name, "maintenance");
+            if (attribute.transientValue().isPresent()) {
+                attribute.forget(true); // it would override the permanent value
+            }
+            return attribute.set(value, false);
+        }
+        return ResourceParameters.set(session.with(options.with("resource", name)
+                .with("meta", "")
+                .with("set-parameter", "maintenance")
+                .with("parameter-value", value)));
+    }
+
+    private static boolean isNode(Session session, String name) throws Refusal, UsageError {
+        ResourceTree tree = new ResourceTree(session.cib());
+        boolean node = tree.nodes().contains(name);
+        boolean resource = tree.ids().contains(name);
+        if (node && resource) {
+            throw new UsageError(
+                    "'" + name + "' is a node and a resource; write node=" + name + " or resource=" + name);
+        }
+        if (!node && !resource) {
+            List<String> known =
+                    Stream.concat(tree.nodes().stream(), tree.ids().stream()).toList();
+            throw new Refusal(
+                    ExitCode.NO_SUCH_OBJECT,
+                    "There is no node or resource '" + name + "'." + DidYouMean.hint(name, known));
+        }
+        return node;
+    }
+}

@@ -1,0 +1,39 @@
+package org.systole.itests.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The installed command answers these on a machine where no node runs. */
+class SystoleWithoutNodeIT {
+    private static final String CONFIGURATION =
+            """
+            <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
+              <crm_config/><nodes><node id="1" uname="n1"/></nodes>
+              <resources><primitive id="strip" class="stonith" type="apc"><instance_attributes id="a">
+                <nvpair id="b" name="ip" value="127.0.0.1"/><nvpair id="c" name="comunity" value="file:/x"/>
+              </instance_attributes></primitive></resources><constraints/>
+            </configuration><status/></cib>
+            """;
+
+    @TempDir
+    Path work;
+
+    @Test
+    void helpAndTheListOfNodes() throws Exception {
+        assertThat(NodeUnderTest.run("help", "fence", "confirm").text()).contains("--is-off", "destroy data");
+        assertThat(NodeUnderTest.run("node", "list").text()).contains("systole status");
+    }
+
+    @Test
+    void aFileIsCheckedAgainstTheInstalledDriversAndSimulated() throws Exception {
+        String file = Files.writeString(work.resolve("cib.xml"), CONFIGURATION).toString();
+
+        assertThat(NodeUnderTest.run("verify", "-f", file).text()).contains("comunity", "community");
+        assertThat(NodeUnderTest.run("simulate", "-f", file, "--node-up", "n1").text())
+                .contains("Online: [ n1 ]");
+    }
+}
