@@ -3,6 +3,7 @@ package org.systole.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.state.StateBuilder.life;
 
+import org.systole.policy.state.ClusterReports;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -135,7 +136,7 @@ class LastFailuresTest {
         monitorFails("web", 7);
         restart("web");
 
-        assertThat(ClusterReport.of(CibRendering.cib(cluster.state(), true), ClusterReport.Surroundings.NONE)
+        assertThat(ClusterReports.of(CibRendering.cib(cluster.state(), true), ClusterReport.Surroundings.NONE)
                         .failures())
                 .extracting(failure ->
                         failure.resource() + " " + failure.operation().rcText())

@@ -151,7 +151,12 @@ public final class Arguments {
                     && Secrets.inClear(name, value)
                     && !value.equals(Secrets.STARS)
                     && session.secrets()
-                            .add(session.cluster(), owner.id(), name, value, KeptSecrets.REFERENCE.equals(previous.get(name)))) {
+                            .add(
+                                    session.cluster(),
+                                    owner.id(),
+                                    name,
+                                    value,
+                                    KeptSecrets.REFERENCE.equals(previous.get(name)))) {
                 parameter.setValue(KeptSecrets.REFERENCE);
                 if (!session.words().has("quiet")) {
                     session.remark("Using the secret store for " + name + " of " + owner.id() + ".");

@@ -23,7 +23,8 @@ public final class PendingSecrets {
             return false;
         }
         ResourceId id = new ResourceId(owner);
-        values = values.with(id, name, Optional.of(value).filter(given -> !referenced || !isStored(cluster, id, name, given)));
+        values = values.with(
+                id, name, Optional.of(value).filter(given -> !referenced || !isStored(cluster, id, name, given)));
         return true;
     }
 

@@ -23,7 +23,7 @@ class MaskingTest {
                 "crm_resource|--validate|--option|password=a hunter2",
                 "crm_resource|--validate|--option=password=hunter2",
                 "stonith_admin|--validate|-opasswd=hunter2",
-"systole|secret|set|strip|login|hunter2",
+                "systole|secret|set|strip|login|hunter2",
                 "attrd_updater|-n|token|-U|hunter2",
                 "attrd_updater|-n|token|-Bhunter2",
                 "attrd_updater|-n|token|--update-both=a\nhunter2",
