@@ -180,25 +180,18 @@ public final class ChangeCheck {
         if (draft.child("alerts").equals(now.state().configuration().child("alerts"))) {
             return verdict;
         }
-        List<String> refusals = missingAlertParameters(draft, now);
-        refusals.removeAll(missingAlertParameters(now.state().configuration(), now));
+        List<Alert> before = alerts(now.state().configuration(), now);
+        List<Alert> after = alerts(draft, now);
+        List<String> refusals = AlertParameters.missing(after, notifiers);
+        refusals.removeAll(AlertParameters.missing(before, notifiers));
         refusals.addAll(verdict.refusals());
-        return new Verdict(refusals, verdict.warnings(), verdict.forceable());
+        List<String> misspelled = AlertParameters.misspelled(after, notifiers);
+        misspelled.removeAll(AlertParameters.misspelled(before, notifiers));
+        return new Verdict(refusals, verdict.warnings(), verdict.forceable()).warning(misspelled);
     }
 
-    private List<String> missingAlertParameters(Element configuration, NodeSnapshot now) {
-        List<String> missing = new ArrayList<>();
-        for (Alert alert : Alert.allOf(configuration, RuleContext.at(Instant.ofEpochSecond(now.time())))) {
-            notifiers.apply(alert.notifierType()).stream()
-                    .filter(parameter -> parameter.required()
-                            && alert.recipients().stream().anyMatch(recipient -> recipient
-                                    .parameters()
-                                    .getOrDefault(parameter.name(), parameter.defaultValue())
-                                    .isBlank()))
-                    .forEach(parameter -> missing.add("Alert " + alert.id() + " lacks the required parameter "
-                            + parameter.name() + " (" + parameter.description() + ")"));
-        }
-        return missing;
+    private static List<Alert> alerts(Element configuration, NodeSnapshot now) {
+        return Alert.allOf(configuration, RuleContext.at(Instant.ofEpochSecond(now.time())));
     }
 
     private synchronized Element cib(NodeSnapshot now) {
