@@ -71,9 +71,26 @@ final class SafetyRule implements Rule {
                     nvpair,
                     nvpair.text() + " contains " + name
                             + " in plain text, visible to every user who can read the configuration",
-                    "set it again with systole resource, stonith or alert update NAME " + name
-                            + "=-, which reads it from standard input into the secret store; change the secret if"
-                            + " this configuration was ever shared");
+                    secretRemedy(nvpair, name) + "; change the secret if this configuration was ever shared");
         }
+    }
+
+    /** Only the parameters of a primitive or an alert can refer to the secret store. */
+    private static String secretRemedy(Occurrence nvpair, String name) {
+        return nvpair.parent()
+                .filter(set -> set.name().equals("instance_attributes"))
+                .flatMap(Occurrence::parent)
+                .filter(owner ->
+                        owner.name().equals("primitive") || owner.name().equals("alert"))
+                .map(owner -> "to read it from standard input into the secret store, run: systole " + subcommand(owner)
+                        + " update " + owner.id() + " " + name + "=-")
+                .orElse("restrict who may read the configuration");
+    }
+
+    private static String subcommand(Occurrence owner) {
+        if (owner.name().equals("alert")) {
+            return "alert";
+        }
+        return owner.element().attribute("class", "").equals("stonith") ? "stonith" : "resource";
     }
 }
