@@ -165,7 +165,7 @@ final class Screens {
                 .forEach(node -> words.addAll(List.of(PRETENCES.get(what), node))));
         lines(form, "fail").forEach(operation -> words.addAll(List.of("--op-inject", operation)));
         // The route answers with the JSON of crm_simulate, and shows the command that a person would type.
-        String line = ("systole simulate " + Order.line(words)).strip();
+        String line = String.join(" ", "systole simulate", Order.line(words)).strip();
         words.addAll(0, List.of("crm_simulate", "--live-check", "--simulate"));
         words.addAll(List.of("--output-as", "json"));
         Reply reply = runner.run(words, "");

@@ -17,7 +17,7 @@ class PortabilityTest {
     @CsvSource({
         "<bundle id='b'/>, container bundle",
         "<primitive id='r' class='ocf' provider='pacemaker' type='remote'/>, remote",
-        "<primitive id='r' class='lsb' type='x'><nvpair value='lrm://'/></primitive>, cibsecret",
+        "<primitive id='r' class='lsb' type='x'><nvpair value='lrm://'/></primitive>, systole secret unstash",
         "<template id='t' class='stonith' type='fence_sbd'/>, SBD",
         "<rsc_ticket/>, tickets"
     })

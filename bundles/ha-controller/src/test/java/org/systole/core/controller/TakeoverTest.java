@@ -204,7 +204,7 @@ class TakeoverTest {
             assertThat(new FailoverReadiness(node.state, node.controller.view(), 100).problems())
                     .singleElement()
                     .asString()
-                    .contains("two-node -v true");
+                    .contains("two-node=true");
         }
     }
 

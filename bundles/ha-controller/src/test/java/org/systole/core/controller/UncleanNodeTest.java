@@ -60,6 +60,6 @@ class UncleanNodeTest {
         cluster.settle();
 
         assertThat(cluster.runFor(3).problems())
-                .anyMatch(text -> text.matches("start of ip on node. refused: .*node1.*--confirm node1"));
+                .anyMatch(text -> text.matches("start of ip on node. refused: .*node1.*fence confirm node1"));
     }
 }

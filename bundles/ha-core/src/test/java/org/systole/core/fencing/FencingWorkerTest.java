@@ -238,7 +238,7 @@ class FencingWorkerTest {
         FencingDevices.Device misspelt = device("pdu", Map.of("nam", "7"));
 
         assertThat(worker.reach(misspelt, LIMIT).orElseThrow())
-                .contains("parameter nam=7 is unknown to strip", "crm_verify");
+                .contains("parameter nam=7 is unknown to strip", "systole verify");
         assertThat(outcome(fence("node2", "off", misspelt))).startsWith("FAILED: the device was not contacted");
         assertThat(strip.asked).isEmpty();
     }

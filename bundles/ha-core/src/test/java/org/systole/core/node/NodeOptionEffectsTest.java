@@ -143,7 +143,8 @@ class NodeOptionEffectsTest {
 
         await().atMost(LIMIT).until(() -> agent.running.size() == 1);
         assertThat(Problem.causes(node.snapshot().problems()))
-                .anySatisfy(problem -> assertThat(problem).contains("contradicts", "--delete --name stonith-enabled"))
+                .anySatisfy(problem ->
+                        assertThat(problem).contains("contradicts", "systole property set fencing-enabled=true"))
                 .anySatisfy(problem -> assertThat(problem).contains("stonith-watchdog-timeout=\"3O\""));
     }
 

@@ -2,11 +2,11 @@ package org.systole.management.bean;
 
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.ClusterView.FencingView;
 import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.Instruments;
+import org.systole.core.console.Order;
 import org.systole.management.event.Event;
 import org.systole.management.event.EventLog;
 
@@ -153,12 +153,12 @@ final class SmallBeans {
 
         @Override
         public String fence(String node) {
-            return operator.run(words("fence", node, "--no-wait"));
+            return operator.run(words("fence", node));
         }
 
         @Override
         public String reboot(String node) {
-            return operator.run(words("reboot", node, "--no-wait"));
+            return operator.run(words("reboot", node));
         }
 
         @Override
@@ -172,7 +172,7 @@ final class SmallBeans {
         }
 
         private static List<String> brake(String reason) {
-            return List.of("stonith_admin", "--release-brake", "--reason", reason);
+            return List.of("systole", "fence", "release", "--reason", reason);
         }
 
         @Override
@@ -182,9 +182,9 @@ final class SmallBeans {
                     : operator.dryRun(words(Verbs.known(verb, "fence", "reboot", "confirm", "releaseBrake"), node));
         }
 
-        private static List<String> words(String verb, String node, String... more) {
-            return Stream.concat(Stream.of("stonith_admin", "--" + verb, node), Stream.of(more))
-                    .toList();
+        private static List<String> words(String verb, String node) {
+            return Order.node(node, verb.equals("confirm") ? "confirmDown" : verb)
+                    .words();
         }
     }
 

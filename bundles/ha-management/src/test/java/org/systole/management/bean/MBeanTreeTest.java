@@ -219,8 +219,8 @@ class MBeanTreeTest {
                                 "Stopped"),
                         List.of("systole", "move", "server0", "node2"),
                         List.of("systole", "why", "server0"),
-                        List.of("stonith_admin", "--reboot", "node2", "--no-wait"),
-                        List.of("stonith_admin", "--release-brake", "--reason", "the array is back"),
+                        List.of("systole", "fence", "reboot", "node2", "--no-wait"),
+                        List.of("systole", "fence", "release", "--reason", "the array is back"),
                         List.of("systole", "move", "server0", "node2", "--dry-run"));
         assertThat(console.calls()).allSatisfy(c -> {
             assertThat(c.way()).isEqualTo("jmx");

@@ -57,7 +57,7 @@ export function proposeBatch(title, commands, { parameters = [], done } = {}) {
   const masked = (argument) => (secretIn(argument) ? `${secretIn(argument).name}=***` : argument);
   const complete = commands.map((command) => (command.some(secretIn) ? [...command, "--store-secrets"] : command));
   const text = (transform) => complete.map((command) => command.map(transform).map(quoted).join(" ")).join("\n");
-  const shown = (options) => (commands.length === 1 ? `systole ${text(masked)}${options}` : `systole batch${options} <<'END'\n${text(masked)}\nEND`);
+  const shown = (options) => (commands.length === 1 ? `systole ${text(masked)}${options}` : 'systole batch' + `${options} <<'END'\n${text(masked)}\nEND`);
   return propose(title, "api/batch", { text: text((argument) => argument), reason: title }, { shown, done });
 }
 

@@ -129,7 +129,7 @@ class CommandServerTest {
 
     @Test
     void theCallerIsWhoTheKernelSaysItIs() throws IOException {
-        call("crm_standby", "-N", "node1", "-v", "on");
+        call("crm_attribute", "-n", "maintenance-mode", "-v", "true");
 
         assertThat(audited).singleElement().satisfies(e -> {
             assertThat(e.user()).isEqualTo(System.getProperty("user.name"));

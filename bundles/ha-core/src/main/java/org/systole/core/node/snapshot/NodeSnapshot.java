@@ -120,7 +120,8 @@ public record NodeSnapshot(
     }
 
     /**
-     * Counts what leaves the status by time alone: acknowledgements, failures, and the fencings that the circuit breaker sees.
+     * Counts what leaves the status by time alone: acknowledgements, failures, and the fencings that the circuit
+     * breaker sees.
      */
     public long expiring() {
         return Acknowledgement.parse(state.options().get(Acknowledgement.OPTION, ""), Instant.ofEpochSecond(time))

@@ -127,7 +127,7 @@ class LocalCibTest {
         assertThat(text()).isEqualTo(good);
         assertThat(reports).hasSize(1);
         assertThat(reports.get(0))
-                .contains(copy().toString(), "modified outside the cluster", "cibadmin")
+                .contains(copy().toString(), "modified outside the cluster", "systole apply")
                 .doesNotContain("\n");
         look();
         Files.delete(copy());
