@@ -43,7 +43,7 @@ class MistakesIT {
                 String node = "node" + (1 + i % 3);
                 String mistake = generator.oneIn(10)
                         ? installAndRollBack(node, generator.faultyUpdate())
-                        : makeAndUndo(node, generator, WayIn.values()[i / 3 % WayIn.values().length]);
+                        : makeAndUndo(node, generator, List.of(WayIn.values()).get(i / 3 % WayIn.values().length));
                 awaitHealthy(node, mistake);
                 assertThat(cluster.fencings()).as(mistake).isEmpty();
                 assertThat(untouchable()).as(mistake).isEqualTo(before);

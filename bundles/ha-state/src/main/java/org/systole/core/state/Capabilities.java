@@ -116,7 +116,7 @@ public record Capabilities(
     /** Earlier versions do not publish the boot in which the watchdog runs. */
     boolean isWatchdogOf(Optional<String> boot) {
         SortedSet<String> boots = values(words, WATCHDOG_BOOT);
-        return boots.isEmpty() || boot.filter(boots::contains).isPresent();
+        return boots.isEmpty() || (boot.isPresent() && boots.contains(boot.get()));
     }
 
     /** The values of {@link #SBD}, {@link #MAILBOX} or {@link #UNRECORDED_CLAIM} for one boot or claim. */

@@ -32,18 +32,20 @@ public record ChangeReview(Session session, Policy policy) {
     /** What each kind of command refuses. Released commands refuse no less than they did, and only outages more. */
     public enum Policy {
         /** A command names each setting, so an unknown name is refused, as is the deletion of an active resource. */
-        COMMAND(Set.of(Certainty.HIGH, Certainty.MEDIUM)),
+        COMMAND,
         /** A file may have names for other programs. An outage needs {@code --yes}. */
-        FILE(Set.of(Certainty.HIGH)),
+        FILE,
         /** An earlier version was accepted once. An outage needs {@code --yes}. */
-        EARLIER_VERSION(Set.of()),
+        EARLIER_VERSION,
         /** Pacemaker's commands accept what Pacemaker accepts. */
-        WARN(Set.of());
+        WARN;
 
-        private final Set<Certainty> refused;
-
-        Policy(Set<Certainty> refused) {
-            this.refused = refused;
+        private Set<Certainty> refused() {
+            return switch (this) {
+                case COMMAND -> Set.of(Certainty.HIGH, Certainty.MEDIUM);
+                case FILE -> Set.of(Certainty.HIGH);
+                case EARLIER_VERSION, WARN -> Set.of();
+            };
         }
 
         private boolean needsYes() {
@@ -51,7 +53,7 @@ public record ChangeReview(Session session, Policy policy) {
         }
 
         public boolean refuses(Mistake mistake) {
-            return refused.contains(mistake.certainty());
+            return refused().contains(mistake.certainty());
         }
     }
 
@@ -114,7 +116,7 @@ public record ChangeReview(Session session, Policy policy) {
     /** Returns the mistakes that it lets pass. Prints nothing, so it can precede the preparation of a change. */
     public List<Mistake> refuseMistakes(ProposedChange change, Set<String> forced) throws Refusal {
         List<Mistake> all = new ArrayList<>(Mistakes.inNames(change, session.cluster()));
-        if (!policy.refused.isEmpty() && !session.words().has("force")) {
+        if (!policy.refused().isEmpty() && !session.words().has("force")) {
             refuse(all, forced);
             refuse(Mistakes.duplicates(change), forced);
         }
