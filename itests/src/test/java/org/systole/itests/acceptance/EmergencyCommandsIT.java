@@ -55,7 +55,7 @@ class EmergencyCommandsIT {
         cluster.awaitSettled();
 
         systole("fence off node2 --reason smoke");
-        cluster.awaitService("node1");
+        cluster.awaitService("node[13]");
         assertThat(cluster.device().commands("node2")).containsExactly("off");
         assertThat(cluster.bed().pid1("node2")).isEmpty();
         systole("fence on node2");
@@ -84,16 +84,16 @@ class EmergencyCommandsIT {
     private void onlyAnExplicitConfirmationRecovers() {
         systole("move service node2");
         cluster.awaitService("node2");
-        long withoutService = addresses("node1");
+        long withoutService = addresses("node1") + addresses("node3");
         cluster.device().setReachable(false);
         cluster.cutPower("node2");
         awaitStatus("node2 is UNCLEAN");
 
         assertThat(cluster.run("node1", "systole fence confirm node2").text()).contains("destroy data", "--is-off");
         awaitStatus("node2 is UNCLEAN");
-        assertThat(addresses("node1")).isEqualTo(withoutService);
+        assertThat(addresses("node1") + addresses("node3")).isEqualTo(withoutService);
         systole("fence confirm node2 --is-off");
-        cluster.awaitService("node1");
+        cluster.awaitService("node[13]");
     }
 
     private String systole(String arguments) {
