@@ -36,7 +36,7 @@ class SecretsFromInputIT {
     private TestCluster cluster;
 
     @Test
-    void theSecretIsStoredWithItsChangeAndDeletedAfterItsLastUse() throws IOException {
+    void theSecretIsStoredWithItsChangeAndSurvivesADeletionThatIsRolledBack() throws IOException {
         try (TestCluster started =
                 TestCluster.start("secrets-from-input", ClusterSpec.empty(2).withAgent("test/App", AGENT))) {
             cluster = started;
@@ -64,10 +64,21 @@ class SecretsFromInputIT {
                     .contains("lrm://")
                     .doesNotContain("violet", "indigo", "ochre");
 
+            String version = cluster.require("node1", "systole config history | tail -1 | cut -d' ' -f1")
+                    .strip();
             cluster.require("node1", "systole alert delete log; systole resource delete app --force --wait");
-            await().atMost(SOON).untilAsserted(() -> assertThat(backup()).doesNotContain("indigo", "ochre"));
+            cluster.require("node1", "systole config rollback " + version + " --wait");
+            cluster.require("node1", "systole alert delete log; systole resource delete app --force --wait");
+            cluster.require("node1", "systole secret delete app password; systole secret delete log password");
+            assertThat(backup()).doesNotContain("indigo", "ochre");
             assertThat(recorded("calls"))
-                    .containsExactlyInAnyOrder("start violet", "stop indigo", "start indigo", "stop indigo");
+                    .containsExactlyInAnyOrder(
+                            "start violet",
+                            "stop indigo",
+                            "start indigo",
+                            "stop indigo",
+                            "start indigo",
+                            "stop indigo");
             assertThat(cluster.require("node1", "systole " + create.replace("=-", "=lrm://") + " --dry-run 2>&1"))
                     .contains("not stored; set it with: systole resource update app password=-");
         }

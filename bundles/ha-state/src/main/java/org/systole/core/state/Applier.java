@@ -34,7 +34,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         }
         Applied applied = entry.accept(new Applier(state, position));
         ClusterState next = withGraceDeadline(state, LiveMigration.settled(state, applied.state(), entry.at()));
-        next = SecretLifetimes.expire(state, next);
+        next = SecretLifetimes.withoutOutdatedDeviceReports(state, SecretLifetimes.expire(state, next));
         return new Applied(PluginEntries.settled(LogLevel.settled(state, next)), applied.verdict());
     }
 

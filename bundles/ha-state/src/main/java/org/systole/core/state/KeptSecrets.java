@@ -45,10 +45,13 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         }
     }
 
-    /** Why a secret is still stored; see {@link SecretLifetimes}. */
-    public enum Lifetime {
-        REFERENCED,
-        UNTIL_STOPPED
+    /**
+     * How long a secret stays; see {@link SecretLifetimes}.
+     *
+     * @param expiresAt cluster time in seconds
+     */
+    public record Lifetime(long expiresAt) {
+        static final Lifetime REFERENCED = new Lifetime(Long.MAX_VALUE);
     }
 
     /** The instances of a clone share their secrets. */
@@ -97,7 +100,7 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
             String value = all.get(key.owner()).get(key.name());
             Element secret = Element.of("secret", "resource", key.owner().value(), "name", key.name(), "value", value);
             return lifetimes.containsKey(key)
-                    ? secret.with("lifetime", lifetimes.get(key).name())
+                    ? secret.with("lifetime", String.valueOf(lifetimes.get(key).expiresAt()))
                     : secret;
         });
     }
@@ -108,7 +111,7 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         written.forEach(e -> {
             Key key = new Key(new ResourceId(e.attribute("resource", "")), e.attribute("name", ""));
             all.computeIfAbsent(key.owner(), r -> new TreeMap<>()).put(key.name(), e.attribute("value", ""));
-            e.attribute("lifetime").ifPresent(lifetime -> lifetimes.put(key, Lifetime.valueOf(lifetime)));
+            e.attribute("lifetime").ifPresent(lifetime -> lifetimes.put(key, new Lifetime(Long.parseLong(lifetime))));
         });
         return new KeptSecrets(all, lifetimes);
     }

@@ -213,7 +213,7 @@ public final class LogLevel {
         if (!state.secrets().all().isEmpty()) {
             uses.add(new Use(SECRETS, "secrets stored with systole secret"));
         }
-        if (!state.secrets().lifetimes().isEmpty()) {
+        if (state.secrets().lifetimes().containsValue(KeptSecrets.Lifetime.REFERENCED)) {
             uses.add(new Use(SECRETS_WITH_CHANGES, "secrets from standard input or the console"));
         }
         if (!state.users().all().isEmpty()) {

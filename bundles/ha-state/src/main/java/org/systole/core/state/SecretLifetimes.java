@@ -1,5 +1,8 @@
 package org.systole.core.state;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -10,9 +13,12 @@ import org.systole.core.state.KeptSecrets.Lifetime;
 
 /**
  * Stores the secrets that come with a configuration change, and deletes each once nothing needs it. A resource needs
- * its secret after the reference is gone, because it is stopped with the parameters that it was started with.
+ * its secret after the reference is gone, because it is stopped with the parameters that it was started with. A
+ * rollback needs it too, so it is retained for a week.
  */
 final class SecretLifetimes {
+    static final Duration RETENTION = Duration.ofDays(7);
+
     private SecretLifetimes() {}
 
     /** Adds the given secrets to which the state's configuration refers. */
@@ -39,8 +45,13 @@ final class SecretLifetimes {
             return after;
         }
         KeptSecrets secrets = before.configuration() == after.configuration() ? after.secrets() : reclassified(after);
+        // A node of an earlier version would keep them forever.
+        boolean retains = after.level() >= LogLevel.SECRETS_WITH_CHANGES;
         for (var entry : secrets.lifetimes().entrySet()) {
-            if (entry.getValue() == Lifetime.UNTIL_STOPPED && !isInUse(after, entry.getKey())) {
+            boolean expired = retains
+                    ? entry.getValue().expiresAt() <= after.time()
+                    : !entry.getValue().equals(Lifetime.REFERENCED);
+            if (expired && !isInUse(after, entry.getKey())) {
                 secrets = secrets.with(entry.getKey(), Optional.empty(), Optional.empty());
             }
         }
@@ -54,8 +65,25 @@ final class SecretLifetimes {
         lifetimes.replaceAll(
                 (key, previous) -> owners.containsKey(key.owner()) && mayRefer(owners.get(key.owner()), key)
                         ? Lifetime.REFERENCED
-                        : Lifetime.UNTIL_STOPPED);
+                        : new Lifetime(Math.min(previous.expiresAt(), state.time() + RETENTION.toSeconds())));
         return new KeptSecrets(state.secrets().all(), lifetimes);
+    }
+
+    /** Forgets the checks of each fence device whose secrets have changed. Its digest covers only the references. */
+    static ClusterState withoutOutdatedDeviceReports(ClusterState before, ClusterState after) {
+        var previous = before.secrets().all();
+        var current = after.secrets().all();
+        if (previous.equals(current) || after.level() < LogLevel.SECRETS_WITH_CHANGES) {
+            return after;
+        }
+        DeviceReports reports = after.fencing().reports();
+        List<DeviceReport> valid = reports.all().stream()
+                .filter(report -> {
+                    ResourceId device = new ResourceId(report.device());
+                    return Objects.equals(previous.get(device), current.get(device));
+                })
+                .toList();
+        return after.withFencing(after.fencing().with(new DeviceReports(valid, reports.asked())));
     }
 
     /** The reference may have been moved to a template or a shared set. */

@@ -2,12 +2,16 @@ package org.systole.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
+import org.systole.core.model.Incarnation;
 
 class SecretLifetimesTest {
     private static final ResourceId APP = new ResourceId("app");
@@ -49,7 +53,46 @@ class SecretLifetimesTest {
         assertThat(entry + " " + cluster.state().configuration()).doesNotContain("s3cret");
 
         cluster.apply(change(KeptSecrets.NONE, "resources"));
+        waitFor(SecretLifetimes.RETENTION.minusSeconds(1));
+        assertThat(stored()).isPresent();
+        assertThat(LogLevel.inUse(cluster.state())).noneMatch(use -> use.level() == LogLevel.SECRETS_WITH_CHANGES);
+        waitFor(Duration.ofSeconds(1));
         assertThat(cluster.state().secrets()).isEqualTo(KeptSecrets.NONE);
+    }
+
+    private void waitFor(Duration time) {
+        cluster.apply(new Entry.ProveDevices(cluster.state().time() + time.toSeconds()));
+    }
+
+    @Test
+    void aRollbackFindsTheSecretAgain() {
+        cluster.apply(change(GIVEN, "resources", app("lrm://")));
+        cluster.apply(change(KeptSecrets.NONE, "resources"));
+        cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://")));
+
+        waitFor(SecretLifetimes.RETENTION.multipliedBy(2));
+
+        assertThat(stored()).contains("s3cret <&");
+    }
+
+    @Test
+    void aDeviceIsNotVerifiedByACheckWithAnotherSecret() {
+        NodeId node = new NodeId("n1");
+        DeviceReport report = new DeviceReport("app", node, "digest", true, new TreeSet<>(), "ok", 100);
+        cluster.apply(change(GIVEN, "resources", app("lrm://")));
+        for (boolean withChange : List.of(true, false)) {
+            Incarnation incarnation = cluster.node("n1").incarnation().orElseThrow();
+            cluster.apply(new Entry.DevicesProved(node, incarnation, List.of(report), 100));
+            cluster.apply(new Entry.Secret(new ResourceId("other"), "password", Optional.of("" + withChange), 100));
+            assertThat(cluster.state().fencing().reports().all()).containsExactly(report);
+
+            cluster.apply(
+                    withChange
+                            ? change(GIVEN.with(APP, "password", Optional.of("new")), "resources", app("lrm://"))
+                            : new Entry.Secret(APP, "password", Optional.of("newer"), 100));
+
+            assertThat(cluster.state().fencing().reports().all()).isEmpty();
+        }
     }
 
     @Test
@@ -68,6 +111,7 @@ class SecretLifetimesTest {
                 .started("app", "n1");
 
         cluster.apply(change(KeptSecrets.NONE, "resources")).intent("stop", "app", "n1");
+        waitFor(SecretLifetimes.RETENTION);
         assertThat(stored()).isPresent();
 
         cluster.result("app", "n1", 0);

@@ -7,6 +7,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
+import org.systole.cib.verify.Values;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
@@ -66,7 +67,9 @@ final class Cibsecret implements Command {
             session.remark("Secrets are replicated to every node through the Raft log; there is nothing to copy.");
             return ExitCode.OK;
         }
-        Secret secret = Secret.of(session, words.get(1), words.get(2));
+        Secret secret = task.equals("delete") && isLeftOver(session, words.get(1), words.get(2))
+                ? new Secret(session, Element.of("primitive", "id", words.get(1)), words.get(2))
+                : Secret.of(session, words.get(1), words.get(2));
         return switch (task) {
             case "set" -> secret.set(value(session, words.get(3)), bare);
             case "get" -> {
@@ -78,6 +81,13 @@ final class Cibsecret implements Command {
             case "unstash" -> secret.unstash();
             default -> secret.delete(bare);
         };
+    }
+
+    /** Whether the secret has outlived its resource or alert. */
+    private static boolean isLeftOver(Session session, String owner, String name) {
+        return Values.isId(owner)
+                && session.cib().childOrEmpty("configuration").descendants().noneMatch(e -> e.id().equals(owner))
+                && session.cluster().secret(new ResourceId(owner), name).isPresent();
     }
 
     /** Whoever is on the machine can read a command line, and nobody the standard input. */
