@@ -152,7 +152,7 @@ public final class ChangeCheck {
         return CompletableFuture.supplyAsync(
                         () -> CibChanges.draft(cib(now), request).childOrEmpty("configuration"), threads)
                 .thenComposeAsync(
-                        draft -> ask(revealed(sheets(now, request, draft), secrets))
+                        draft -> ask(sheets(now, request, draft, secrets))
                                 .thenApply(verdict -> withLockedOutUsers(withAlerts(verdict, now, draft), now, draft))
                                 .thenApply(verdict -> verdict.warning(SecretWarnings.of(now.state(), draft, secrets))),
                         threads)
@@ -198,25 +198,19 @@ public final class ChangeCheck {
         return rendered.of(now.state(), true);
     }
 
-    /** No node has stored these secrets yet, so the questions bring them. */
-    private static Map<NodeId, List<Question>> revealed(Map<NodeId, List<Question>> sheets, KeptSecrets secrets) {
-        Map<NodeId, List<Question>> revealed = new TreeMap<>(sheets);
-        revealed.replaceAll((node, questions) -> questions.stream()
-                .map(q -> q.with(secrets.revealed(q.resource(), q.is()), q.was()))
-                .toList());
-        return revealed;
-    }
-
     /** What to ask each node. */
-    private Map<NodeId, List<Question>> sheets(NodeSnapshot now, CibRequest request, Element draft) {
-        if (CHECKED.stream()
-                .allMatch(s -> draft.child(s).equals(now.state().configuration().child(s)))) {
+    private Map<NodeId, List<Question>> sheets(
+            NodeSnapshot now, CibRequest request, Element draft, KeptSecrets secrets) {
+        if (secrets.all().isEmpty()
+                && CHECKED.stream().allMatch(s -> draft.child(s)
+                        .equals(now.state().configuration().child(s)))) {
             return Map.of();
         }
         Element cib = cib(now);
         Brain.Edited edited = new PolicyBrain().edit(cib, request);
         boolean same = edited.code() != 0
-                || edited.cib().childOrEmpty("configuration").equals(cib.childOrEmpty("configuration"));
+                || (secrets.all().isEmpty()
+                        && edited.cib().childOrEmpty("configuration").equals(cib.childOrEmpty("configuration")));
         if (same) {
             return Map.of();
         }
@@ -239,7 +233,7 @@ public final class ChangeCheck {
                                 ? !now.state().isWorker(node.node())
                                 : after.scopes().includes(p.id(), node.node()))
                         .filter(node -> AgentTemplate.covers(node.agents(), p.agent()))
-                        .forEach(node -> question(p, node, before, after, online, released.get(node.node()))
+                        .forEach(node -> question(p, node, before, after, online, released.get(node.node()), secrets)
                                 .filter(q -> q.active() || !DELETING.contains(request.operation()))
                                 // A node is probed also for a resource that it may not run.
                                 .filter(q -> mayRun(after, p, node) || ReservedAddresses.isAddressAgent(p.agent()))
@@ -255,8 +249,10 @@ public final class ChangeCheck {
             Configuration before,
             Configuration after,
             List<NodeRecord> online,
-            String released) {
-        SortedMap<String, String> is = parameters(primitive, node, after);
+            String released,
+            KeptSecrets secrets) {
+        // No node has stored the change's secrets yet, so the question brings them.
+        SortedMap<String, String> is = secrets.revealed(primitive.id(), parameters(primitive, node, after));
         Optional<SortedMap<String, String>> was = before.primitive(primitive.id())
                 .filter(old -> old.agent().equals(primitive.agent()))
                 .map(old -> parameters(old, node, before));

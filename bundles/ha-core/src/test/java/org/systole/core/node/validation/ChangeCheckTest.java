@@ -43,6 +43,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
+import org.systole.core.state.KeptSecrets;
 import org.systole.core.transport.Messenger;
 
 /** Five nodes: n1 coordinates, n2 is like it, n3 is of an older version, n4 hangs, n5 may run nothing of this. */
@@ -151,6 +152,9 @@ class ChangeCheckTest {
                                     <instance_attributes id="bad-p"><nvpair id="bad-m" name="mode" value="odd"/>
                                     </instance_attributes></primitive></group>
                                   <primitive id="old" class="ocf" provider="test" type="Script"/>
+                                  <primitive id="vault" class="ocf" provider="test" type="Native">
+                                    <instance_attributes id="vault-p"><nvpair id="vault-m" name="mode" value="lrm://"/>
+                                    </instance_attributes></primitive>
                                   <primitive id="by" class="ocf" provider="test" type="Native">
                                     <instance_attributes id="by-p"><rule id="by-r" score="INFINITY">
                                       <expression id="by-e" attribute="site" operation="eq" value="b"/></rule>
@@ -330,5 +334,21 @@ class ChangeCheckTest {
                 .join()
                 .get(0)
                 .refuses();
+    }
+
+    @Test
+    void aNewValueOfAStoredSecretIsValidated() throws Exception {
+        CibRequest request = new CibRequest(
+                Operation.MODIFY, "", Optional.of(Xml.parse("test", "<primitive id='vault'/>")), "ana", "systole", "");
+        KeptSecrets secrets = KeptSecrets.NONE.with(new ResourceId("vault"), "mode", Optional.of("maybe"));
+
+        Answer answer = check().before(
+                        now(),
+                        new Verb.ChangeConfiguration(request, "ana systole", false, secrets),
+                        () -> CompletableFuture.completedFuture(new Answer.Done("changed")))
+                .get(60, TimeUnit.SECONDS);
+
+        assertThat(answer).isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.sentence())
+                .contains("of vault is neither on nor off"));
     }
 }
