@@ -100,7 +100,7 @@ public final class Secrets {
 
     /**
      * The document with the values that are stored where it has stars, as one has that was read, edited and written
-     * back. Stars stay where the same object has no value of that name.
+     * back. They also stand for a reference to the secret store. Stars stay where the object has no value of that name.
      */
     public static Element restored(Element stored, Element given) {
         if (!hasStars(given)) {
@@ -124,7 +124,7 @@ public final class Secrets {
     private static void collect(Element element, String around, Map<String, String> values) {
         String object = object(element, around);
         for (Element child : element.children()) {
-            if (isSecret(child)) {
+            if (isSecret(child) || child.attribute("value", "").equals("lrm://")) {
                 names(object, element, child).forEach(n -> values.putIfAbsent(n, child.attribute("value", "")));
             }
             collect(child, object, values);

@@ -374,7 +374,11 @@ public final class PlanForecast implements Session.Forecast {
             throw new Refusal(ExitCode.of(refused.exitCode()).orElse(ExitCode.ERROR), refused.sentence());
         }
         if (outcome instanceof Outcome.Unchanged unchanged) {
-            return new Change(cib, "Nothing would change: " + unchanged.sentence() + ".");
+            return new Change(
+                    cib,
+                    change.secrets().all().isEmpty()
+                            ? "Nothing would change: " + unchanged.sentence() + "."
+                            : "The new secret would be stored; the configuration would stay the same.");
         }
         Outcome.Changed changed = (Outcome.Changed) outcome;
         return new Change(changed.cib(), "The configuration would change: " + changed.sentence() + ".");

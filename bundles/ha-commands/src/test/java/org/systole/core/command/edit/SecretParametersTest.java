@@ -38,6 +38,7 @@ class SecretParametersTest {
     @Test
     void aNewValueIsAChangeAndTheSameValueIsNone() {
         cluster.run("resource create x Address ip=1 password=first --store-secrets");
+        assertThat(cluster.run("resource update x password=- --dry-run")).contains("The new secret would be stored");
 
         assertThat(cluster.run("resource update x password=- --output-as=json")).containsPattern("\"changed\": ?true");
         assertThat(cluster.secret(X, "password")).contains("from input");
@@ -66,5 +67,19 @@ class SecretParametersTest {
         assertThat(configuration())
                 .contains("value=\"-\"", "file:/etc/password", "from input")
                 .doesNotContain("lrm://");
+    }
+
+    @Test
+    void aFileThatWasExportedBeforeTheSecretMovedToTheStoreChangesNothing() {
+        cluster.run("resource create x Address ip=1 password=first");
+        String exported = cluster.run("config export");
+        assertThat(exported).contains("***");
+        cluster.run("resource update x password=-");
+        String before = configuration();
+
+        FakeTerminal terminal = new FakeTerminal().file("-", exported);
+        assertThat(cluster.execute("apply -f -", terminal)).as(terminal.err()).isEqualTo(ExitCode.OK);
+
+        assertThat(configuration()).isEqualTo(before);
     }
 }
