@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.systole.cib.Element;
+import org.systole.cib.change.Authorship;
 import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.Setting;
 import org.systole.cib.settings.SettingsTable;
@@ -62,9 +63,17 @@ enum NameValueSets {
             if (!names.contains(pair.attribute("name", ""))) {
                 return pair;
             }
-            return value.isEmpty() ? null : pair.with("value", value);
+            return value.isEmpty() ? null : unmarked(draft, pair).with("value", value);
         };
         return owner.mapChildren(set -> isEditable(set) ? set.mapChildren(change) : set);
+    }
+
+    /** A pair that an agent had written is the user's again, so that an export has its value. */
+    private static Element unmarked(Draft draft, Element pair) {
+        String id = pair.id();
+        return id.endsWith(Authorship.AGENT_SUFFIX)
+                ? pair.with("id", draft.generateId(id.substring(0, id.length() - Authorship.AGENT_SUFFIX.length())))
+                : pair;
     }
 
     private List<String> aliases(String name) {

@@ -109,9 +109,10 @@ record PairSelection(Session session, Element owner, String kind, String default
         return true;
     }
 
-    /** Options and meta attributes are instructions to the cluster, whoever sets them. */
+    /** Options, meta attributes and the modes of a node are instructions to the cluster, whoever sets them. */
     private boolean isRecordedByAgent() {
         boolean instruction = kind.equals("meta_attributes")
+                || (owner.name().equals("node") && name.matches("standby|maintenance"))
                 || (kind.equals("cluster_property_set")
                         && SettingsTable.find(Scope.CLUSTER, name).isPresent());
         return !instruction

@@ -222,4 +222,22 @@ class SettingAuthorsTest {
 
         assertThat(xml()).isEqualTo(file);
     }
+
+    @Test
+    void aParameterIsTheUsersAgainOnceACommandHasSetIt() {
+        agent("crm_resource -r db -p fake -v two");
+
+        user("systole resource update db fake=three --force");
+
+        assertThat(user("systole config export")).contains("fake: three");
+    }
+
+    @Test
+    void aFileEndsAStandbyThatAnAgentHasBegun() {
+        agent("crm_attribute -N node2 -n standby -v on");
+
+        apply("nodes: [{name: node2, attributes: {standby: off}}]", "");
+
+        assertThat(user("crm_attribute -N node2 -n standby -Gq")).isEqualTo("off\n");
+    }
 }
