@@ -116,8 +116,12 @@ final class AgentCheck {
 
     private Stream<Mistake> mistakes(Use use) {
         if (!AgentTemplate.covers(offered, use.agent())) {
-            boolean certain = AgentNames.similar(use.agent(), offered).isPresent()
-                    || isActive.test(use.primitive().id());
+            // A site's own agent or unit is often installed just before the file, and is not found at once.
+            boolean added = !use.agent().matches("(ocf:heartbeat|ocf:pacemaker|stonith):.*")
+                    && NameSeries.continues(use.agent(), offered);
+            boolean certain =
+                    (!added && AgentNames.similar(use.agent(), offered).isPresent())
+                            || isActive.test(use.primitive().id());
             return Stream.of(mistake(
                     Kind.AGENT,
                     certain ? Certainty.HIGH : Certainty.MEDIUM,

@@ -114,8 +114,7 @@ final class NameCheck {
                     .forEach(primitive -> nodes.add(primitive.id()));
         }
         if (!nodes.contains(name)) {
-            boolean misspelled = Nearest.to(name, nodes).isPresent()
-                    && nodes.stream().noneMatch(node -> withoutDigits(node).equals(withoutDigits(name)));
+            boolean misspelled = Nearest.to(name, nodes).isPresent() && !NameSeries.continues(name, nodes);
             boolean inRule = object.attribute("node").isEmpty()
                     && object.attribute("target").isEmpty();
             found.add(new Mistake(
@@ -125,10 +124,6 @@ final class NameCheck {
                     object.location(),
                     "There is no node '" + name + "'; " + Nearest.hint(name, nodes, "see systole status.")));
         }
-    }
-
-    private static String withoutDigits(String name) {
-        return name.replaceAll("\\d+", "0");
     }
 
     private void notifier(Element alert) {

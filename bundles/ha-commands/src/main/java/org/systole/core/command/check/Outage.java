@@ -33,11 +33,17 @@ public record Outage(String resource, String where, String then) {
         before.placement().forEach((id, places) -> {
             boolean lost = after.placement().getOrDefault(id, new TreeSet<>()).isEmpty() // with its node
                     && places.stream().noneMatch(node -> placed.contains(primitive(id.value()) + " " + node));
-            if (lost && !places.isEmpty() && out.stream().noneMatch(o -> o.resource.equals(id.value()))) {
+            if (lost && !places.isEmpty() && out.stream().noneMatch(o -> o.isOf(id.value(), places))) {
                 out.add(new Outage(id.value(), places.iterator().next().value(), STOPS));
             }
         });
         return out;
+    }
+
+    /** The instance of a deleted clone is stopped under the id of its primitive. */
+    private boolean isOf(String instance, Set<NodeId> places) {
+        return resource.equals(instance)
+                || (resource.equals(primitive(instance)) && places.contains(new NodeId(where)));
     }
 
     /** The resource's id without the number of an instance. */

@@ -229,7 +229,7 @@ record ResourceType(AgentCatalog agents, boolean fenceDevices) implements Object
                 && Containers.members(path.get(index - 1)).size() == 1) {
             index--;
         }
-        draft.replace(path.get(index), List.of());
+        draft.delete(path.get(index));
         References.remove(
                 draft,
                 path.get(index)

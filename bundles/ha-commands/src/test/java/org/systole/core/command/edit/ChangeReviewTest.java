@@ -178,4 +178,36 @@ class ChangeReviewTest {
         String yaml = "resources: [{clone: all, members: [{primitive: app, agent: 'systemd:unit'}]}]";
         assertThat(execute("apply -f -", yaml)).as(terminal.out()).isEqualTo(ExitCode.OK);
     }
+
+    @Test
+    void aFileMayContinueASeriesOfUnits() {
+        cluster.withAgent("systemd:web-a");
+        String yaml = "resources: [{primitive: b, agent: 'systemd:unit2'}, {primitive: c, agent: 'systemd:web-b'}]";
+
+        assertThat(execute("apply -f -", yaml)).as(terminal.err()).isEqualTo(ExitCode.OK);
+        assertThat(terminal.err()).contains("No node has the agent 'systemd:unit2'");
+        assertThat(execute("apply -f -", "resources: [{primitive: d, agent: 'ocf:heartbeat:IPaddr3'}]"))
+                .isEqualTo(ExitCode.NO_SUCH_OBJECT);
+    }
+
+    @Test
+    void anInstanceOfADeletedCloneIsListedOnce() {
+        cluster = running(DATABASE, "", "");
+
+        execute("apply -f - --prune", "<resources>" + DEVICE + "</resources>");
+
+        assertThat(terminal.out().lines().filter(line -> line.matches(" +app.* on node1 stops")))
+                .hasSize(1);
+    }
+
+    @Test
+    void aBatchReplacesAResourceUnderItsName() {
+        cluster.run("resource create b unit");
+
+        assertThat(execute("batch", "resource delete b\nresource create b Address ip=1"))
+                .as(terminal.err())
+                .isEqualTo(ExitCode.OK);
+
+        assertThat(cluster.run("resource show b")).contains("ocf:a:Address");
+    }
 }
