@@ -221,6 +221,9 @@ final class Watching {
             return Optional.empty(); // it was stopped for certain, and a look without an answer says nothing else
         }
         OperationRecord line = record.history().get(historyId(key));
+        if (line != null && FailureReport.outlasts(line, execution)) {
+            return Optional.empty();
+        }
         boolean same = line != null
                 && line.hasResult(execution.rc(), execution.ended(), execution.reason(), state().level())
                 && line.digest().equals(key.digest());
