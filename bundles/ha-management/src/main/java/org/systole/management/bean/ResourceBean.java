@@ -66,7 +66,11 @@ final class ResourceBean implements ResourceMXBean {
     @Override
     public boolean isRunning() {
         ResourceView now = resource();
-        return !now.nodes().isEmpty() && !now.role().equals(ResourceView.UNKNOWN);
+        List<String> unclean = view.get().nodes().stream()
+                .filter(node -> node.unclean() && !node.online())
+                .map(ClusterView.NodeView::name)
+                .toList();
+        return !unclean.containsAll(now.nodes()) && !now.role().equals(ResourceView.UNKNOWN);
     }
 
     @Override

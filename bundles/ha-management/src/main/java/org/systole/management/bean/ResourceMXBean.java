@@ -20,7 +20,7 @@ public interface ResourceMXBean {
     @Description("Role: Started, Stopped, Promoted, Unpromoted, Starting, Stopping, Unknown; for a group also Partial")
     String getRole();
 
-    @Description("Whether the resource is active on any node")
+    @Description("Whether the resource is active on any node that is not lost")
     boolean isRunning();
 
     @Description("Nodes on which the resource is active")

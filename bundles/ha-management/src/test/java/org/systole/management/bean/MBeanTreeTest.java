@@ -77,6 +77,16 @@ class MBeanTreeTest {
     }
 
     @Test
+    void aResourceOnALostNodeDoesNotCountAsRunning() {
+        ClusterView lost =
+                FakeConsole.view(List.of(FakeConsole.node("node1", "UNCLEAN (offline)"), NODES.get(1)), RESOURCES);
+
+        assertThat(new ResourceBean("ip0", console::view, null).isRunning()).isTrue();
+        assertThat(new ResourceBean("ip0", () -> lost, null).isRunning()).isFalse();
+        assertThat(new ResourceBean("fencing", () -> lost, null).isRunning()).isTrue();
+    }
+
+    @Test
     void thereIsABeanForTheClusterAndForEachNodeAndResource() throws Exception {
         assertThat(server.queryNames(name("*"), null))
                 .containsExactlyInAnyOrder(
