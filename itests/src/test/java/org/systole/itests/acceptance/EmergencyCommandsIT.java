@@ -89,6 +89,10 @@ class EmergencyCommandsIT {
         cluster.cutPower("node2");
         awaitStatus("node2 is UNCLEAN");
 
+        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
+                        cluster.run("node1", "systole fence node2 --dry-run").text())
+                .contains("The fencing may not succeed"));
+        assertThat(systole("fence confirm node2 --dry-run")).contains("start address on ");
         assertThat(cluster.run("node1", "systole fence confirm node2").text()).contains("destroy data", "--is-off");
         awaitStatus("node2 is UNCLEAN");
         assertThat(addresses("node1") + addresses("node3")).isEqualTo(withoutService);

@@ -105,6 +105,24 @@ class LastFailureIT {
     }
 
     @Test
+    void aResourceThatAnOperatorMarksAsFailedIsRestartedOnce() throws IOException {
+        start("last-failure-marked", ClusterSpec.empty(1));
+
+        for (int starts = 2; starts <= 4; starts++) {
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> cluster.require("node1", "cibadmin -Q | grep 'id=.app_monitor_1000'"));
+            cluster.require("node1", "systole resource fail app node1");
+            awaitStarts(starts);
+        }
+
+        assertShown("node1", "marked as failed by root");
+        assertThat(cluster.run("node1", "systole secret stash app password --dry-run")
+                        .text())
+                .contains("The configuration would change")
+                .doesNotContain("not stored");
+    }
+
+    @Test
     void aFailedStartIsShownAfterTheClusterHasRetriedIt() throws IOException {
         start("last-failure-retry", ClusterSpec.empty(1).option("failure-retry", "true"));
 

@@ -156,6 +156,10 @@ final class Cibsecret implements Command {
                 throw new Refusal(ExitCode.DATA, "A secret cannot be empty, *** or lrm://.");
             }
             keep(Optional.of(value));
+            if (session.words().has("dry-run")) {
+                // The value was not stored, and the check of the reference would report that.
+                session.secrets().add(session.cluster(), resource.id(), name, value, false);
+            }
             if (!bare && !configured().filter(KeptSecrets.REFERENCE::equals).isPresent()) {
                 try {
                     configure(KeptSecrets.REFERENCE);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ClusterAccess.FencingRecord;
 import org.systole.core.command.ExitCode;
@@ -13,7 +14,9 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.request.Verb;
+import org.systole.core.status.StatusModel;
 
 /** Fencing by hand: asks for it, and waits for what comes of it. */
 final class FencingOrders {
@@ -45,10 +48,24 @@ final class FencingOrders {
                 .orElse("requested by " + session.terminal().user());
         session.submit(new Verb.Fence(
                 node, how, reason, session.origin(), delay, session.words().has("rebooted")));
+        if (session.words().has("dry-run") && !how.equals("on")) {
+            warnIfImpossible(node);
+        }
         if (session.words().has("dry-run") || session.words().has("no-wait")) {
             return ExitCode.OK;
         }
         return await(node, before, patience);
+    }
+
+    /** The plan of a dry run assumes that the fencing succeeds. */
+    private void warnIfImpossible(NodeId node) {
+        StatusModel status = session.snapshot().status();
+        Stream.concat(status.health().problems().stream(), status.ifLost(node.value()).obstacle().stream())
+                .filter(problem -> problem.code() == ProblemCode.FENCING_BLOCKED
+                        || (problem.code() == ProblemCode.FAILOVER_NO_FENCING
+                                && problem.subject().equals(node.value())))
+                .findFirst()
+                .ifPresent(problem -> session.warn("Warning: The fencing may not succeed: " + problem.cause()));
     }
 
     private long delay() throws UsageError {

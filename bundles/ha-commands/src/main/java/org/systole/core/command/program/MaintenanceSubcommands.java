@@ -6,6 +6,12 @@ import static org.systole.core.command.words.Subcommand.change;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.cib.report.ClusterReport.NodeLine;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Primitive;
+import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -33,7 +39,33 @@ final class MaintenanceSubcommands {
         table.accept(
                 change("maintenance off [NODE|RESOURCE]", "let the cluster manage them again", OPERATOR)
                         .withDetails(DETAILS),
-                s -> set(s, false));
+                MaintenanceSubcommands::end);
+    }
+
+    /** The modes of the cluster, of nodes and of resources are independent, so ending one may not be enough. */
+    private static ExitCode end(Session session) throws Refusal, UsageError {
+        ExitCode code = set(session, false);
+        List<String> left = session.words().has("dry-run") ? List.of() : inMaintenance(session.snapshot());
+        if (!left.isEmpty()) {
+            session.remark("Still in maintenance mode: " + String.join(", ", left) + ".");
+        }
+        return code;
+    }
+
+    private static List<String> inMaintenance(Snapshot snapshot) {
+        if (snapshot.report().summary().maintenance()) {
+            return List.of("the whole cluster");
+        }
+        Configuration configuration = Configuration.of(snapshot.cib());
+        Stream<String> nodes =
+                snapshot.report().nodes().stream().filter(NodeLine::maintenance).map(NodeLine::name);
+        Stream<String> resources = new ResourceTree(snapshot.cib())
+                .roots().stream()
+                        .filter(root -> ResourceTree.primitivesIn(root).stream()
+                                .flatMap(id -> configuration.primitive(new ResourceId(id)).stream())
+                                .anyMatch(Primitive::maintenance))
+                        .map(Element::id);
+        return Stream.concat(nodes, resources).toList();
     }
 
     private static ExitCode set(Session session, boolean on) throws Refusal, UsageError {

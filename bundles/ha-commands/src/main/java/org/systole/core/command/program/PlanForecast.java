@@ -2,10 +2,13 @@ package org.systole.core.command.program;
 
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -28,6 +31,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.request.Verb;
 import org.systole.core.state.CibRendering;
 import org.systole.core.status.PlacementForecast;
+import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
@@ -68,6 +72,7 @@ public final class PlanForecast implements Session.Forecast {
         Plan before = plan(now, now.cib());
         Plan after = plan(now, change.cib());
         Set<String> anyway = new LinkedHashSet<>(Steps.inOrder(before));
+        anyway.removeAll(releasedSteps(before, after));
         List<String> caused =
                 Steps.inOrder(after).stream().filter(w -> !anyway.contains(w)).toList();
         StringBuilder out = new StringBuilder("Dry run, nothing was changed.\n");
@@ -90,6 +95,25 @@ public final class PlanForecast implements Session.Forecast {
                 .append(" has shut down and left resources running. They move only when it has rejoined or is off."
                         + " Once all of them are managed, it would be fenced after 30 s.\n"));
         return out.toString();
+    }
+
+    /** The steps that wait for a fencing which the request makes unnecessary. That fencing may never succeed. */
+    private static List<String> releasedSteps(Plan before, Plan after) {
+        List<Action> remaining = after.steps().stream().map(Plan.Step::action).toList();
+        Set<Integer> waiting = before.steps().stream()
+                .filter(step -> step.action() instanceof Action.Fence && !remaining.contains(step.action()))
+                .map(Plan.Step::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (int known = 0; known < waiting.size(); ) {
+            known = waiting.size();
+            before.steps().stream()
+                    .filter(step -> step.after().stream().anyMatch(waiting::contains))
+                    .forEach(step -> waiting.add(step.id()));
+        }
+        return before.steps().stream()
+                .filter(step -> waiting.contains(step.id()))
+                .map(Steps::text)
+                .toList();
     }
 
     /** The nodes that have shut down, and from which a resource would have to move. No plan has their fencing. */
@@ -172,13 +196,29 @@ public final class PlanForecast implements Session.Forecast {
     /** Where instances end up, for those whose place differs. */
     private static List<String> moved(Plan before, Plan after) {
         List<String> out = new ArrayList<>();
+        Map<String, List<NodeId>> nodesBefore = nodesByPrimitive(before);
+        Map<String, List<NodeId>> nodesAfter = nodesByPrimitive(after);
         after.placement().forEach((id, nodes) -> {
             Set<NodeId> earlier = before.placement().getOrDefault(id, new TreeSet<>());
-            if (!earlier.equals(nodes)) {
+            // The instances of a clone can get other numbers, although each stays on its node.
+            if (!earlier.equals(nodes)
+                    && !nodesAfter.get(primitive(id)).equals(nodesBefore.getOrDefault(primitive(id), List.of()))) {
                 out.add(id + ": " + places(earlier) + " -> " + places(nodes));
             }
         });
         return out;
+    }
+
+    private static Map<String, List<NodeId>> nodesByPrimitive(Plan plan) {
+        Map<String, List<NodeId>> nodes = new TreeMap<>();
+        plan.placement().forEach((id, placed) -> nodes.computeIfAbsent(primitive(id), any -> new ArrayList<>())
+                .addAll(placed));
+        nodes.values().forEach(Collections::sort);
+        return nodes;
+    }
+
+    private static String primitive(ResourceId instance) {
+        return instance.value().replaceFirst(":[0-9]+$", "");
     }
 
     private static String places(Set<NodeId> nodes) {

@@ -56,6 +56,7 @@ final class PlannedMove {
             return ExitCode.OK;
         }
         warnOfMissingAgents();
+        warnOfFailures();
         ResourceMoves.allow(session, id, node);
         ResourceMoves.put(session, preference(id, node));
         if (session.words().has("dry-run")) {
@@ -82,6 +83,20 @@ final class PlannedMove {
                 .filter(agent -> !offered.isEmpty() && !AgentTemplate.covers(offered, agent))
                 .forEach(agent -> session.warn("Warning: " + node + " lacks the agent " + agent + ", so " + id
                         + " cannot run there; install it first."));
+    }
+
+    /** Otherwise the command would wait without a word for a start that the scheduler does not plan. */
+    private void warnOfFailures() throws Refusal {
+        List<String> members = ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id));
+        boolean banned = session.planned().plan().stream()
+                .flatMap(plan -> plan.reasons().stream())
+                .filter(reason ->
+                        reason.rule().equals("FAIL-COUNT") && reason.node().equals(node))
+                .anyMatch(reason -> members.contains(reason.resource().value()));
+        if (banned) {
+            session.warn("Warning: " + id + " cannot run on " + node + " because of earlier failures. Fix their cause,"
+                    + " then run: systole resource cleanup " + id);
+        }
     }
 
     private void waitUntilThere() throws Refusal, UsageError {

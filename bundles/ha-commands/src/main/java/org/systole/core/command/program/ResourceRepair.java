@@ -43,7 +43,13 @@ final class ResourceRepair {
                 .orElseThrow(() -> new UsageError(
                         session.program().equals("systole") ? "the node is missing" : "--node is required"));
         ResourceTree tree = new ResourceTree(session.cib());
-        tree.need(id);
+        List<String> members = ResourceTree.primitivesIn(tree.resource(id));
+        if (!members.contains(id)) {
+            throw new Refusal(
+                    ExitCode.NO_SUCH_OBJECT,
+                    "Only a primitive can be marked as failed. Name a member of " + id + ": "
+                            + String.join(", ", members));
+        }
         NodeId node = new NodeId(tree.node(name).attribute("uname", name));
         return session.submit(new Verb.Fail(new ResourceId(id), node, session.origin()));
     }

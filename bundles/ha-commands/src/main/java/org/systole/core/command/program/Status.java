@@ -289,12 +289,20 @@ final class Status {
                         ? "-"
                         : NodeRanges.list(
                                 on.stream()
-                                        .map(n -> primaries.contains(n) ? n + " (promoted)" : n)
+                                        .map(n -> on.size() > 1 && isLost(n)
+                                                ? n + " (unknown)"
+                                                : primaries.contains(n) ? n + " (promoted)" : n)
                                         .toList(),
                                 " "),
                 single ? since(instances, on.get(0)) : "-",
                 single && !(folded && state(item, instances).equals("running")) ? whyHere(item, on.get(0)) : "-",
                 single ? next(item, on.get(0)) : primaries.size() == 1 ? next(item, primaries.get(0)) : "-");
+    }
+
+    private boolean isLost(String node) {
+        return report.node(node)
+                .filter(line -> line.unclean() && !line.online())
+                .isPresent();
     }
 
     private static String state(Item item, List<Instance> instances) {

@@ -76,6 +76,14 @@ final class Whereabouts {
 
     /** The same in plain words, which follow "Reason:"; "-" if the resource ought to leave the node. */
     String plainReason(Item item, String node) {
+        List<Instance> active =
+                item.instances().stream().filter(Instance::active).toList();
+        if (active.stream().flatMap(i -> i.places().stream()).anyMatch(p -> p.unclean() || p.failed())) {
+            return "-";
+        }
+        if (!active.isEmpty() && active.stream().noneMatch(Instance::managed)) {
+            return "not managed";
+        }
         Optional<Plan.Reason> reason = why(item, node).filter(r -> !isWithinGroup(r));
         if (reason.isPresent()) {
             return switch (reason.get().rule()) {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Failure;
@@ -173,11 +174,12 @@ final class Why {
 
     private String verdict(String id) {
         List<Instance> all = instances(id);
-        List<String> where = all.stream()
-                .flatMap(i -> i.places().stream())
-                .map(Place::node)
-                .distinct()
-                .toList();
+        List<String> where = nodes(all, place -> !place.unclean() || place.failed());
+        List<String> promoted =
+                nodes(all, place -> !place.unclean() && place.role().equals("Promoted"));
+        List<String> lost = nodes(all, place -> place.unclean() && !place.failed());
+        String lastSeen =
+                " was last seen on " + String.join(" and ", lost) + "; whether it still runs there is unknown.";
         long stopped = all.stream().filter(i -> !i.active()).count();
         String missing = stopped == 0 || all.size() == 1
                 ? ""
@@ -190,16 +192,28 @@ final class Why {
                                         .distinct()
                                         .toList());
         if (where.isEmpty()) {
-            return id + " is not running.";
+            return id + (lost.isEmpty() ? " is not running." : lastSeen);
         }
-        boolean failed = all.stream().anyMatch(Instance::failed);
-        return id + (failed ? " failed on " : " is running on ") + String.join(" and ", where) + missing + ".";
+        List<String> failed = nodes(all, Place::failed);
+        return id + (failed.isEmpty() ? " is running on " : " failed on ")
+                + String.join(" and ", failed.isEmpty() ? where : failed)
+                + (promoted.isEmpty() || !failed.isEmpty() ? "" : ", promoted on " + String.join(" and ", promoted))
+                + missing + "." + (lost.isEmpty() ? "" : " It" + lastSeen);
+    }
+
+    private static List<String> nodes(List<Instance> instances, Predicate<Place> which) {
+        return instances.stream()
+                .flatMap(i -> i.places().stream())
+                .filter(which)
+                .map(Place::node)
+                .distinct()
+                .toList();
     }
 
     private String marks(String id, String node) {
         List<String> roles = instances(id).stream()
                 .flatMap(i -> i.places().stream().filter(p -> p.node().equals(node)))
-                .map(p -> p.failed() ? "FAILED" : p.role())
+                .map(p -> p.failed() ? "FAILED" : p.unclean() ? "unknown" : p.role())
                 .distinct()
                 .toList();
         return roles.isEmpty() ? "" : " " + String.join(", ", roles);

@@ -54,9 +54,9 @@ class WhyTest {
         assertThat(Why.of(cluster.snapshot(), forecast, "server1", Optional.empty()))
                 .isEqualTo(
                         """
-                        server1 failed on node2 and node4.
+                        server1 failed on node4. It was last seen on node2; whether it still runs there is unknown.
                           on node1:
-                          on node2: Started
+                          on node2: unknown
                             the node is UNCLEAN (offline); it must be fenced first, or an operator must confirm that it is down: systole fence confirm node2
                           on node3:
                             the node is standby; to end standby, run: systole online node3
