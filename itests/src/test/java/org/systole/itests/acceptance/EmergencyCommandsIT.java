@@ -18,7 +18,8 @@ class EmergencyCommandsIT {
 
     @Test
     void anOperatorNeedsOnlySystole() throws Exception {
-        try (TestCluster started = TestCluster.start("emergency-commands", ClusterSpec.ofNodes(3))) {
+        ClusterSpec spec = ClusterSpec.ofNodes(3).withSecondChoice("node1");
+        try (TestCluster started = TestCluster.start("emergency-commands", spec)) {
             cluster = started;
             cluster.awaitService("node2");
             for (String target : new String[] {"", "node2", "service"}) {
