@@ -267,7 +267,10 @@ final class FencingDecisions {
                 next.executor(),
                 known.state.node(next.executor()).incarnation().orElseThrow(),
                 next.timeout().toMillis(),
-                fence.reason().isEmpty() ? record.why() : fence.reason(),
+                // The plan does not know why an operator has asked.
+                demand.filter(d -> !d.how().isEmpty() && !d.reason().isEmpty())
+                        .map(Demand::reason)
+                        .orElse(fence.reason().isEmpty() ? record.why() : fence.reason()),
                 demand.map(Demand::who).orElse(""),
                 known.at(),
                 how.equals(FencingOrder.ON) ? FencingEffect.UNKNOWN : effect(next));
