@@ -1,8 +1,12 @@
 package org.systole.cib.view;
 
+import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.Collections;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,21 +28,39 @@ import org.systole.cib.Element;
  * to its attributes.
  */
 public final class FenceDevices {
-    private final Element excerpt;
     private final Configuration view;
     private final List<Primitive> primitives;
     private final boolean requiresUnfencing;
-    private final boolean dependsOnTime;
+    private final List<Element> levels;
+    private final Map<NodeId, Node> configured = new TreeMap<>();
+    private final Map<ResourceId, List<Location>> locations = new TreeMap<>();
+    private final Map<String, Set<String>> levelTargets = new TreeMap<>();
+    private final boolean hasLocationRules;
+
+    /** The last result of {@link #devices}; two threads may compute it twice. */
+    private volatile Resolved resolved;
+
+    private record Resolved(Map<NodeId, SortedMap<String, String>> nodes, List<FenceDevice> devices) {}
 
     private FenceDevices(Element cib, Function<Element, Configuration> reader) {
-        this.excerpt = FencingExcerpt.of(cib.childOrEmpty("configuration"));
+        Element excerpt = FencingExcerpt.of(cib.childOrEmpty("configuration"));
         this.view = reader.apply(cib.withChildren(List.of(excerpt)));
         List<Primitive> all =
                 view.resources().stream().flatMap(Resource::primitives).toList();
         this.primitives = all.stream().filter(Primitive::fencing).toList();
         this.requiresUnfencing =
                 !primitives.isEmpty() && all.stream().anyMatch(p -> p.asked().equals("unfencing"));
-        this.dependsOnTime = FencingExcerpt.contains(excerpt, e -> e.name().equals("date_expression"));
+        this.levels = excerpt.childOrEmpty("fencing-topology").children("fencing-level").toList();
+        for (Element level : levels) {
+            for (String device : level.attribute("devices", "").split("[ ,]+", -1)) {
+                level.attribute("target").ifPresent(levelTargets.computeIfAbsent(device, id -> new LinkedHashSet<>())::add);
+            }
+        }
+        view.nodes().forEach(node -> configured.putIfAbsent(node.id(), node));
+        view.locations().stream()
+                .filter(location -> !location.promotedOnly())
+                .forEach(location -> locations.computeIfAbsent(location.resource(), id -> new ArrayList<>()).add(location));
+        this.hasLocationRules = primitives.stream().flatMap(this::locations).anyMatch(location -> !location.rules().isEmpty());
     }
 
     /** Reads the {@code <cib>}; date rules are evaluated at the given moment. */
@@ -89,16 +111,14 @@ public final class FenceDevices {
         return requiresUnfencing;
     }
 
-    /** Whether the same document may resolve differently at another time. */
-    public boolean dependsOnTime() {
-        return dependsOnTime;
+    /** The drivers of all devices, disabled ones too. */
+    public List<String> types() {
+        return primitives.stream().map(Primitive::type).distinct().toList();
     }
 
     /** The {@code <fencing-level>} elements, in document order. */
     public List<Element> levels() {
-        return excerpt.childOrEmpty("fencing-topology")
-                .children("fencing-level")
-                .toList();
+        return levels;
     }
 
     /** The permanent attributes of a node. */
@@ -107,65 +127,79 @@ public final class FenceDevices {
     }
 
     private Optional<Node> configured(NodeId node) {
-        return view.nodes().stream().filter(n -> n.id().equals(node)).findFirst();
+        return Optional.ofNullable(configured.get(node));
     }
 
     /** All devices in document order, disabled ones too; parameters that depend on a node are left out. */
     public List<FenceDevice> devices(Map<NodeId, SortedMap<String, String>> nodes) {
-        return devices(nodes, Primitive::parameters);
+        Resolved last = resolved;
+        boolean current = last != null
+                && (hasLocationRules ? last.nodes().equals(nodes) : last.nodes().keySet().equals(nodes.keySet()));
+        if (!current) {
+            last = new Resolved(new TreeMap<>(nodes), devices(primitives, nodes, (device, contexts) -> device.parameters()));
+            resolved = last;
+        }
+        return last.devices();
     }
 
     /**
      * The same with the parameters that rules select for the node that executes the fencing.
      *
+     * @param wanted selects devices by their id; the others are not resolved
      * @param secrets replaces references to stored secrets in the parameters of a resource by their values
      */
     public List<FenceDevice> devicesOn(
             NodeId executor,
+            Predicate<String> wanted,
             Map<NodeId, SortedMap<String, String>> nodes,
             BiFunction<ResourceId, SortedMap<String, String>, SortedMap<String, String>> secrets) {
-        return devices(nodes, p -> secrets.apply(p.id(), p.parameters(context(p, executor, nodes))));
+        return devices(
+                primitives.stream().filter(p -> wanted.test(p.id().value())).toList(),
+                nodes,
+                (p, attributes) -> secrets.apply(p.id(), p.parameters(context(p, attributes.apply(executor)))));
     }
+
+    /** Selects the parameters of a device, given the attributes that rules see for each node. */
+    private interface Parameters
+            extends BiFunction<Primitive, Function<NodeId, SortedMap<String, String>>, SortedMap<String, String>> {}
 
     private List<FenceDevice> devices(
-            Map<NodeId, SortedMap<String, String>> nodes, Function<Primitive, SortedMap<String, String>> resolver) {
+            List<Primitive> wanted, Map<NodeId, SortedMap<String, String>> nodes, Parameters resolver) {
         SortedSet<NodeId> known = new TreeSet<>(nodes.keySet());
-        view.nodes().forEach(node -> known.add(node.id()));
+        known.addAll(configured.keySet());
         List<String> names = known.stream().map(NodeId::value).toList();
+        Map<NodeId, SortedMap<String, String>> computed = new TreeMap<>();
+        Function<NodeId, SortedMap<String, String>> attributes =
+                node -> computed.computeIfAbsent(node, id -> ruleAttributes(id, nodes));
         List<FenceDevice> devices = new ArrayList<>();
-        for (Primitive primitive : primitives) {
-            SortedMap<String, String> parameters = resolver.apply(primitive);
-            FenceTargets targets = FenceTargets.of(primitive.type(), parameters, names, levelTargets(primitive));
-            devices.add(new FenceDevice(primitive, parameters, targets, banned(primitive, known, nodes)));
+        for (Primitive primitive : wanted) {
+            SortedMap<String, String> parameters = resolver.apply(primitive, attributes);
+            FenceTargets targets = FenceTargets.of(
+                    primitive.type(), parameters, names, levelTargets.getOrDefault(primitive.id().value(), Set.of()));
+            devices.add(new FenceDevice(primitive, parameters, targets, banned(primitive, known, attributes)));
         }
-        return devices;
+        return List.copyOf(devices);
     }
 
-    private List<String> levelTargets(Primitive device) {
-        return levels().stream()
-                .filter(level -> Arrays.asList(level.attribute("devices", "").split("[ ,]+"))
-                        .contains(device.id().value()))
-                .flatMap(level -> level.attribute("target").stream())
-                .distinct()
-                .toList();
+    /** The constraints on the device, its group or its clone. */
+    private Stream<Location> locations(Primitive device) {
+        return Stream.concat(
+                        Stream.of(device.id()),
+                        device.surroundings().owners().stream().map(owner -> new ResourceId(owner.id())))
+                .flatMap(id -> locations.getOrDefault(id, List.of()).stream());
     }
 
-    /** The nodes that get -INFINITY from a constraint on the device, its group or its clone. */
+    /** The nodes that get -INFINITY from such a constraint. */
     private SortedSet<NodeId> banned(
-            Primitive device, SortedSet<NodeId> known, Map<NodeId, SortedMap<String, String>> nodes) {
-        List<ResourceId> owners = new ArrayList<>(List.of(device.id()));
-        device.surroundings().owners().forEach(owner -> owners.add(new ResourceId(owner.id())));
+            Primitive device, SortedSet<NodeId> known, Function<NodeId, SortedMap<String, String>> attributes) {
         SortedSet<NodeId> banned = new TreeSet<>();
-        for (Location location : view.locations()) {
-            if (!owners.contains(location.resource()) || location.promotedOnly()) {
-                continue;
-            }
+        for (Location location : locations(device).toList()) {
             if (location.score() == Score.MINUS_INFINITY && !location.node().isBlank()) {
                 banned.add(new NodeId(location.node()));
             }
             for (Element rule : location.rules()) {
                 for (NodeId node : known) {
-                    if (bans(rule, context(device, node, nodes))) {
+                    if (bans(rule, context(device, attributes.apply(node)))) {
                         banned.add(node);
                     }
                 }
@@ -182,7 +216,7 @@ public final class FenceDevices {
         return Score.of(score, otherwise) == Score.MINUS_INFINITY && Rules.hold(rule, context);
     }
 
-    private RuleContext context(Primitive device, NodeId node, Map<NodeId, SortedMap<String, String>> nodes) {
+    private SortedMap<String, String> ruleAttributes(NodeId node, Map<NodeId, SortedMap<String, String>> nodes) {
         SortedMap<String, String> attributes = new TreeMap<>(attributes(node));
         attributes.putAll(nodes.getOrDefault(node, new TreeMap<>()));
         attributes.put("#uname", node.value());
@@ -193,6 +227,10 @@ public final class FenceDevices {
             attributes.put("#cluster-name", cluster);
         }
         attributes.put("#site-name", attributes.getOrDefault("site-name", cluster));
+        return Collections.unmodifiableSortedMap(attributes);
+    }
+
+    private static RuleContext context(Primitive device, SortedMap<String, String> attributes) {
         return device.surroundings().context().onNode(attributes).withValues(device.parameters(), device.meta());
     }
 

@@ -14,6 +14,7 @@ public final class TimedConfiguration {
     private volatile Evaluated evaluated;
     private volatile Resolved<ClusterOptions> options;
     private volatile Resolved<Configuration> view;
+    private volatile Resolved<FenceDevices> fenceDevices;
 
     /** Which date expressions hold at a time. */
     private record Evaluated(EvaluationTime time, BitSet holding) {}
@@ -53,6 +54,18 @@ public final class TimedConfiguration {
         if (last == null || !last.holding().equals(holding)) {
             last = new Resolved<>(holding, Configuration.of(Element.of("cib").and(configuration), time));
             view = last;
+        }
+        return last.value();
+    }
+
+    /** The fence devices; the same object for as long as no date expression changes its value. */
+    public FenceDevices fenceDevices(EvaluationTime time) {
+        BitSet holding = holding(time);
+        Resolved<FenceDevices> last = fenceDevices;
+        if (last == null || !last.holding().equals(holding)) {
+            Element cib = Element.of("cib").and(configuration);
+            last = new Resolved<>(holding, FenceDevices.of(cib, time.instant(), time.zone()));
+            fenceDevices = last;
         }
         return last.value();
     }

@@ -91,7 +91,6 @@ class FenceDevicesTest {
                 "");
         FenceDevices now = FenceDevices.of(cib, NOW, RuleZone.UTC);
 
-        assertThat(now.dependsOnTime()).isTrue();
         assertThat(now.devices(Map.of()).get(0).parameters()).isEmpty();
         assertThat(FenceDevices.withAllParameters(cib.with("execution-date", "1900000000"))
                         .devices(Map.of())

@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDelay;
-import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
@@ -24,7 +23,6 @@ final class AbandonedFencings {
     private static final int MAX_DOUBLINGS = 4;
 
     private final Knowledge known;
-    private final FencingDeviceCache devices;
     private final SortedSet<NodeId> submitted = new TreeSet<>();
     private final SortedMap<NodeId, Deadline> deadlines = new TreeMap<>();
 
@@ -43,9 +41,8 @@ final class AbandonedFencings {
         }
     }
 
-    AbandonedFencings(Knowledge known, FencingDeviceCache devices) {
+    AbandonedFencings(Knowledge known) {
         this.known = known;
-        this.devices = devices;
     }
 
     void forget() {
@@ -110,7 +107,7 @@ final class AbandonedFencings {
 
     private long longestDelayMillis(Fencing attempt) {
         List<Device> used = attempt.devices().stream()
-                .flatMap(id -> devices.of(known.state).device(id).stream())
+                .flatMap(id -> known.fencingDevices().device(id).stream())
                 .toList();
         return FencingDelay.of(
                         attempt, known.state.fencing().demand(attempt.target()), used, (from, bound) -> bound - 1)

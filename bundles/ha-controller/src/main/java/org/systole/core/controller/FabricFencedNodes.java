@@ -3,7 +3,6 @@ package org.systole.core.controller;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
-import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.model.Incarnation;
@@ -19,7 +18,6 @@ import org.systole.core.state.NodeRecord;
 final class FabricFencedNodes {
     private final Knowledge known;
     private final UnfencingDevices unfencing;
-    private final FencingDeviceCache devices = new FencingDeviceCache();
 
     FabricFencedNodes(Knowledge known) {
         this.known = known;
@@ -27,7 +25,7 @@ final class FabricFencedNodes {
     }
 
     boolean hasFabricDevice(NodeId node) {
-        return FencingTopology.of(devices.of(known.state), known.state.fencing().reports()).of(node).levels().stream()
+        return FencingTopology.of(known.fencingDevices(), known.state.fencing().reports()).of(node).levels().stream()
                 .flatMap(level -> level.devices().stream())
                 .anyMatch(this::isFabric);
     }

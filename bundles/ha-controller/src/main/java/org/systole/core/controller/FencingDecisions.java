@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.model.NodeId;
-import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingRound;
 import org.systole.core.fencing.config.FencingRound.Try;
@@ -44,7 +43,6 @@ final class FencingDecisions {
     private final LateUnfencingGuard lateUnfencing;
     private final AbandonedFencings abandoned;
     private final InterruptedReboots interrupted;
-    private final FencingDeviceCache cache = new FencingDeviceCache();
     private final SortedSet<NodeId> underWay = new TreeSet<>();
     private final SortedMap<NodeId, Long> notBefore = new TreeMap<>();
     private final SortedMap<NodeId, Integer> tried = new TreeMap<>();
@@ -57,8 +55,8 @@ final class FencingDecisions {
         this.watchdogs = new Watchdogs(known);
         this.unfencing = new UnfencingDevices(known);
         this.lateUnfencing = new LateUnfencingGuard(known, unfencing);
-        this.abandoned = new AbandonedFencings(known, cache);
-        this.interrupted = new InterruptedReboots(known, cache, unfencing);
+        this.abandoned = new AbandonedFencings(known);
+        this.interrupted = new InterruptedReboots(known, unfencing);
     }
 
     void forget() {
@@ -172,7 +170,7 @@ final class FencingDecisions {
         List<Device> lacking = needed ? unfencing.lacking(known.state.node(target)) : List.of();
         return lacking.isEmpty()
                 ? FencingTopology.of(
-                                cache.of(known.state), known.state.fencing().reports())
+                                known.fencingDevices(), known.state.fencing().reports())
                         .of(target)
                 : new Levels(List.of(new Level(lacking)), List.of());
     }

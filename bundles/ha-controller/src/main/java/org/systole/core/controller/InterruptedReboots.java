@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.Demand;
@@ -26,13 +25,11 @@ final class InterruptedReboots {
     private static final long LATEST_SECONDS = 600;
 
     private final Knowledge known;
-    private final FencingDeviceCache cache;
     private final UnfencingDevices traits;
     private final SortedSet<IntentId> settled = new TreeSet<>();
 
-    InterruptedReboots(Knowledge known, FencingDeviceCache cache, UnfencingDevices traits) {
+    InterruptedReboots(Knowledge known, UnfencingDevices traits) {
         this.known = known;
-        this.cache = cache;
         this.traits = traits;
     }
 
@@ -92,7 +89,7 @@ final class InterruptedReboots {
                 attempt.devices().forEach(leftOff::remove);
             }
         });
-        FencingDevices all = cache.of(known.state);
+        FencingDevices all = known.fencingDevices();
         return leftOff.stream()
                 .flatMap(id -> all.device(id).stream())
                 .filter(device -> traits.cutsPower(device)

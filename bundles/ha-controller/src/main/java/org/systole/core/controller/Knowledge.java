@@ -1,5 +1,7 @@
 package org.systole.core.controller;
 
+import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.fencing.config.FencingDeviceCache;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -45,6 +47,7 @@ final class Knowledge {
 
     private final List<Effect> effects = new ArrayList<>();
     private final Map<Long, TicketHolder> tickets = new TreeMap<>();
+    private final FencingDeviceCache fencingDevices = new FencingDeviceCache();
     private long lastTicket;
     private View countedView;
     private Roll countedRoll;
@@ -70,6 +73,11 @@ final class Knowledge {
 
     NodeRecord me() {
         return state.node(self());
+    }
+
+    /** The same object for as long as the devices and the attributes of the nodes are unchanged. */
+    FencingDevices fencingDevices() {
+        return fencingDevices.of(state);
     }
 
     /** Takes in what the clocks say. */

@@ -1,5 +1,7 @@
 package org.systole.core.controller;
 
+import java.util.Comparator;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -7,7 +9,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.DeviceReport;
@@ -26,14 +27,17 @@ final class Proofs {
     private static final long TURN_MILLIS = 3000;
     private static final long RESEND_MILLIS = 2000;
 
+    /** A check may run a program, and a cluster may have a device for each of hundreds of nodes. */
+    static final int CONCURRENT_CHECKS = 16;
+
     private final Knowledge known;
     private final SortedSet<String> underWay = new TreeSet<>();
     private final SortedMap<String, DeviceReport> found = new TreeMap<>();
     private boolean reportUnderWay;
     private long quietUntil;
     private long begun = -1;
-    private final FencingDeviceCache cache = new FencingDeviceCache();
-    private List<Device> devices = List.of();
+    private FencingDevices devices;
+    private final Map<String, String> digests = new TreeMap<>();
     private List<Object> evaluated = List.of();
 
     Proofs(Knowledge known) {
@@ -54,27 +58,37 @@ final class Proofs {
         if (known.nowMillis < begun + (turn() + 1) * TURN_MILLIS || isFencing()) {
             return;
         }
-        FencingDevices configured = cache.of(known.state);
-        // This runs after every event, and the digests of all devices would cost more than the rest of the step.
+        FencingDevices configured = known.fencingDevices();
+        // This runs after every event, and going through all devices would cost more than the rest of the step.
         List<Object> inputs = List.of(
                 known.at(),
                 configured,
                 known.me().agents(),
                 known.state.fencing().reports());
-        if (!inputs.equals(evaluated)) {
+        if (configured != devices) {
+            devices = configured;
+            digests.clear();
+            configured.all().forEach(device -> digests.putIfAbsent(device.id(), device.digest()));
+        }
+        if (underWay.size() < CONCURRENT_CHECKS && !inputs.equals(evaluated)) {
             evaluated = inputs;
-            devices = configured.all();
             startDueChecks();
         }
         report();
     }
 
+    /** The oldest result goes first, so that devices that keep failing cannot starve the others. */
     private void startDueChecks() {
-        for (Device device : devices) {
-            if (Executors.drives(known.me(), device) && isDue(device) && underWay.add(device.id())) {
-                known.effect(
-                        new Effect.ProveDevice(device.id(), known.state.nodes().keySet()));
-            }
+        long turn = turn();
+        List<Device> due = devices.all().stream()
+                .filter(device -> !underWay.contains(device.id()) && isDue(device, turn))
+                .filter(device -> Executors.drives(known.me(), device))
+                .sorted(Comparator.comparingLong(device -> last(device).map(DeviceReport::at).orElse(Long.MIN_VALUE)))
+                .limit(CONCURRENT_CHECKS - underWay.size())
+                .toList();
+        for (Device device : due) {
+            underWay.add(device.id());
+            known.effect(new Effect.ProveDevice(device.id(), known.state.nodes().keySet()));
         }
     }
 
@@ -91,16 +105,21 @@ final class Proofs {
                                 || known.state.fencings().containsKey(n.node())));
     }
 
-    private boolean isDue(Device device) {
-        Optional<DeviceReport> last = Optional.ofNullable(found.get(device.id()))
-                .filter(r -> r.digest().equals(device.digest()))
-                .or(() -> known.state.fencing().reports().of(device.id(), device.digest(), known.self()));
+    private Optional<DeviceReport> last(Device device) {
+        String digest = digests.get(device.id());
+        return Optional.ofNullable(found.get(device.id()))
+                .filter(r -> r.digest().equals(digest))
+                .or(() -> known.state.fencing().reports().of(device.id(), digest, known.self()));
+    }
+
+    private boolean isDue(Device device, long turn) {
+        Optional<DeviceReport> last = last(device);
         if (last.isEmpty()) {
             return true;
         }
         long age = known.at() - last.get().at();
         long asked = known.state.fencing().reports().asked();
-        long wait = turn() * TURN_MILLIS / 1000;
+        long wait = turn * TURN_MILLIS / 1000;
         return age >= (last.get().ok() ? GOOD_SECONDS : BAD_SECONDS)
                 || last.get().at() < asked && known.at() >= asked + wait
                 || failedBeforeUnfencing(last.get());
@@ -119,13 +138,12 @@ final class Proofs {
     void proved(Event.DeviceProved e) {
         underWay.remove(e.device());
         evaluated = List.of();
-        Optional<Device> device =
-                devices.stream().filter(d -> d.id().equals(e.device())).findFirst();
-        if (device.isPresent() && e.looked()) {
+        String digest = digests.get(e.device());
+        if (digest != null && e.looked()) {
             found.put(
                     e.device(),
                     new DeviceReport(
-                            e.device(), known.self(), device.get().digest(), e.ok(), e.nodes(), e.said(), known.at()));
+                            e.device(), known.self(), digest, e.ok(), e.nodes(), e.said(), known.at()));
         }
     }
 

@@ -5,7 +5,6 @@ import java.util.List;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.TwoNodeMode;
@@ -16,7 +15,6 @@ import org.systole.core.state.TwoNodeMode;
  */
 final class QuorumGrace {
     private final Knowledge known;
-    private final FencingDeviceCache devices = new FencingDeviceCache();
     private final UnfencingDevices traits;
     private long quorumLost;
 
@@ -56,7 +54,7 @@ final class QuorumGrace {
             return false;
         }
         List<FencingTopology.Level> levels = FencingTopology.of(
-                        devices.of(known.state), known.state.fencing().reports())
+                        known.fencingDevices(), known.state.fencing().reports())
                 .of(node)
                 .levels();
         return !levels.isEmpty()
@@ -66,7 +64,7 @@ final class QuorumGrace {
     /** Whether a worker's resources could start elsewhere while it runs: at another site, or after a fabric fencing. */
     boolean canBeReplacedWhileRunning(NodeId worker) {
         return canBeReplacedWhileRunning(FencingTopology.of(
-                        devices.of(known.state), known.state.fencing().reports())
+                        known.fencingDevices(), known.state.fencing().reports())
                 .of(worker));
     }
 

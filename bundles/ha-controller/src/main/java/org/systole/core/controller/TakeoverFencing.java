@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.model.NodeId;
-import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingRound;
 import org.systole.core.fencing.config.FencingTimes;
@@ -24,7 +23,6 @@ import org.systole.core.state.TwoNodeMode;
 final class TakeoverFencing {
     private final Knowledge known;
     private final UnfencingDevices traits;
-    private final FencingDeviceCache devices = new FencingDeviceCache();
     private final Map<NodeId, List<Level>> cachedLevels = new TreeMap<>();
     private ClusterState cachedState;
 
@@ -69,7 +67,7 @@ final class TakeoverFencing {
     /** Each level without its fabric devices: the regular fencing operates those once there is quorum. */
     private List<Level> findLevels(NodeRecord survivor) {
         NodeRecord target = TwoNodeMode.peerOf(known.state, survivor.node());
-        return FencingTopology.of(devices.of(known.state), known.state.fencing().reports())
+        return FencingTopology.of(known.fencingDevices(), known.state.fencing().reports())
                 .of(target.node())
                 .levels()
                 .stream()
@@ -123,7 +121,7 @@ final class TakeoverFencing {
 
     boolean waitsForDump(FencingOrder order) {
         return order.devices().stream()
-                .flatMap(id -> devices.of(known.state).device(id).stream())
+                .flatMap(id -> known.fencingDevices().device(id).stream())
                 .anyMatch(TakeoverFencing::isKdump);
     }
 

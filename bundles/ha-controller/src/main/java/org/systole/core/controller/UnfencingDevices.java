@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
-import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology;
@@ -24,7 +23,6 @@ import org.systole.core.state.SwitchedOn;
 /** The devices that have to switch a node on before anything starts there. */
 final class UnfencingDevices {
     private final Knowledge known;
-    private final FencingDeviceCache cache = new FencingDeviceCache();
     private SortedMap<NodeId, NodeRecord> offering;
     private List<SortedSet<String>> agents = List.of();
     private final SortedMap<String, Set<Trait>> traitsByType = new TreeMap<>();
@@ -43,7 +41,7 @@ final class UnfencingDevices {
         if (!isAnyConfigured() || node.witness()) {
             return List.of();
         }
-        FencingDevices devices = cache.of(known.state);
+        FencingDevices devices = known.fencingDevices();
         DeviceReports reports = known.state.fencing().reports();
         List<Device> unfencing = anyUnfences(devices)
                 ? devices.covering(node.node(), reports).stream()
@@ -61,8 +59,8 @@ final class UnfencingDevices {
 
     boolean isAnyConfigured() {
         return known.state.fencingEnabled()
-                && (anyUnfences(cache.of(known.state))
-                        || cache.of(known.state).view().requiresUnfencing());
+                && (anyUnfences(known.fencingDevices())
+                        || known.fencingDevices().view().requiresUnfencing());
     }
 
     private boolean anyUnfences(FencingDevices devices) {
@@ -125,7 +123,7 @@ final class UnfencingDevices {
         }
         return attempt.devices().stream()
                 .anyMatch(id -> id.equals(NodeRecord.WATCHDOG_DEVICE)
-                        || cache.of(known.state)
+                        || known.fencingDevices()
                                 .device(id)
                                 .filter(this::cutsPower)
                                 .isPresent());

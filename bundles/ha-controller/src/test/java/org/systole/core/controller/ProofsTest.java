@@ -2,6 +2,9 @@ package org.systole.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -99,6 +102,35 @@ class ProofsTest {
         cluster.lost(Members.NODE1);
 
         assertThat(at(9_000)).isEmpty();
+    }
+
+    @Test
+    void manyDevicesAreCheckedAFewAtATimeAndFailingOnesStarveNoOther() {
+        int count = 3 * Proofs.CONCURRENT_CHECKS;
+        Members large = new Members(
+                IntStream.range(0, count)
+                        .mapToObj("<primitive id='ipmi%d' class='stonith' type='strip'/>"::formatted)
+                        .collect(Collectors.joining("", "<crm_config/><resources>", "</resources>")),
+                "stonith:strip");
+        Proofs checks = new Proofs(large.known);
+        checks.decide();
+        List<String> checked = new ArrayList<>();
+
+        for (int round = 1; round <= 3; round++) {
+            large.known.nowMillis = round * 100_000L;
+            large.known.wallSeconds = 100 + round * 100L;
+            checks.decide();
+            checks.decide();
+            List<String> started = large.effects().stream()
+                    .filter(Effect.ProveDevice.class::isInstance)
+                    .map(effect -> ((Effect.ProveDevice) effect).device())
+                    .toList();
+            assertThat(started).hasSize(Proofs.CONCURRENT_CHECKS);
+            started.forEach(id -> checks.proved(new Event.DeviceProved(id, true, false, new TreeSet<>(), "timed out")));
+            checked.addAll(started);
+        }
+
+        assertThat(checked).doesNotHaveDuplicates();
     }
 
     @Test

@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.cib.Element;
-import org.systole.cib.view.FenceDevice;
 import org.systole.cib.view.FenceDevices;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.config.FencingDevices;
@@ -46,6 +45,8 @@ final class DriverTraits implements NodeServices.Service, AutoCloseable {
     private volatile Element seen;
     private boolean complete = true;
     private long looks;
+    private Element typesOf;
+    private List<String> types = List.of();
     private volatile SortedSet<String> watched = new TreeSet<>();
 
     /**
@@ -99,11 +100,12 @@ final class DriverTraits implements NodeServices.Service, AutoCloseable {
     }
 
     /** Includes disabled devices: a rule may enable them without a change of the configuration. */
-    private static List<String> types(Element configuration) {
-        return FenceDevices.of(Element.of("cib").and(configuration)).devices(Map.of()).stream()
-                .map(FenceDevice::type)
-                .distinct()
-                .toList();
+    private List<String> types(Element now) {
+        if (now != typesOf) {
+            types = FenceDevices.of(Element.of("cib").and(now)).types();
+            typesOf = now;
+        }
+        return types;
     }
 
     void look() {

@@ -89,9 +89,9 @@ final class NodeEdge implements Effect.Visitor<Void> {
         return parts.now().get().state();
     }
 
-    private FencingDevices devices() {
+    private FencingDevices devices(List<String> ids) {
         NodeSnapshot now = parts.now().get();
-        return FencingDevices.on(now.self(), now.state());
+        return FencingDevices.on(now.self(), now.state(), ids);
     }
 
     /** What runs is watched as it was started. */
@@ -198,7 +198,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
             parts.fencing().awaitWatchdog(attempt, orders(attempt), told(attempt));
             return null;
         }
-        FencingDevices all = devices();
+        FencingDevices all = devices(attempt.devices());
         List<FencingDevices.Device> devices =
                 attempt.devices().stream().flatMap(d -> all.device(d).stream()).toList();
         BiConsumer<Fencing.Outcome, String> then = told(attempt);
@@ -276,7 +276,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
     public Void proveDevice(Effect.ProveDevice effect) {
         Event.DeviceProved nothing =
                 new Event.DeviceProved(effect.device(), false, false, new TreeSet<>(), "not checked");
-        devices()
+        devices(List.of(effect.device()))
                 .device(effect.device())
                 .ifPresentOrElse(
                         d -> parts.fencing().prove(d, effect.nodes(), proof -> parts.tell()

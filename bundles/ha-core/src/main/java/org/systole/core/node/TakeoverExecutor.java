@@ -98,7 +98,7 @@ final class TakeoverExecutor {
     }
 
     private static List<Device> devices(FencingOrder order, ClusterState state) {
-        FencingDevices all = FencingDevices.on(order.executor(), state);
+        FencingDevices all = FencingDevices.on(order.executor(), state, order.devices());
         return order.devices().stream().flatMap(id -> all.device(id).stream()).toList();
     }
 

@@ -1,5 +1,6 @@
 package org.systole.core.state;
 
+import org.systole.cib.view.FenceDevices;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -197,6 +198,11 @@ public record ClusterState(
     /** The resolved configuration at the time of the log; the same object for as long as it resolves alike. */
     public Configuration view() {
         return facts.timed().view(evaluationTime());
+    }
+
+    /** The fence devices at the time of the log; much cheaper than {@link #view}. */
+    public FenceDevices fenceDevices() {
+        return facts.timed().fenceDevices(evaluationTime());
     }
 
     /** The time for date rules. Without any, the zone is not worked out, as this is asked for each event. */

@@ -1,5 +1,9 @@
 package org.systole.core.state;
 
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.SortedMap;
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,23 +19,24 @@ import org.systole.api.model.NodeId;
  * @param asked cluster time in seconds when an operator last wanted all looked at; 0 for never
  */
 public record DeviceReports(List<DeviceReport> all, long asked) {
+    private static final Comparator<DeviceReport> ORDER =
+            Comparator.comparing(DeviceReport::device).thenComparing(DeviceReport::node);
+
     /** Nobody has looked. */
     public static final DeviceReports NONE = new DeviceReports(List.of(), 0);
 
     public DeviceReports {
-        all = List.copyOf(all);
+        all = all.stream().sorted(ORDER).toList();
     }
 
-    /** The same with this one instead of the node's last on the device; without those on devices that are gone. */
-    DeviceReports with(DeviceReport report, Predicate<String> configured) {
-        List<DeviceReport> next = new ArrayList<>(all);
-        next.removeIf(r -> r.device().equals(report.device()) && r.node().equals(report.node()));
-        next.add(report);
-        next.removeIf(r -> !configured.test(r.device()));
-        next.sort((a, b) -> a.device().equals(b.device())
-                ? a.node().compareTo(b.node())
-                : a.device().compareTo(b.device()));
-        return new DeviceReports(next, asked);
+    /** The same with each instead of its node's last on the device; without those on devices that are gone. */
+    DeviceReports with(List<DeviceReport> reports, Predicate<String> configured) {
+        if (reports.isEmpty()) {
+            return this;
+        }
+        SortedMap<DeviceReport, DeviceReport> newest = new TreeMap<>(ORDER);
+        Stream.concat(all.stream(), reports.stream()).forEach(report -> newest.put(report, report));
+        return new DeviceReports(newest.values().stream().filter(r -> configured.test(r.device())).toList(), asked);
     }
 
     DeviceReports asked(long at) {
@@ -52,8 +57,27 @@ public record DeviceReports(List<DeviceReport> all, long asked) {
 
     /** What was found at a device with these parameters, by whomever. */
     public List<DeviceReport> on(String device, String digest) {
-        return all.stream()
-                .filter(r -> r.device().equals(device) && r.digest().equals(digest))
-                .toList();
+        List<DeviceReport> found = new ArrayList<>();
+        for (int i = firstIndex(device); i < all.size() && all.get(i).device().equals(device); i++) {
+            if (all.get(i).digest().equals(digest)) {
+                found.add(all.get(i));
+            }
+        }
+        return found;
+    }
+
+    /** Where the reports on the device begin, or would be inserted. */
+    private int firstIndex(String device) {
+        int low = 0;
+        int high = all.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (all.get(middle).device().compareTo(device) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 }

@@ -258,7 +258,7 @@ public final class LocalOperations {
     private Execution device(Call call) {
         long start = System.nanoTime();
         Optional<FencingDevices.Device> device =
-                FencingDevices.on(self, state.get()).device(call.resource().value());
+                FencingDevices.deviceOn(self, state.get(), call.resource().value());
         Optional<String> problem = Optional.empty();
         int good = 0;
         if (call.operation().equals("stop")) {

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 
-/** Gives the devices of a state, and reads the configuration again only when the result may differ. For one thread. */
+/** Gives the devices of a state, and indexes them again only when the result may differ. For one thread. */
 public final class FencingDeviceCache {
     private ClusterState last;
     private FencingDevices devices;
@@ -12,13 +12,8 @@ public final class FencingDeviceCache {
     @SuppressWarnings("ReferenceEquality") // States share what has not changed.
     public FencingDevices of(ClusterState state) {
         if (state != last) {
-            boolean current = last != null
-                    && state.configuration() == last.configuration()
-                    && (state.time() == last.time() || !devices.view().dependsOnTime());
-            if (!current) {
+            if (last == null || state.fenceDevices() != devices.view() || !hasSameAttributes(state, last)) {
                 devices = FencingDevices.of(state);
-            } else if (!hasSameAttributes(state, last)) {
-                devices = FencingDevices.of(devices.view(), state);
             }
             last = state;
         }

@@ -1,5 +1,7 @@
 package org.systole.core.fencing.config;
 
+import java.util.function.Predicate;
+import java.util.Map;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -22,7 +24,6 @@ import org.systole.cib.view.FenceDevices;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.fencing.config.DeviceOptions.HostCheck;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.ClusterZone;
 import org.systole.core.state.DeviceReports;
 
 /** The enabled devices of {@link FenceDevices} in document order, as the cluster uses them. */
@@ -30,6 +31,9 @@ public final class FencingDevices {
     private final FenceDevices view;
     private final SortedMap<NodeId, SortedMap<String, String>> nodes;
     private final List<Device> devices;
+    private final Map<String, Device> byId = new TreeMap<>();
+    private final Map<String, List<Device>> byNodeName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final List<Device> forAnyNode;
 
     private FencingDevices(
             FenceDevices view, SortedMap<NodeId, SortedMap<String, String>> nodes, List<FenceDevice> resolved) {
@@ -47,6 +51,13 @@ public final class FencingDevices {
                         d.providesUnfencing(),
                         d.declaredKind()))
                 .toList();
+        for (Device device : devices) {
+            byId.putIfAbsent(device.id(), device);
+            SortedSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+            names.addAll(device.plugs().keySet());
+            names.forEach(name -> byNodeName.computeIfAbsent(name, key -> new ArrayList<>()).add(device));
+        }
+        this.forAnyNode = devices.stream().filter(Device::anyNode).toList();
     }
 
     /**
@@ -211,10 +222,7 @@ public final class FencingDevices {
 
     /** The devices at the cluster time of the state. */
     public static FencingDevices of(ClusterState state) {
-        return of(read(state), state);
-    }
-
-    static FencingDevices of(FenceDevices view, ClusterState state) {
+        FenceDevices view = state.fenceDevices();
         SortedMap<NodeId, SortedMap<String, String>> nodes = nodes(state);
         return new FencingDevices(view, nodes, view.devices(nodes));
     }
@@ -228,14 +236,23 @@ public final class FencingDevices {
 
     /** The devices as this node drives them: with the parameters that rules select for it, and with their secrets. */
     public static FencingDevices on(NodeId executor, ClusterState state) {
-        FenceDevices view = read(state);
-        SortedMap<NodeId, SortedMap<String, String>> nodes = nodes(state);
-        return new FencingDevices(view, nodes, view.devicesOn(executor, nodes, state.secrets()::revealed));
+        return resolve(executor, state, id -> true);
     }
 
-    private static FenceDevices read(ClusterState state) {
-        RuleZone zone = ClusterZone.of(state).map(RuleZone::of).orElse(RuleZone.UTC);
-        return FenceDevices.of(Element.of("cib").and(state.configuration()), Instant.ofEpochSecond(state.time()), zone);
+    /** The same with only the given devices, which saves resolving the others. */
+    public static FencingDevices on(NodeId executor, ClusterState state, List<String> ids) {
+        return resolve(executor, state, ids::contains);
+    }
+
+    private static FencingDevices resolve(NodeId executor, ClusterState state, Predicate<String> wanted) {
+        FenceDevices view = state.fenceDevices();
+        SortedMap<NodeId, SortedMap<String, String>> nodes = nodes(state);
+        return new FencingDevices(view, nodes, view.devicesOn(executor, wanted, nodes, state.secrets()::revealed));
+    }
+
+    /** One device as this node drives it; empty if it is disabled or not configured. */
+    public static Optional<Device> deviceOn(NodeId executor, ClusterState state, String id) {
+        return on(executor, state, List.of(id)).device(id);
     }
 
     static SortedMap<NodeId, SortedMap<String, String>> nodes(ClusterState state) {
@@ -261,14 +278,17 @@ public final class FencingDevices {
     }
 
     public Optional<Device> device(String id) {
-        return devices.stream().filter(d -> d.id().equals(id)).findFirst();
+        return Optional.ofNullable(byId.get(id));
     }
 
     /** The devices that can fence the node: those that name it before those that take any name. */
     public List<Device> covering(NodeId node, DeviceReports reports) {
-        List<Device> named = new ArrayList<>();
-        List<Device> any = new ArrayList<>();
-        devices.stream().filter(d -> d.covers(node, reports)).forEach(d -> (d.names(node) ? named : any).add(d));
-        return Stream.concat(named.stream(), any.stream()).toList();
+        return Stream.concat(naming(node).stream(), forAnyNode.stream().filter(d -> !d.names(node) && d.covers(node, reports)))
+                .toList();
+    }
+
+    /** The devices for which the configuration names the node, in document order. */
+    List<Device> naming(NodeId node) {
+        return byNodeName.getOrDefault(node.value(), List.of());
     }
 }

@@ -29,12 +29,11 @@ public final class SharedOutlets {
 
     public static List<SortedSet<NodeId>> find(FencingDevices devices, Collection<NodeId> nodes) {
         Map<String, SortedSet<NodeId>> users = new TreeMap<>();
-        for (Device device : devices.all()) {
-            if (device.agentClass() != FenceAgentClass.EVIDENCE) {
-                nodes.stream().filter(device::names).forEach(node -> outlets(device, node)
-                        .forEach(outlet -> users.computeIfAbsent(outlet, key -> new TreeSet<>())
-                                .add(node)));
-            }
+        for (NodeId node : nodes) {
+            devices.naming(node).stream()
+                    .filter(device -> device.agentClass() != FenceAgentClass.EVIDENCE)
+                    .flatMap(device -> outlets(device, node).stream())
+                    .forEach(outlet -> users.computeIfAbsent(outlet, key -> new TreeSet<>()).add(node));
         }
         return users.values().stream()
                 .filter(sharing -> sharing.size() > 1)
