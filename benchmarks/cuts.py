@@ -11,11 +11,12 @@ import time
 from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from rivals import CHOSEN, NODES, Systole, compared, run, running, switch, until  # noqa: E402
+from rivals import CHOSEN, NETWORKS, NODES, Pacemaker, Systole, compared, run, running, switch, until  # noqa: E402
 
 ADDRESS = "10.98.0.50"
 LIMIT = 120
 CALM = 4
+STARTED = 15  # seconds until all nodes have also started their management, which would share the cores with a failover
 AGENTS = "/usr/lib/ocf/resource.d"
 SWITCHES = tempfile.mkdtemp(dir=os.environ["disk"])  # a file for each node says whether it has power
 DEVICE = """<primitive id="power-%s" class="stonith" type="fence_dummy"><instance_attributes id="power-%s-a">
@@ -38,6 +39,13 @@ class Baseline(Systole):
     name = "Baseline"
     home = os.environ.get("BASELINE", "")
     tools = Systole.tools.replace(Systole.home, home)
+
+
+class TunedPacemaker(Pacemaker):
+    """Declares a node lost after half a second, as fast failure detection does: token, then 1.2 times that."""
+
+    name = "Tuned"
+    totem = f"token: {int(os.environ.get('TOKEN', '230'))}\ntoken_coefficient: 0"
 
 
 def answer():
@@ -78,6 +86,10 @@ def measure(cluster, cib=CIB, move="--ban --node {}"):
         until(cluster.name + " runs the group", answer, nodes, LIMIT, 0.02)
         found = {"cold start, s": time.monotonic() - nodes[0].begun}
         time.sleep(CALM)
+        if len(NETWORKS) > 1:
+            found = {"power cut, s": silence(nodes, cut, STARTED + random.random())}
+            print(f"{cluster.name:10} power cut, s {found['power cut, s']:.2f}", flush=True)
+            return found
         # A kill waits for the next monitor. Chance would hide a small difference, so versions get evenly spread kills.
         delays = (1.1, 1.3, 1.5, 1.7, 1.9) if Baseline.home else ()
         kills = [silence(nodes, lambda node, pid: node.start("kill -9 " + pid), delay) for delay in (None, *delays)]
@@ -120,6 +132,10 @@ agents = Path(shutil.copytree(AGENTS, os.environ["disk"] + "/agents", symlinks=T
 shutil.copy("benchmarks/listener", agents / "bench")
 run("mount", "--bind", agents, AGENTS)
 clusters = [Systole, Baseline] if Baseline.home else CHOSEN
+if len(NETWORKS) > 1 and Pacemaker in clusters:
+    clusters = [*clusters, TunedPacemaker]
 rounds = [{cluster: measure_round(cluster) for cluster in clusters} for _ in range(int((sys.argv + ["5"])[1]))]
 print("medians of %d" % len(rounds))
-compared({c: {what: statistics.median(r[c][what] for r in rounds) for what in rounds[0][c]} for c in clusters})
+medians = {c: {what: statistics.median(r[c][what] for r in rounds) for what in rounds[0][c]} for c in clusters}
+for rival in clusters[1:] or clusters:
+    compared({cluster: medians[cluster] for cluster in (clusters[0], rival)})

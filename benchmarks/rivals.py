@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 NODES = {"node%d" % n: "10.98.0.%d" % n for n in range(1, 1 + int(os.environ.get("NODES", "3")))}
+NETWORKS = range(int(os.environ.get("NETWORKS", "1")))
 LIMIT = 900
 BASE = "/run/systole"
 EMPTY = """<cib validate-with="pacemaker-3.7" crm_feature_set="3.16.0" admin_epoch="0" epoch="1" num_updates="0">
@@ -21,6 +22,7 @@ COROSYNC = """totem {
 version: 2
 cluster_name: scale
 transport: knet
+%s
 }
 nodelist {
 %s
@@ -48,12 +50,15 @@ class Node:
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.holder.stdout.readline()
         self.pid = int(Path("/proc/%d/task/%d/children" % (self.holder.pid, self.holder.pid)).read_text().split()[0])
-        run("ip", "link", "add", name, "type", "veth", "peer", "name", "eth0", "netns", str(self.pid))
-        run("ip", "link", "set", name, "master", "switch", "up")
-        self.sh("""ip link set lo up; ip link set eth0 up; ip address add %s/24 dev eth0
+        self.ports = [f"{name}-{network}" for network in NETWORKS]
+        for network, port in zip(NETWORKS, self.ports):
+            run("ip", "link", "add", port, "type", "veth", "peer", "name", f"eth{network}", "netns", str(self.pid))
+            run("ip", "link", "set", port, "master", bridge(network), "up")
+            self.sh(f"ip link set eth{network} up; ip address add {on_network(address, network)}/24 dev eth{network}")
+        self.sh("""ip link set lo up
             for d in /run /dev/shm /var/lib/corosync /var/log /etc/corosync /var/tmp; do
                 mkdir -p $d; mount -t tmpfs -o mode=1777 own $d; done
-            mkdir -m 755 /run/lock /run/resource-agents""" % address)
+            mkdir -m 755 /run/lock /run/resource-agents""")
         for kept in (BASE, "/var/lib/pacemaker"):  # on a real disk, as what is forced there takes its time
             self.sh("mkdir -p {0}; chmod 755 {1}; mount --bind {1} {0}".format(kept, tempfile.mkdtemp(dir=os.environ["disk"])))
         self.begun = None
@@ -93,7 +98,9 @@ class Node:
         return sum(map(int, sizes)) / 1024
 
     def end(self):
-        run("ip", "link", "delete", self.name)  # the kernel takes its time with those of a namespace that ends
+        # All networks fail at once. They are deleted here, as the kernel is slow with those of a namespace that ends.
+        lines = [f"link set {port} down" for port in self.ports] + [f"link delete {port}" for port in self.ports]
+        subprocess.run(["ip", "-batch", "-"], input="\n".join(lines), text=True, check=True)
         self.holder.kill()
         self.holder.wait()
 
@@ -109,21 +116,33 @@ class Systole:
         for node in nodes:
             node.sh(cls.tools + "systole configure /run/systole --unicast 0123456789abcdef0123456789abcdef01234567 " + words)
             Path("/proc/%d/root/run/systole/cib.xml" % node.pid).write_text(cib)
+            if len(NETWORKS) > 1:
+                cls.use_all_networks(Path(f"/proc/{node.pid}/root/run/systole/ha.cf"))
         for node in nodes:
             node.begun = time.monotonic()
             node.sh(cls.tools + "setsid systole node --base /run/systole > /var/log/cluster.log 2>&1 < /dev/null &")
+
+    @staticmethod
+    def use_all_networks(settings: Path) -> None:
+        """Also turns on fast failure detection."""
+        kept = [line for line in settings.read_text("utf-8").splitlines() if not line.startswith("ucast ")]
+        links = [f"ucast eth{n} {on_network(address, n)}" for n in NETWORKS for address in NODES.values()]
+        settings.write_text("\n".join([*kept, *links, "physical\n"]), "utf-8")
 
 
 class Pacemaker:
     name = "Pacemaker"
     tools = ""
+    totem = ""
 
     @classmethod
     def begin(cls, nodes, cib):
-        listed = "\n".join("node {\nring0_addr: %s\nname: %s\nnodeid: %s\n}" % (address, name, name[4:])
-                          for name, address in NODES.items())
+        listed = "\n".join("node {\n%sname: %s\nnodeid: %s\n}" % (
+            "".join(f"ring{n}_addr: {on_network(address, n)}\n" for n in NETWORKS), name, name[4:])
+            for name, address in NODES.items())
+        settings = COROSYNC % (cls.totem, listed, len(NODES) == 2)
         for node in nodes:
-            Path("/proc/%d/root/etc/corosync/corosync.conf" % node.pid).write_text(COROSYNC % (listed, len(NODES) == 2))
+            Path("/proc/%d/root/etc/corosync/corosync.conf" % node.pid).write_text(settings)
             node.begun = time.monotonic()
             node.sh("""install -d -o hacluster -g haclient -m 750 /run/crm /var/lib/pacemaker/cib \\
                     /var/lib/pacemaker/pengine /var/lib/pacemaker/cores /var/lib/pacemaker/blackbox /var/log/pacemaker
@@ -157,10 +176,20 @@ def online(cluster, node):
     return listed is not None and set(listed[1].split()) == set(NODES)
 
 
+def bridge(network: int) -> str:
+    return f"switch{network or ''}"
+
+
+def on_network(address: str, network: int) -> str:
+    """The address that a node has on a network, given its address on the first."""
+    return address.replace("10.98.0.", f"10.98.{network}.")
+
+
 def switch():
     run("ip", "link", "set", "lo", "up")
-    run("ip", "link", "add", "switch", "type", "bridge")
-    run("ip", "link", "set", "switch", "up")
+    for network in NETWORKS:
+        run("ip", "link", "add", bridge(network), "type", "bridge")
+        run("ip", "link", "set", bridge(network), "up")
 
 
 @contextlib.contextmanager
