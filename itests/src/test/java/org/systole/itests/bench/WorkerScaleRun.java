@@ -3,6 +3,9 @@ package org.systole.itests.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.systole.itests.fixture.RelayedFenceDevice;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +41,8 @@ public final class WorkerScaleRun {
     private static final int WORKERS = 256;
     private static final String VOTER = "node9";
     private static final List<String> VOTERS = List.of(VOTER, "node10", "node11");
+    private static final Pattern SLOW_STEP = Pattern.compile("A step of the controller took (\\d+) ms: (\\w+)");
+    private static final String DUMMY = "provider='heartbeat' type='Dummy'";
     private static final int SAMPLES = 9;
     private static final Duration SETTLING = Duration.ofMinutes(10);
 
@@ -56,7 +61,7 @@ public final class WorkerScaleRun {
     /** Takes the class path of the load generator. Exits with 1 if a ratio exceeds its limit. */
     public static void main(String[] arguments) throws Exception {
         ClusterSpec spec =
-                ClusterSpec.ofNodes(REAL_WORKERS + 3).withWorkers().withPlugsFor(names(REAL_WORKERS, WORKERS));
+                ClusterSpec.ofNodes(REAL_WORKERS + 3).withWorkers();
         double reference;
         try (TestCluster cluster = TestCluster.start("scale-5", ClusterSpec.ofNodes(5), WorkerScaleRun::stack)) {
             cluster.require("node1", TIMINGS + "; systole constraint location service prefers node1=10");
@@ -70,9 +75,8 @@ public final class WorkerScaleRun {
         System.exit(large.passed ? 0 : 1);
     }
 
-    /** After each change, the management bundles of eleven nodes would keep both cores busy for seconds. */
     private static SystoleStack stack(Bed bed) {
-        return new SystoleStack(bed).withManagementOnlyOn("node3");
+        return new SystoleStack(bed, Map.of("SYSTOLE_LOG", "INFO,org.systole.core.node.NodeLoop=DEBUG"));
     }
 
     private void measure(String classPath, double smallFailover) throws Exception {
@@ -105,6 +109,7 @@ public final class WorkerScaleRun {
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (PrintStream toStart = new PrintStream(load.getOutputStream(), true, StandardCharsets.UTF_8)) {
+            addClone();
             grow(WORKERS / 4, toStart);
             double[] quarter = {planning(), status()};
             grow(WORKERS, toStart);
@@ -122,10 +127,26 @@ public final class WorkerScaleRun {
             screenshot();
             cluster.require(VOTER, "systole online io100");
             loseVoters();
-
+            reportLongestStep();
         } finally {
             load.destroyForcibly();
         }
+    }
+
+    /** Covers all real nodes since their first start. Steps under 50 ms are not logged. */
+    private void reportLongestStep() {
+        double longest = 0.05;
+        String where = "none was longer";
+        for (String node : cluster.bed().nodes()) {
+            for (String line : cluster.console(node)) {
+                Matcher step = SLOW_STEP.matcher(line);
+                if (step.find() && Long.parseLong(step.group(1)) / 1000.0 > longest) {
+                    longest = Long.parseLong(step.group(1)) / 1000.0;
+                    where = step.group(2) + " on " + node;
+                }
+            }
+        }
+        report("longest step of a controller (" + where + "), against one second", longest, 1, 1);
     }
 
     /** Neither the loss of the leader nor that of all voters may restart a resource or fence a worker. */
@@ -197,30 +218,64 @@ public final class WorkerScaleRun {
         return IntStream.range(from, to).mapToObj(WorkerScaleRun::name).toList();
     }
 
-    /** Each worker gets two groups of two resources, which may also run on its partner. */
-    private void grow(int size, PrintStream toStart) throws IOException {
+    /** The clone stands for a storage network. The shared fence device keeps only the voters. */
+    private void addClone() throws IOException {
+        String voters = VOTERS.stream().map(voter -> voter + ":" + RelayedFenceDevice.plug(voter)).collect(Collectors.joining(";"));
+        cluster.require(VOTER, "crm_resource -r power -p pcmk_host_map -v '" + voters + "'");
+        add("<clone id='storage'><meta_attributes id='storage-meta'>"
+                + "<nvpair id='storage-interleave' name='interleave' value='true'/></meta_attributes>"
+                + primitive("network", DUMMY) + "</clone>", afterClone("service"));
+    }
 
-        String added = String.join(",", names(workers, size));
-        cluster.require(VOTER, "systole worker add --new " + added);
-        toStart.println(added);
-        awaitHealthy(VOTER);
-        StringBuilder resources = new StringBuilder();
-        StringBuilder constraints = new StringBuilder();
-        for (int index = workers == REAL_WORKERS ? 0 : workers; index < size; index++) {
-            for (String group : List.of(name(index) + "-a", name(index) + "-b")) {
-                String agent =
-                        index < REAL_WORKERS ? "provider='heartbeat' type='Dummy'" : "provider='memory' type='Service'";
-                resources.append("<group id='" + group + "'>" + primitive(group + "1", agent)
-                        + primitive(group + "2", agent) + "</group>");
-                constraints.append(WorkerSetup.pair(group, name(index), name(index ^ 1)));
-            }
-        }
+    private static String afterClone(String group) {
+        return ("<rsc_order id='%1$s-after' first='storage' then='%1$s'/>"
+                + "<rsc_colocation id='%1$s-with' rsc='%1$s' with-rsc='storage' score='INFINITY'/>").formatted(group);
+    }
+
+    /** A device for one machine, as IPMI is. */
+    private static String fenceDevice(String worker) {
+        return """
+            <primitive id='fence-%1$s' class='stonith' type='fence_relay'>
+              <instance_attributes id='fence-%1$s-p'>
+                <nvpair id='fence-%1$s-host' name='pcmk_host_list' value='%1$s'/>
+                <nvpair id='fence-%1$s-plug' name='plug' value='%2$s'/>
+              </instance_attributes>
+              <meta_attributes id='fence-%1$s-meta'>
+                <nvpair id='fence-%1$s-kind' name='fencing-kind' value='power'/>
+              </meta_attributes>
+              <operations><op id='fence-%1$s-m' name='monitor' interval='60s'/></operations>
+            </primitive>""".formatted(worker, RelayedFenceDevice.plug(worker));
+    }
+
+    private void add(CharSequence resources, CharSequence constraints) throws IOException {
         Files.writeString(
                 cluster.bed().inside(VOTER, "/var/tmp/added.xml"),
                 "<configuration><resources>" + resources + "</resources><constraints>" + constraints
                         + "</constraints></configuration>");
-        long start = System.nanoTime();
         cluster.require(VOTER, "cibadmin --modify --timeout 200 --xml-file /var/tmp/added.xml");
+    }
+
+    /** Each worker gets a fence device, and two groups of two resources, which may also run on its partner. */
+    private void grow(int size, PrintStream toStart) throws IOException {
+        int first = workers == REAL_WORKERS ? 0 : workers;
+        String added = String.join(",", names(workers, size));
+        cluster.require(VOTER, "systole worker add --new " + added);
+        add(names(first, size).stream().map(WorkerScaleRun::fenceDevice).collect(Collectors.joining()), "");
+        toStart.println(added);
+        awaitHealthy(VOTER);
+        StringBuilder resources = new StringBuilder();
+        StringBuilder constraints = new StringBuilder();
+        for (int index = first; index < size; index++) {
+            for (String group : List.of(name(index) + "-a", name(index) + "-b")) {
+                String agent =
+                        index < REAL_WORKERS ? DUMMY : "provider='memory' type='Service'";
+                resources.append("<group id='" + group + "'>" + primitive(group + "1", agent)
+                        + primitive(group + "2", agent) + "</group>");
+                constraints.append(WorkerSetup.pair(group, name(index), name(index ^ 1))).append(afterClone(group));
+            }
+        }
+        long start = System.nanoTime();
+        add(resources, constraints);
         awaitHealthy(VOTER);
         assertThat(command(VOTER, "crm_resource --locate -r " + name(size - 1) + "-b2"))
                 .contains("is running on");

@@ -32,6 +32,9 @@ final class NodeLoop implements AutoCloseable {
     /** How long one step may take before this node leaves the view: far more than any configuration needs. */
     static final Duration STEP_LIMIT = Duration.ofSeconds(30);
 
+    /** A step that takes longer is logged; {@code benchmarks/scale --workers} reads these lines. */
+    private static final long SLOW_STEP_MILLIS = 50;
+
     private static final Event NEWS = new Event.Tick();
     private static final Event TICK = new Event.Tick();
 
@@ -198,6 +201,7 @@ final class NodeLoop implements AutoCloseable {
      *     org.systole.core.settings.WatchdogSettings#certainlyOff})
      */
     private void stepNow(Event event, long known) {
+        long start = System.nanoTime();
         progress.begin();
         try {
             List<Effect> effects = controller.handle(event, monotonicMillis.getAsLong(), wallSeconds.getAsLong());
@@ -214,6 +218,10 @@ final class NodeLoop implements AutoCloseable {
             }
         } finally {
             progress.end();
+            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+            if (millis >= SLOW_STEP_MILLIS) {
+                log.debug("A step of the controller took {} ms: {}", millis, event.getClass().getSimpleName());
+            }
         }
     }
 
