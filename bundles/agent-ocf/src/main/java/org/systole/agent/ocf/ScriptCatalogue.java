@@ -1,5 +1,6 @@
 package org.systole.agent.ocf;
 
+import org.systole.support.FileChanges;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Dictionary;
@@ -42,6 +43,7 @@ public final class ScriptCatalogue {
     private final Surroundings surroundings;
     private final SortedMap<String, Registered> registered = new TreeMap<>();
     private final ScheduledThreadPoolExecutor clock;
+    private final FileChanges settingsChanges;
     private final ScanFilter scans = new ScanFilter();
     private Settings settings = Settings.defaults();
     private boolean closed;
@@ -68,6 +70,7 @@ public final class ScriptCatalogue {
     ScriptCatalogue(Services services, Surroundings surroundings) {
         this.services = services;
         this.surroundings = surroundings;
+        this.settingsChanges = new FileChanges(settingsFiles());
         this.clock = new PeriodicExecutor(DaemonThreads.factory("systole-scripts"));
         takeSettings();
         scans.start(new ScriptFinder(settings).directories());
@@ -88,7 +91,7 @@ public final class ScriptCatalogue {
 
     /** The periodic check, which is cheap while the settings and the directories stay the same. */
     synchronized void lookIfChanged() {
-        if (!readSettings().equals(settings) || scans.shouldScan(new ScriptFinder(settings).directories())) {
+        if ((settingsChanges.mayHaveChanged() && !readSettings().equals(settings)) || scans.shouldScan(new ScriptFinder(settings).directories())) {
             look();
         }
     }
@@ -123,12 +126,16 @@ public final class ScriptCatalogue {
     }
 
     private Settings readSettings() {
+        return Settings.read(settingsFiles());
+    }
+
+    private List<Path> settingsFiles() {
         List<Path> candidates = new ArrayList<>();
         if (surroundings.hasBase()) {
             candidates.add(surroundings.base().resolve(Settings.FILE));
         }
         candidates.add(surroundings.home().resolve("etc").resolve(Settings.FILE));
-        return Settings.read(candidates);
+        return candidates;
     }
 
     private void takeSettings() {

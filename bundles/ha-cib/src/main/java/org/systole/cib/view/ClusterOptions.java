@@ -25,12 +25,14 @@ public final class ClusterOptions {
     private final boolean maintenance;
     private final boolean stopAll;
     private final QuorumPolicy quorumPolicy;
+    private final Duration recheckInterval;
 
     ClusterOptions(SortedMap<String, String> values) {
         this.values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
         this.symmetric = truth("symmetric-cluster", true);
         this.maintenance = truth("maintenance-mode", false);
         this.stopAll = truth("stop-all-resources", false);
+        this.recheckInterval = duration("cluster-recheck-interval");
         QuorumPolicy policy = QuorumPolicy.of(get("no-quorum-policy", "stop"));
         this.quorumPolicy = policy == QuorumPolicy.FENCE && !fencingEnabled() ? QuorumPolicy.STOP : policy;
     }
@@ -73,6 +75,11 @@ public final class ClusterOptions {
     /** The value of an option of type duration, or its default. */
     public Duration duration(String name) {
         return Text.span(value(name), Duration.ZERO);
+    }
+
+    /** The longest time between two plans; 0 for no limit. The coordinator asks for it at each tick. */
+    public Duration recheckInterval() {
+        return recheckInterval;
     }
 
     /** How long the coordinator waits for a member that is late. */

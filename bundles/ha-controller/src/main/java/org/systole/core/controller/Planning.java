@@ -175,7 +175,7 @@ final class Planning {
         if (millis < LEAST_RECHECK_MILLIS || millis >= most) {
             return millis >= most;
         }
-        long wanted = known.state.options().duration("cluster-recheck-interval").toMillis();
+        long wanted = known.state.options().recheckInterval().toMillis();
         return wanted > 0 && millis >= wanted;
     }
 
