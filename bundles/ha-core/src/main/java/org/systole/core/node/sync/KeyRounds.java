@@ -1,5 +1,6 @@
 package org.systole.core.node.sync;
 
+import org.systole.support.FileChanges;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class KeyRounds implements AutoCloseable {
 
     private final NodeId self;
     private final Path file;
+    private final FileChanges changes;
     private final Messenger messenger;
     private final Membership membership;
     private final Consumer<KeyRing> use;
@@ -75,6 +77,7 @@ public final class KeyRounds implements AutoCloseable {
             NodeId self, Path file, KeyRing keys, Messenger messenger, Membership membership, Consumer<KeyRing> use) {
         this.self = self;
         this.file = file;
+        this.changes = new FileChanges(List.of(file));
         this.messenger = messenger;
         this.membership = membership;
         this.use = use;
@@ -108,7 +111,7 @@ public final class KeyRounds implements AutoCloseable {
     /** Looks at the file once, and asks the members if there is a reason to. */
     void look() {
         try {
-            Reading now = read();
+            Reading now = changes.mayHaveChanged() || last.ring().isEmpty() ? read() : last;
             boolean news = now.same(last) && !now.same(taken);
             last = now;
             if (news) {
