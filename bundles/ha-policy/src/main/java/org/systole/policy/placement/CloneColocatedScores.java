@@ -53,13 +53,13 @@ final class CloneColocatedScores {
      * by experiment with Pacemaker.
      */
     int company(Instance copy, NodeStatus node) {
-        int[] scores = new int[health.nodes().size()];
+        int score = 0;
         for (ResolvedColocation link : links.to(copy.top())) {
             if (attraction.draws(link)) {
                 boolean several = links.copies(link) > 0;
                 int[] wishes = several ? own.located(link.dependent()) : own.of(link.dependent());
-                scores = ColocatedScores.merge(
-                        scores, attraction.near(link, wishes), (double) link.score() / Score.INFINITY);
+                score = ColocatedScores.merge(
+                        score, attraction.near(link, wishes)[node.index()], (double) link.score() / Score.INFINITY);
             }
         }
         for (ResolvedColocation link : links.from(copy)) {
@@ -68,10 +68,10 @@ final class CloneColocatedScores {
                 int[] wishes = link.primary() instanceof RuntimeResource.Clone several
                         ? whole(several, primary)
                         : own.of(primary);
-                scores = ColocatedScores.merge(scores, wishes, (double) link.score() / Score.INFINITY);
+                score = ColocatedScores.merge(score, wishes[node.index()], (double) link.score() / Score.INFINITY);
             }
         }
-        return scores[node.index()];
+        return score;
     }
 
     private int[] whole(RuntimeResource.Clone clones, Instance copy) {
@@ -92,7 +92,8 @@ final class CloneColocatedScores {
         int[] wishes = several ? own.located(dependent) : own.of(dependent).clone();
         attraction.attract(dependent, several ? links.to(dependent.top()) : attraction.drawing(dependent), wishes);
         wishes = attraction.near(link, wishes);
-        for (int i = 0; attraction.possible(wishes) && i < scores.length; i++) {
+        boolean possible = attraction.possible(wishes);
+        for (int i = 0; possible && i < scores.length; i++) {
             boolean apartFromBad = factor < 0 && wishes[i] < 0;
             int sum = apartFromBad
                     ? scores[i]

@@ -1,5 +1,6 @@
 package org.systole.policy.placement;
 
+import org.systole.cib.view.Primitive;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -79,6 +80,7 @@ final class ColocatedScores {
         int most = Math.min(MOST_MERGES, left);
         int merges = 0;
         Set<ResourceId> path = new LinkedHashSet<>(Set.of(instance.id()));
+        int[] candidates = candidates(scores);
         Drawn here = new Drawn(null, instance, 1, scores, drawing);
         while (here != null) {
             ResolvedColocation link = here.open.hasNext() && merges < most ? here.open.next() : null;
@@ -86,9 +88,10 @@ final class ColocatedScores {
                 path.remove(here.instance.id());
                 if (here.before != null && possible(here.scores)) {
                     System.arraycopy(here.scores, 0, here.before.scores, 0, here.scores.length);
+                    candidates = here.before.before == null ? candidates(scores) : candidates;
                 }
                 here = here.before;
-            } else if (draws(link) && path.add(link.dependent().id())) {
+            } else if (draws(link) && !excludesAll(link, here.strength, candidates) && path.add(link.dependent().id())) {
                 merges++;
                 double factor = here.strength * link.score() / Score.INFINITY;
                 boolean several = links.copies(link) > 0;
@@ -104,6 +107,29 @@ final class ColocatedScores {
             }
         }
         left -= merges;
+    }
+
+    private int[] candidates(int[] scores) {
+        return Arrays.stream(able).filter(node -> scores[node] > Score.MINUS_INFINITY).toArray();
+    }
+
+    /**
+     * Whether the dependent is banned from all of these nodes, so that its wish would be dropped. That is the usual case
+     * for an instance of a clone on which hundreds of resources depend, each confined to a few nodes.
+     */
+    private boolean excludesAll(ResolvedColocation link, double strength, int[] candidates) {
+        Primitive dependent = link.dependent().primitive();
+        boolean plain = link.itself() && !dependent.cloned() && !dependent.implied();
+        if (!plain || strength != 1 || link.score() != Score.INFINITY) {
+            return false;
+        }
+        int[] wishes = own.of(link.dependent());
+        for (int node : candidates) {
+            if (wishes[node] > Score.MINUS_INFINITY) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Those that may draw the instance: bound to itself, or to the clone or bundle of which it leads a copy. */
@@ -148,12 +174,15 @@ final class ColocatedScores {
     static int[] merge(int[] scores, int[] wishes, double factor) {
         int[] merged = scores.clone();
         for (int i = 0; i < merged.length; i++) {
-            boolean apartFromBad = factor < 0 && wishes[i] < 0;
-            if (wishes[i] != 0 && !apartFromBad) {
-                merged[i] = Score.add(merged[i], weakened(wishes[i], factor));
-            }
+            merged[i] = merge(merged[i], wishes[i], factor);
         }
         return merged;
+    }
+
+    /** The same for one node. */
+    static int merge(int score, int wish, double factor) {
+        boolean apartFromBad = factor < 0 && wish < 0;
+        return wish == 0 || apartFromBad ? score : Score.add(score, weakened(wish, factor));
     }
 
     /**

@@ -277,8 +277,10 @@ final class Colocations {
     private void near(ResolvedColocation link, List<NodeStatus> places, int[] scores) {
         boolean[] near = nodes(link, places);
         apply(link, near, scores);
+        // An instance of a clone on a node that the dependent cannot use explains nothing, and there may be hundreds.
+        int[] usable = link.primary() instanceof RuntimeResource.Clone ? own.of(link.dependent()) : null;
         for (int i = 0; i < near.length; i++) {
-            if (near[i]) {
+            if (near[i] && (usable == null || usable[i] > Score.MINUS_INFINITY)) {
                 NodeStatus node = health.nodes().get(i);
                 causes.add(
                         link.dependent(),

@@ -96,7 +96,7 @@ record ResolvedColocation(
                 .isPresent();
         return parent
                 || primary.id().value().equals(object)
-                || dependent.top().value().equals(object.replaceFirst(":\\d+$", ""));
+                || dependent.top().value().equals(object.indexOf(':') < 0 ? object : object.replaceFirst(":\\d+$", ""));
     }
 
     /** Whether it speaks of a role the dependent may take, and not of where it is. */

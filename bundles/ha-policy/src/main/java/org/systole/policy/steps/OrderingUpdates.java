@@ -1,5 +1,6 @@
 package org.systole.policy.steps;
 
+import java.util.stream.Stream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,17 +19,39 @@ import org.systole.policy.state.Role;
  * Ordering).
  */
 final class OrderingUpdates {
-    private final Map<ResourceActions, List<Ordering>> byFirst = new LinkedHashMap<>();
+    private final Map<ResourceActions, List<Tracked>> byFirst = new LinkedHashMap<>();
+    private final Map<ResourceActions, List<Tracked>> involving = new LinkedHashMap<>();
     private final Map<ResourceActions, List<Ordering>> byThen = new LinkedHashMap<>();
     private final MandatoryDependents followers;
     private final Deque<ResourceActions> queue = new ArrayDeque<>();
     private final Set<ResourceActions> queued = new LinkedHashSet<>();
 
+    /** An ordering, and whether one of its resources has changed since it was last applied. */
+    private static final class Tracked {
+        private final Ordering relation;
+        private boolean changed = true;
+
+        Tracked(Ordering relation) {
+            this.relation = relation;
+        }
+
+        /** An ordering after a clone reads all instances, so applying it for each would take quadratic time. */
+        boolean isDue() {
+            return changed || relation.first().size() == 1 || relation.then().migrates();
+        }
+    }
+
     private OrderingUpdates(List<Ordering> relations, MandatoryDependents followers) {
         this.followers = followers;
         for (Ordering relation : relations) {
-            relation.first().forEach(f -> byFirst.computeIfAbsent(f, w -> new ArrayList<>())
-                    .add(relation));
+            Tracked tracked = new Tracked(relation);
+            for (ResourceActions first : relation.first()) {
+                byFirst.computeIfAbsent(first, w -> new ArrayList<>()).add(tracked);
+            }
+            if (relation.first().size() > 1) {
+                Stream.concat(relation.first().stream(), Stream.of(relation.then()))
+                        .forEach(work -> involving.computeIfAbsent(work, w -> new ArrayList<>()).add(tracked));
+            }
             byThen.computeIfAbsent(relation.then(), w -> new ArrayList<>()).add(relation);
         }
     }
@@ -53,6 +76,7 @@ final class OrderingUpdates {
     }
 
     private void touched(ResourceActions work) {
+        involving.getOrDefault(work, List.of()).forEach(tracked -> tracked.changed = true);
         if (queued.add(work)) {
             queue.add(work);
         }
@@ -61,9 +85,10 @@ final class OrderingUpdates {
     private void consequences(ResourceActions work) {
         itself(work);
         followers.chained(work).forEach(this::touched); // a chain of colocations counts before the orders along it
-        for (Ordering relation : byFirst.getOrDefault(work, List.of())) {
-            if (relation.mandatory()) {
-                forward(relation);
+        for (Tracked tracked : byFirst.getOrDefault(work, List.of())) {
+            if (tracked.relation.mandatory() && tracked.isDue()) {
+                tracked.changed = false;
+                forward(tracked.relation);
             }
         }
         for (Ordering relation : byThen.getOrDefault(work, List.of())) {
