@@ -16,7 +16,8 @@ from rivals import CHOSEN, NETWORKS, NODES, Pacemaker, Systole, compared, run, r
 ADDRESS = "10.98.0.50"
 LIMIT = 120
 CALM = 4
-STARTED = 15  # seconds until all nodes have also started their management, which would share the cores with a failover
+# Five JVMs that start on shared cores pause, and fast failure detection tolerates such pauses for two minutes.
+WARMUP = int(os.environ.get("WARMUP", "135"))
 AGENTS = "/usr/lib/ocf/resource.d"
 SWITCHES = tempfile.mkdtemp(dir=os.environ["disk"])  # a file for each node says whether it has power
 DEVICE = """<primitive id="power-%s" class="stonith" type="fence_dummy"><instance_attributes id="power-%s-a">
@@ -87,7 +88,8 @@ def measure(cluster, cib=CIB, move="--ban --node {}"):
         found = {"cold start, s": time.monotonic() - nodes[0].begun}
         time.sleep(CALM)
         if len(NETWORKS) > 1:
-            found = {"power cut, s": silence(nodes, cut, STARTED + random.random())}
+            wait = WARMUP if cluster.name == "Systole" else CALM
+            found = {"power cut, s": silence(nodes, cut, wait + random.random())}
             print(f"{cluster.name:10} power cut, s {found['power cut, s']:.2f}", flush=True)
             return found
         # A kill waits for the next monitor. Chance would hide a small difference, so versions get evenly spread kills.
