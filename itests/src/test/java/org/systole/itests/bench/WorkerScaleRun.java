@@ -3,9 +3,6 @@ package org.systole.itests.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.systole.itests.fixture.RelayedFenceDevice;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,6 +24,7 @@ import org.systole.cib.Xml;
 import org.systole.itests.browser.Browser;
 import org.systole.itests.browser.ConsoleUser;
 import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.RelayedFenceDevice;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.fixture.WorkerSetup;
@@ -60,8 +60,7 @@ public final class WorkerScaleRun {
 
     /** Takes the class path of the load generator. Exits with 1 if a ratio exceeds its limit. */
     public static void main(String[] arguments) throws Exception {
-        ClusterSpec spec =
-                ClusterSpec.ofNodes(REAL_WORKERS + 3).withWorkers();
+        ClusterSpec spec = ClusterSpec.ofNodes(REAL_WORKERS + 3).withWorkers();
         double reference;
         try (TestCluster cluster = TestCluster.start("scale-5", ClusterSpec.ofNodes(5), WorkerScaleRun::stack)) {
             cluster.require("node1", TIMINGS + "; systole constraint location service prefers node1=10");
@@ -220,16 +219,21 @@ public final class WorkerScaleRun {
 
     /** The clone stands for a storage network. The shared fence device keeps only the voters. */
     private void addClone() throws IOException {
-        String voters = VOTERS.stream().map(voter -> voter + ":" + RelayedFenceDevice.plug(voter)).collect(Collectors.joining(";"));
+        String voters = VOTERS.stream()
+                .map(voter -> voter + ":" + RelayedFenceDevice.plug(voter))
+                .collect(Collectors.joining(";"));
         cluster.require(VOTER, "crm_resource -r power -p pcmk_host_map -v '" + voters + "'");
-        add("<clone id='storage'><meta_attributes id='storage-meta'>"
-                + "<nvpair id='storage-interleave' name='interleave' value='true'/></meta_attributes>"
-                + primitive("network", DUMMY) + "</clone>", afterClone("service"));
+        add(
+                "<clone id='storage'><meta_attributes id='storage-meta'>"
+                        + "<nvpair id='storage-interleave' name='interleave' value='true'/></meta_attributes>"
+                        + primitive("network", DUMMY) + "</clone>",
+                afterClone("service"));
     }
 
     private static String afterClone(String group) {
         return ("<rsc_order id='%1$s-after' first='storage' then='%1$s'/>"
-                + "<rsc_colocation id='%1$s-with' rsc='%1$s' with-rsc='storage' score='INFINITY'/>").formatted(group);
+                        + "<rsc_colocation id='%1$s-with' rsc='%1$s' with-rsc='storage' score='INFINITY'/>")
+                .formatted(group);
     }
 
     /** A device for one machine, as IPMI is. */
@@ -244,7 +248,8 @@ public final class WorkerScaleRun {
                 <nvpair id='fence-%1$s-kind' name='fencing-kind' value='power'/>
               </meta_attributes>
               <operations><op id='fence-%1$s-m' name='monitor' interval='60s'/></operations>
-            </primitive>""".formatted(worker, RelayedFenceDevice.plug(worker));
+            </primitive>"""
+                .formatted(worker, RelayedFenceDevice.plug(worker));
     }
 
     private void add(CharSequence resources, CharSequence constraints) throws IOException {
@@ -267,11 +272,12 @@ public final class WorkerScaleRun {
         StringBuilder constraints = new StringBuilder();
         for (int index = first; index < size; index++) {
             for (String group : List.of(name(index) + "-a", name(index) + "-b")) {
-                String agent =
-                        index < REAL_WORKERS ? DUMMY : "provider='memory' type='Service'";
+                String agent = index < REAL_WORKERS ? DUMMY : "provider='memory' type='Service'";
                 resources.append("<group id='" + group + "'>" + primitive(group + "1", agent)
                         + primitive(group + "2", agent) + "</group>");
-                constraints.append(WorkerSetup.pair(group, name(index), name(index ^ 1))).append(afterClone(group));
+                constraints
+                        .append(WorkerSetup.pair(group, name(index), name(index ^ 1)))
+                        .append(afterClone(group));
             }
         }
         long start = System.nanoTime();

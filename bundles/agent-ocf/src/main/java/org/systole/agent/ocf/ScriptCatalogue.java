@@ -1,6 +1,5 @@
 package org.systole.agent.ocf;
 
-import org.systole.support.FileChanges;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Dictionary;
@@ -20,6 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.support.DaemonThreads;
+import org.systole.support.FileChanges;
 import org.systole.support.PeriodicExecutor;
 
 /**
@@ -91,7 +91,8 @@ public final class ScriptCatalogue {
 
     /** The periodic check, which is cheap while the settings and the directories stay the same. */
     synchronized void lookIfChanged() {
-        if ((settingsChanges.mayHaveChanged() && !readSettings().equals(settings)) || scans.shouldScan(new ScriptFinder(settings).directories())) {
+        if ((settingsChanges.mayHaveChanged() && !readSettings().equals(settings))
+                || scans.shouldScan(new ScriptFinder(settings).directories())) {
             look();
         }
     }

@@ -1,23 +1,23 @@
 package org.systole.cib.view;
 
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.Collections;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -50,17 +50,21 @@ public final class FenceDevices {
         this.primitives = all.stream().filter(Primitive::fencing).toList();
         this.requiresUnfencing =
                 !primitives.isEmpty() && all.stream().anyMatch(p -> p.asked().equals("unfencing"));
-        this.levels = excerpt.childOrEmpty("fencing-topology").children("fencing-level").toList();
+        this.levels = excerpt.childOrEmpty("fencing-topology")
+                .children("fencing-level")
+                .toList();
         for (Element level : levels) {
             for (String device : level.attribute("devices", "").split("[ ,]+", -1)) {
-                level.attribute("target").ifPresent(levelTargets.computeIfAbsent(device, id -> new LinkedHashSet<>())::add);
+                level.attribute("target")
+                        .ifPresent(levelTargets.computeIfAbsent(device, id -> new LinkedHashSet<>())::add);
             }
         }
         view.nodes().forEach(node -> configured.putIfAbsent(node.id(), node));
-        view.locations().stream()
-                .filter(location -> !location.promotedOnly())
-                .forEach(location -> locations.computeIfAbsent(location.resource(), id -> new ArrayList<>()).add(location));
-        this.hasLocationRules = primitives.stream().flatMap(this::locations).anyMatch(location -> !location.rules().isEmpty());
+        view.locations().stream().filter(location -> !location.promotedOnly()).forEach(location -> locations
+                .computeIfAbsent(location.resource(), id -> new ArrayList<>())
+                .add(location));
+        this.hasLocationRules = primitives.stream().flatMap(this::locations).anyMatch(location -> !location.rules()
+                .isEmpty());
     }
 
     /** Reads the {@code <cib>}; date rules are evaluated at the given moment. */
@@ -134,9 +138,12 @@ public final class FenceDevices {
     public List<FenceDevice> devices(Map<NodeId, SortedMap<String, String>> nodes) {
         Resolved last = resolved;
         boolean current = last != null
-                && (hasLocationRules ? last.nodes().equals(nodes) : last.nodes().keySet().equals(nodes.keySet()));
+                && (hasLocationRules
+                        ? last.nodes().equals(nodes)
+                        : last.nodes().keySet().equals(nodes.keySet()));
         if (!current) {
-            last = new Resolved(new TreeMap<>(nodes), devices(primitives, nodes, (device, contexts) -> device.parameters()));
+            last = new Resolved(
+                    new TreeMap<>(nodes), devices(primitives, nodes, (device, contexts) -> device.parameters()));
             resolved = last;
         }
         return last.devices();
@@ -175,7 +182,10 @@ public final class FenceDevices {
         for (Primitive primitive : wanted) {
             SortedMap<String, String> parameters = resolver.apply(primitive, attributes);
             FenceTargets targets = FenceTargets.of(
-                    primitive.type(), parameters, names, levelTargets.getOrDefault(primitive.id().value(), Set.of()));
+                    primitive.type(),
+                    parameters,
+                    names,
+                    levelTargets.getOrDefault(primitive.id().value(), Set.of()));
             devices.add(new FenceDevice(primitive, parameters, targets, banned(primitive, known, attributes)));
         }
         return List.copyOf(devices);

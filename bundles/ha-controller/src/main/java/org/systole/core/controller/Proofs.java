@@ -1,9 +1,9 @@
 package org.systole.core.controller;
 
-import java.util.Comparator;
-import java.util.Map;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -83,7 +83,8 @@ final class Proofs {
         List<Device> due = devices.all().stream()
                 .filter(device -> !underWay.contains(device.id()) && isDue(device, turn))
                 .filter(device -> Executors.drives(known.me(), device))
-                .sorted(Comparator.comparingLong(device -> last(device).map(DeviceReport::at).orElse(Long.MIN_VALUE)))
+                .sorted(Comparator.comparingLong(
+                        device -> last(device).map(DeviceReport::at).orElse(Long.MIN_VALUE)))
                 .limit(CONCURRENT_CHECKS - underWay.size())
                 .toList();
         for (Device device : due) {
@@ -142,8 +143,7 @@ final class Proofs {
         if (digest != null && e.looked()) {
             found.put(
                     e.device(),
-                    new DeviceReport(
-                            e.device(), known.self(), digest, e.ok(), e.nodes(), e.said(), known.at()));
+                    new DeviceReport(e.device(), known.self(), digest, e.ok(), e.nodes(), e.said(), known.at()));
         }
     }
 

@@ -63,9 +63,9 @@ final class QuorumGrace {
 
     /** Whether a worker's resources could start elsewhere while it runs: at another site, or after a fabric fencing. */
     boolean canBeReplacedWhileRunning(NodeId worker) {
-        return canBeReplacedWhileRunning(FencingTopology.of(
-                        known.fencingDevices(), known.state.fencing().reports())
-                .of(worker));
+        return canBeReplacedWhileRunning(
+                FencingTopology.of(known.fencingDevices(), known.state.fencing().reports())
+                        .of(worker));
     }
 
     boolean canBeReplacedWhileRunning(FencingTopology.Levels levels) {

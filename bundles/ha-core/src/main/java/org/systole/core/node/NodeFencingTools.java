@@ -32,7 +32,7 @@ record NodeFencingTools(NodeId self, PlugIns plugIns, Supplier<ClusterState> sta
 
     @Override
     public Optional<Outcome> look(String device, Kind kind, Duration timeout) {
-        return FencingDevices.deviceOn(self, state.get(), device).flatMap(d -> plugIns.fencing()
-                .look(d, kind, timeout));
+        return FencingDevices.deviceOn(self, state.get(), device)
+                .flatMap(d -> plugIns.fencing().look(d, kind, timeout));
     }
 }

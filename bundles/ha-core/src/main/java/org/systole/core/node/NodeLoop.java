@@ -220,7 +220,10 @@ final class NodeLoop implements AutoCloseable {
             progress.end();
             long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
             if (millis >= SLOW_STEP_MILLIS) {
-                log.debug("A step of the controller took {} ms: {}", millis, event.getClass().getSimpleName());
+                log.debug(
+                        "A step of the controller took {} ms: {}",
+                        millis,
+                        event.getClass().getSimpleName());
             }
         }
     }

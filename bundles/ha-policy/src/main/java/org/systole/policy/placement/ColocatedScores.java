@@ -1,6 +1,5 @@
 package org.systole.policy.placement;
 
-import org.systole.cib.view.Primitive;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Score;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
@@ -91,7 +91,9 @@ final class ColocatedScores {
                     candidates = here.before.before == null ? candidates(scores) : candidates;
                 }
                 here = here.before;
-            } else if (draws(link) && !excludesAll(link, here.strength, candidates) && path.add(link.dependent().id())) {
+            } else if (draws(link)
+                    && !excludesAll(link, here.strength, candidates)
+                    && path.add(link.dependent().id())) {
                 merges++;
                 double factor = here.strength * link.score() / Score.INFINITY;
                 boolean several = links.copies(link) > 0;
@@ -110,7 +112,9 @@ final class ColocatedScores {
     }
 
     private int[] candidates(int[] scores) {
-        return Arrays.stream(able).filter(node -> scores[node] > Score.MINUS_INFINITY).toArray();
+        return Arrays.stream(able)
+                .filter(node -> scores[node] > Score.MINUS_INFINITY)
+                .toArray();
     }
 
     /**

@@ -1,6 +1,5 @@
 package org.systole.policy.steps;
 
-import java.util.stream.Stream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -9,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.systole.cib.view.Primitive;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.Role;
@@ -50,7 +50,9 @@ final class OrderingUpdates {
             }
             if (relation.first().size() > 1) {
                 Stream.concat(relation.first().stream(), Stream.of(relation.then()))
-                        .forEach(work -> involving.computeIfAbsent(work, w -> new ArrayList<>()).add(tracked));
+                        .forEach(work -> involving
+                                .computeIfAbsent(work, w -> new ArrayList<>())
+                                .add(tracked));
             }
             byThen.computeIfAbsent(relation.then(), w -> new ArrayList<>()).add(relation);
         }

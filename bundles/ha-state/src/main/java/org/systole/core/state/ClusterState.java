@@ -1,6 +1,5 @@
 package org.systole.core.state;
 
-import org.systole.cib.view.FenceDevices;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -21,6 +20,7 @@ import org.systole.cib.Element;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.FenceDevices;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.model.Incarnation;
 import org.systole.core.plugin.ClusterPlugins;

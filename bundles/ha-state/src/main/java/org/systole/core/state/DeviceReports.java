@@ -1,15 +1,15 @@
 package org.systole.core.state;
 
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 
 /**
@@ -36,7 +36,11 @@ public record DeviceReports(List<DeviceReport> all, long asked) {
         }
         SortedMap<DeviceReport, DeviceReport> newest = new TreeMap<>(ORDER);
         Stream.concat(all.stream(), reports.stream()).forEach(report -> newest.put(report, report));
-        return new DeviceReports(newest.values().stream().filter(r -> configured.test(r.device())).toList(), asked);
+        return new DeviceReports(
+                newest.values().stream()
+                        .filter(r -> configured.test(r.device()))
+                        .toList(),
+                asked);
     }
 
     DeviceReports asked(long at) {

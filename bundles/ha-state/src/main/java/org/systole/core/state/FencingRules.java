@@ -184,7 +184,8 @@ final class FencingRules {
     ClusterState proved(Entry.DevicesProved entry) throws Refused {
         refuseIf(
                 !state.node(entry.node()).isLiving(entry.incarnation()), entry.node() + " has a different incarnation");
-        DeviceReports now = fencing.reports().with(entry.reports(), d -> state.facts().of(new ResourceId(d)).isPresent());
+        DeviceReports now = fencing.reports()
+                .with(entry.reports(), d -> state.facts().of(new ResourceId(d)).isPresent());
         return state.withFencing(fencing.with(now));
     }
 

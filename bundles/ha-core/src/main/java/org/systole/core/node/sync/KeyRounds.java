@@ -1,6 +1,5 @@
 package org.systole.core.node.sync;
 
-import org.systole.support.FileChanges;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +25,7 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.transport.KeyRotation;
 import org.systole.core.transport.Messenger;
 import org.systole.support.DaemonThreads;
+import org.systole.support.FileChanges;
 import org.systole.support.PeriodicExecutor;
 
 /**

@@ -1,18 +1,18 @@
 package org.systole.core.fencing.config;
 
-import java.util.function.Predicate;
-import java.util.Map;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
@@ -55,7 +55,8 @@ public final class FencingDevices {
             byId.putIfAbsent(device.id(), device);
             SortedSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
             names.addAll(device.plugs().keySet());
-            names.forEach(name -> byNodeName.computeIfAbsent(name, key -> new ArrayList<>()).add(device));
+            names.forEach(name ->
+                    byNodeName.computeIfAbsent(name, key -> new ArrayList<>()).add(device));
         }
         this.forAnyNode = devices.stream().filter(Device::anyNode).toList();
     }
@@ -283,7 +284,9 @@ public final class FencingDevices {
 
     /** The devices that can fence the node: those that name it before those that take any name. */
     public List<Device> covering(NodeId node, DeviceReports reports) {
-        return Stream.concat(naming(node).stream(), forAnyNode.stream().filter(d -> !d.names(node) && d.covers(node, reports)))
+        return Stream.concat(
+                        naming(node).stream(),
+                        forAnyNode.stream().filter(d -> !d.names(node) && d.covers(node, reports)))
                 .toList();
     }
 

@@ -33,7 +33,8 @@ public final class SharedOutlets {
             devices.naming(node).stream()
                     .filter(device -> device.agentClass() != FenceAgentClass.EVIDENCE)
                     .flatMap(device -> outlets(device, node).stream())
-                    .forEach(outlet -> users.computeIfAbsent(outlet, key -> new TreeSet<>()).add(node));
+                    .forEach(outlet -> users.computeIfAbsent(outlet, key -> new TreeSet<>())
+                            .add(node));
         }
         return users.values().stream()
                 .filter(sharing -> sharing.size() > 1)
