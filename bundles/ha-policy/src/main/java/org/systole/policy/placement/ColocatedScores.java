@@ -118,8 +118,8 @@ final class ColocatedScores {
     }
 
     /**
-     * Whether the dependent is banned from all of these nodes, so that its wish would be dropped. That is the usual case
-     * for an instance of a clone on which hundreds of resources depend, each confined to a few nodes.
+     * Whether the dependent is banned from all of these nodes, so that its wish would be dropped. That is usual when
+     * hundreds of resources depend on one clone, each confined to a few nodes.
      */
     private boolean excludesAll(ResolvedColocation link, double strength, int[] candidates) {
         Primitive dependent = link.dependent().primitive();
