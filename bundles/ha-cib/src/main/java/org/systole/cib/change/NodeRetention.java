@@ -1,18 +1,27 @@
 package org.systole.cib.change;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.WorkerDeclarations;
 
 /**
  * Keeps the nodes of the cluster in its configuration. The scheduler ignores a node without a {@code <node>} element,
- * so it would neither probe nor stop anything there.
+ * so it would neither probe nor stop anything there. A worker outlives its {@code ocf:pacemaker:remote} resource, so
+ * if that is deleted while it is disabled, the worker stays in standby.
  */
 public final class NodeRetention {
     private final CibRequest request;
     private final Element draft;
     private final List<Element> missing;
+    private final List<String> drained;
 
     /** @param members the names of the nodes that belong to the cluster */
     public NodeRetention(Element cib, CibRequest request, List<String> members) {
@@ -24,6 +33,22 @@ public final class NodeRetention {
                 .children("node")
                 .filter(node -> members.contains(name(node)) && !listed.contains(name(node)))
                 .toList();
+        List<String> undeclared = resourcesNamedLike(members, cib);
+        undeclared.removeAll(resourcesNamedLike(undeclared, draft));
+        if (!undeclared.isEmpty()) {
+            undeclared.retainAll(WorkerDeclarations.disabled(Configuration.of(cib)));
+        }
+        this.drained = undeclared;
+    }
+
+    private static List<String> resourcesNamedLike(List<String> nodes, Element cib) {
+        Set<String> names = new TreeSet<>(nodes);
+        return cib.childOrEmpty("configuration")
+                .childOrEmpty("resources")
+                .children("primitive")
+                .map(Element::id)
+                .filter(names::contains)
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     /** Why the request must be refused: it deletes a member explicitly. */
@@ -40,13 +65,14 @@ public final class NodeRetention {
 
     /** The request, with the members that it left out put back. */
     public CibRequest request() {
-        if (missing.isEmpty()) {
+        if (missing.isEmpty() && drained.isEmpty()) {
             return request;
         }
         Element nodes = nodes(draft);
         for (Element node : missing) {
             nodes = nodes.and(node.with("id", freeId(nodes, node)));
         }
+        nodes = nodes.mapChildren(node -> drained.contains(name(node)) ? inStandby(node) : node);
         Element complete = draft.replacing(draft.childOrEmpty("configuration").replacing(nodes));
         return new CibRequest(
                 CibRequest.Operation.REPLACE,
@@ -55,6 +81,25 @@ public final class NodeRetention {
                 request.user(),
                 request.client(),
                 request.reason());
+    }
+
+    private static Element inStandby(Element node) {
+        Predicate<Element> isStandby = pair -> pair.attribute("name", "").equals("standby");
+        if (node.children("instance_attributes").flatMap(Element::descendants).anyMatch(isStandby)) {
+            return node.mapChildren(set -> set.name().equals("instance_attributes")
+                    ? set.mapChildren(pair -> isStandby.test(pair) ? pair.with("value", "on") : pair)
+                    : set);
+        }
+        Element set = node.child("instance_attributes")
+                .filter(first -> first.child("rule").isEmpty()
+                        && first.attribute("id-ref").isEmpty())
+                .orElse(Element.of("instance_attributes", "id", "nodes-" + node.id() + "-drained"));
+        List<Element> children = new ArrayList<>(node.children());
+        int position = Math.max(0, children.indexOf(set));
+        children.remove(set);
+        children.add(
+                position, set.and(Element.of("nvpair", "id", set.id() + "-standby", "name", "standby", "value", "on")));
+        return node.withChildren(children);
     }
 
     private static Element nodes(Element cib) {

@@ -234,6 +234,11 @@ public record ClusterReport(
             flags = Set.copyOf(flags);
         }
 
+        /** Whether this is a disabled connection resource, which keeps the worker of the same name in standby. */
+        public boolean isDisabledConnection() {
+            return disabled && agent.equals("ocf:pacemaker:remote");
+        }
+
         /** Rare properties of an instance. */
         public enum Flag {
             MAINTENANCE,

@@ -160,17 +160,23 @@ final class NodeReader {
                 unclean.add(place.node()); // it has left without stopping the resource
             }
         });
+        Set<String> disabled = instances.stream()
+                .filter(instance -> instance.isDisabledConnection() && workers.contains(instance.id()))
+                .map(Instance::id)
+                .collect(Collectors.toCollection(TreeSet::new));
         return nodes.stream()
                 .map(n -> line(
                         n,
                         running.getOrDefault(n.name(), 0),
                         coordinator,
                         unclean.contains(n.name()),
+                        n.has("standby") || disabled.contains(n.name()),
                         n.online() && standbyOnFail.contains(n.name())))
                 .toList();
     }
 
-    private NodeLine line(Node node, int running, String coordinator, boolean unclean, boolean standbyOnFail) {
+    private NodeLine line(
+            Node node, int running, String coordinator, boolean unclean, boolean standby, boolean standbyOnFail) {
         Map<String, String> shown = new TreeMap<>(node.attributes());
         shown.replaceAll(Secrets::shown);
         shown.keySet()
@@ -188,7 +194,7 @@ final class NodeReader {
                 node.online(),
                 node.pending(),
                 unclean,
-                node.has("standby") || standbyOnFail,
+                standby || standbyOnFail,
                 standbyOnFail,
                 node.online() && node.has("maintenance"),
                 !shutdown.equals("0") && !shutdown.isEmpty(),

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 
@@ -33,21 +34,27 @@ public final class WorkerDeclarations {
         return names.isEmpty() ? Set.of() : new LinkedHashSet<>(List.of(names.split(" ")));
     }
 
+    /** The names of the remote nodes whose connection resource is disabled. */
+    public static Set<String> disabled(Configuration whole) {
+        return whole.remotes().stream()
+                .filter(remote -> !remote.guest()
+                        && whole.primitive(remote.connection())
+                                .orElseThrow()
+                                .meta("target-role", "")
+                                .equalsIgnoreCase("stopped"))
+                .map(remote -> remote.node().value())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     /** The CIB for the scheduler. A worker whose connection resource is disabled is in standby. */
     static Element translate(Element cib, Configuration whole) {
         Set<String> workers = registered(cib);
         Set<String> connections = new TreeSet<>();
-        Set<String> disabled = new TreeSet<>();
+        Set<String> disabled = disabled(whole);
         for (RemoteNode remote : whole.remotes()) {
             String name = remote.node().value();
             if (!remote.guest() && workers.contains(name)) {
                 connections.add(name);
-                if (whole.primitive(remote.connection())
-                        .orElseThrow()
-                        .meta("target-role", "")
-                        .equalsIgnoreCase("stopped")) {
-                    disabled.add(name);
-                }
             }
         }
         return cib.replacing(cib.childOrEmpty("configuration").mapChildren(section -> switch (section.name()) {

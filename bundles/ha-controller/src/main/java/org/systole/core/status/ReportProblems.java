@@ -26,11 +26,16 @@ final class ReportProblems {
     private final ClusterReport report;
     private final Votes votes;
     private final Map<String, List<ClusterReport.ResourceHistory>> degradations = new TreeMap<>();
+    private final List<String> disabledConnections;
     private final List<Problem> found = new ArrayList<>();
 
     private ReportProblems(ClusterReport report, Votes votes) {
         this.report = report;
         this.votes = votes;
+        this.disabledConnections = report.resources().stream()
+                .filter(item -> item instanceof Instance instance && instance.isDisabledConnection())
+                .map(Item::id)
+                .toList();
         report.nodes()
                 .forEach(node -> degradations.put(
                         node.name(),
@@ -90,6 +95,9 @@ final class ReportProblems {
             return ProblemCode.NODE_STANDBY
                     .of(name, cause)
                     .withRemedy("Fix the failed resource, then run: systole resource cleanup node=" + name);
+        }
+        if (node.standby() && disabledConnections.contains(name)) {
+            return ProblemCode.NODE_STANDBY.of(name, cause).withRemedy("To end it: systole resource enable " + name);
         }
         return node.standby()
                 ? ProblemCode.NODE_STANDBY.of(name, cause)

@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
+import org.systole.cib.change.NodesChange;
 import org.systole.core.request.Answer;
+import org.systole.core.state.Entry;
 
 class NodeRetentionTest {
     private final CoordinatedCluster cluster = new CoordinatedCluster("<nodes><node id='1' uname='node1'>"
@@ -50,6 +55,39 @@ class NodeRetentionTest {
 
         assertThat(answer).isInstanceOf(Answer.Refused.class).asString().contains("systole remove node2");
         assertThat(nodes()).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Stopped, '', on", "Stopped, standby, on", "Stopped, rack, on", "Started, '', ", "Started, standby, off"
+    })
+    void aWorkerStaysInStandbyIfItsDisabledConnectionIsDeleted(String role, String attribute, String standby) {
+        NodeId worker = new NodeId("io1");
+        cluster.members.apply(new Entry.ChangeNodes(
+                new NodesChange.AddWorkers(List.of(worker), false), "root", "test", cluster.members.known.at()));
+        if (!attribute.isEmpty()) {
+            cluster.replace("<nodes><node id='io1' uname='io1' type='remote'><instance_attributes id='w'>"
+                    + "<nvpair id='w-a' name='" + attribute + "' value='off'/></instance_attributes></node></nodes>");
+        }
+        cluster.replace("<resources>" + CoordinatedCluster.DEVICE
+                + "<primitive id='io1' class='ocf' provider='pacemaker' type='remote'><meta_attributes id='m'>"
+                + "<nvpair id='m-r' name='target-role' value='" + role
+                + "'/></meta_attributes></primitive></resources>");
+
+        Answer answer = cluster.request(new CibRequest(
+                CibRequest.Operation.DELETE,
+                "",
+                Optional.of(Members.xml("<primitive id='io1'/>")),
+                "root",
+                "cibadmin",
+                ""));
+
+        assertThat(answer).isInstanceOf(Answer.Done.class);
+        assertThat(cluster.state().configuration().childOrEmpty("resources").children())
+                .hasSize(1);
+        assertThat(cluster.state().view().nodes())
+                .filteredOn(node -> node.id().equals(worker))
+                .singleElement()
+                .satisfies(node -> assertThat(node.attributes().get("standby")).isEqualTo(standby));
     }
 
     @Test

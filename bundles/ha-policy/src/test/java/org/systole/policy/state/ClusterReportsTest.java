@@ -145,6 +145,16 @@ class ClusterReportsTest {
                         "<status workers='w'><node_state id='w' uname='w' in_ccm='true' crmd='online' join='member'/>");
 
         assertThat(text(report(cib))).contains("* w\t(ocf:pacemaker:remote):\t Started a\n");
+        assertThat(report(cib).nodes()).noneMatch(ClusterReport.NodeLine::standby);
+
+        String disabled = cib.replace(
+                "provider='pacemaker' type='remote'/>",
+                "provider='pacemaker' type='remote'><meta_attributes id='m'>"
+                        + "<nvpair id='r' name='target-role' value='Stopped'/></meta_attributes></primitive>");
+        assertThat(report(disabled).nodes())
+                .filteredOn(ClusterReport.NodeLine::standby)
+                .extracting(ClusterReport.NodeLine::name)
+                .containsExactly("w");
     }
 
     private static String history(String operations) {
