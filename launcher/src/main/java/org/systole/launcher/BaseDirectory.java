@@ -35,7 +35,7 @@ final class BaseDirectory implements AutoCloseable {
         }
         try {
             for (String part : new String[] {"deploy/cluster", "run", "var/log", "var/cache"}) {
-                create(base.resolve(part));
+                create(base, part);
             }
             return lock(base);
         } catch (AccessDeniedException e) {
@@ -49,12 +49,17 @@ final class BaseDirectory implements AutoCloseable {
         }
     }
 
-    /** An operator may have removed the log files or the cache to make room. A node can start without them. */
-    private static void create(Path directory) throws IOException {
+    /**
+     * An operator may have removed the log files or the cache to make room, and a read-only boot image may lack {@code
+     * deploy}. A node can start without them.
+     */
+    private static void create(Path base, String part) throws IOException {
+        Path directory = base.resolve(part);
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {
-            if (directory.endsWith("run") || !DiskSpace.explains(e, directory)) {
+            boolean readOnly = part.startsWith("deploy") && !Files.isWritable(base);
+            if (directory.endsWith("run") || !(readOnly || DiskSpace.explains(e, directory))) {
                 throw e;
             }
         }

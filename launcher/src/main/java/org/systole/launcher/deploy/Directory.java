@@ -100,6 +100,9 @@ final class Directory {
         if (origin == Origin.CLUSTER && seen.isEmpty() && Files.notExists(path)) {
             return present; // created with the first plug-in of the cluster
         }
+        if (origin == Origin.LOCAL && seen.isEmpty() && settings.isEmpty() && Files.notExists(path)) {
+            return present; // a read-only boot image need not have it
+        }
         try (Stream<Path> entries = Files.list(path)) {
             for (Path file : entries.filter(this::meant).toList()) {
                 try {

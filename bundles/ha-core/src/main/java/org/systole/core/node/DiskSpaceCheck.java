@@ -87,6 +87,11 @@ final class DiskSpaceCheck implements NodeServices.Service {
             problems.add("the disk of " + logs + " is full, so the log file and the audit log are not written;"
                     + " free some space");
         }
+        Path run = var.resolveSibling("run");
+        if (space != Space.NO_BLOCKS && DiskSpace.lacksBlocks(run)) {
+            problems.add("the disk of " + run + " is full, so this node may not know after a restart what it runs;"
+                    + " free some space");
+        }
         return problems;
     }
 

@@ -30,6 +30,9 @@ public final class NodeNames {
 
     /** Only pcs needs the file, so a full disk does not keep the node from starting. */
     public static void writeAtStart(Path base, List<NodeId> nodes) throws IOException {
+        if (nodes.isEmpty()) {
+            return; // a worker learns them from the voters
+        }
         try {
             write(base, nodes);
         } catch (IOException e) {

@@ -121,6 +121,10 @@ public final class SettingsKeeper implements NodeServices.Service, AutoCloseable
         try {
             List<String> before = FileText.lines(InputLimit.SETTINGS.read(file));
             List<String> next = lines(before, nodes, roll);
+            if (roll.workers().contains(self) && !Files.isWritable(base)) {
+                checkBootImage(roll, next.equals(before));
+                return;
+            }
             if (!next.equals(before)) {
                 Files.copy(file, base.resolve("ha.cf.before"), StandardCopyOption.REPLACE_EXISTING);
                 byte[] content = (String.join("\n", next) + "\n").getBytes(StandardCharsets.UTF_8);
@@ -143,6 +147,21 @@ public final class SettingsKeeper implements NodeServices.Service, AutoCloseable
             if (DiskSpace.explains(e, base)) {
                 thread.schedule(() -> retry(roll), RETRY_SECONDS, TimeUnit.SECONDS);
             }
+        }
+    }
+
+    /** A worker cannot change a read-only image. That may be updated on its server, so it is read again. */
+    private void checkBootImage(Roll roll, boolean current) {
+        Optional<String> before = problem;
+        problem = roll.pace()
+                .filter(pace -> !current)
+                .map(pace -> "ha.cf of " + self + " is read-only, and lacks the cluster's timings; put these lines into"
+                        + " the boot image: " + String.join(", ", TimeLines.of(List.of(), pace)));
+        if (problem.isPresent()) {
+            if (!problem.equals(before)) {
+                log.warn("SY-1216 {}", problem.get());
+            }
+            var unused = thread.schedule(() -> retry(roll), RETRY_SECONDS, TimeUnit.SECONDS);
         }
     }
 
