@@ -56,6 +56,9 @@ record BackupCommand(Path base, Terminal terminal) {
         new BackupRestorer(base, Path.of("/"))
                 .restore(BackupArchive.read(file))
                 .forEach(kept -> terminal.out("Kept the existing " + kept + ", which differs from the backup.\n"));
+        if (BackupRestorer.hasWorkerSettings(base)) {
+            terminal.err("Warning: ha.cf is that of a worker. " + BackupRestorer.WORKER_REMEDY + "\n");
+        }
         terminal.out("Restored " + base + ". Restore the other nodes, and start Systole on all of them.\n"
                 + "When no old node can run a service: systole property set maintenance-mode=false\n");
         return 0;

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,11 +45,13 @@ public final class BackupCollector {
     public BackupWriter collect(Element state) throws IOException {
         Element configuration = state.childOrEmpty("configuration");
         Element cib = state.withChildren(List.of(configuration, Element.of("status")))
+                .without(BackupState.VOTER_SETTINGS)
                 .with("validate-with", LegacyImport.SCHEMA);
         addXml("cib.xml", CibEdits.withOption(cib, "maintenance-mode", "true"));
         addXml(BackupState.FILE, state.childOrEmpty(BackupState.ELEMENT));
         addPlugins(PluginCodec.state(state.childOrEmpty(BackupState.ELEMENT).childOrEmpty("plugins")));
         addAll(base, 1, "ha\\.cf|authkeys|.*\\.(conf|pem|key|crt)");
+        useVoterSettings(state);
         addDeployed();
         addAll(base.resolve("var/admin.password"), 0, ".*");
         addAll(root.resolve("etc/systole"), 8, ".*");
@@ -66,6 +69,17 @@ public final class BackupCollector {
     /** Why files were left out of the backup, one sentence each. */
     public List<String> omissions() {
         return List.copyOf(omissions);
+    }
+
+    /** The restored machines are the voters, so a worker's own {@code ha.cf} does not suit them. */
+    private void useVoterSettings(Element state) throws IOException {
+        Optional<String> settings = state.attribute(BackupState.VOTER_SETTINGS);
+        if (settings.isPresent()) {
+            archive.add("base/ha.cf", "rw-r--r--", Base64.getDecoder().decode(settings.get()));
+        } else if (BackupRestorer.hasWorkerSettings(base)) {
+            omissions.add("no voter has supplied its ha.cf, so the backup has that of this worker. "
+                    + BackupRestorer.WORKER_REMEDY);
+        }
     }
 
     /** A restore makes root the owner of each file, so it would activate one that this node refuses. */

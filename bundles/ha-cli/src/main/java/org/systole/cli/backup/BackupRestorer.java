@@ -11,10 +11,18 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.systole.api.text.FileText;
+import org.systole.core.settings.BadSettings;
+import org.systole.core.settings.HaCf;
 import org.systole.core.state.BackupState;
+import org.systole.support.InputLimit;
 
 /** Writes the files of a backup to a machine that has no cluster data. It overwrites nothing. */
 public final class BackupRestorer {
+    /** How the {@code ha.cf} of a worker becomes that of a voter. */
+    public static final String WORKER_REMEDY = "Before you start a restored voter, replace the voters line of its ha.cf"
+            + " with the lines 'node NAME' and 'ucast DEVICE ADDRESS' of each voter.";
+
     private static final String CIB = "base/cib.xml";
     private static final String SETTINGS = "base/ha.cf";
 
@@ -61,6 +69,19 @@ public final class BackupRestorer {
             throw e;
         }
         return kept;
+    }
+
+    /** Whether the {@code ha.cf} in this directory is that of a worker. */
+    public static boolean hasWorkerSettings(Path base) throws IOException {
+        Path file = base.resolve("ha.cf");
+        try {
+            return Files.exists(file)
+                    && HaCf.parse(file.toString(), FileText.lines(InputLimit.SETTINGS.read(file)))
+                            .nodes()
+                            .isEmpty();
+        } catch (BadSettings e) {
+            return false; // the node reports that when it starts
+        }
     }
 
     private boolean differs(BackupArchive archive, String name) throws IOException {

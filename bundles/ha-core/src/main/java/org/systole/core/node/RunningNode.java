@@ -95,6 +95,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final SetAsideReview setAside;
     private final ReportRounds reports;
     private final SharedFileTransfer sharedFiles;
+    private final VoterSettings voterSettings;
     private final SnapshotCache snapshots;
     private final PluginSupervisor supervisor;
     private volatile Supplier<List<NodePlugins.Plugin>> pluginFiles = List::of;
@@ -147,6 +148,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 services.add(new ReportRounds(self, dispatch, LiveFacts.folder(settings, this::now, this::snapshot)));
         LocalSharedFiles localFiles = services.add(new LocalSharedFiles(this::now, plugIns.agents(), requests::submit));
         this.sharedFiles = services.add(new SharedFileTransfer(self, localFiles, dispatch::ask));
+        this.voterSettings = services.add(new VoterSettings(settings, dispatch::ask));
         services.add(new LocalCib(settings.base()));
         if (!settings.isWorker()) {
             services.add(new Rehearsal(this::now));
@@ -271,8 +273,10 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public Optional<Element> backup() {
-        return Optional.of(now().state()).filter(ClusterState::seeded).map(state -> state.configurationDocument()
-                .and(BackupState.of(state)));
+        return Optional.of(now().state())
+                .filter(ClusterState::seeded)
+                .map(state -> voterSettings.addTo(
+                        state.configurationDocument().and(BackupState.of(state)), state.fullMembers()));
     }
 
     @Override

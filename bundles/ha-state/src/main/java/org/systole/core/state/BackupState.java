@@ -18,6 +18,9 @@ public final class BackupState {
     /** Where a restored node keeps it until the cluster exists, relative to the node's directory. */
     public static final String FILE = "var/restored.xml";
 
+    /** On a worker, the attribute of the CIB that holds a voter's {@code ha.cf} in Base64. */
+    public static final String VOTER_SETTINGS = "voter-settings";
+
     private BackupState() {}
 
     public static Element of(ClusterState state) {

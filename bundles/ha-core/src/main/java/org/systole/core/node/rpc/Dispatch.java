@@ -39,6 +39,7 @@ public final class Dispatch implements NodeServices.Service {
     public static final byte JARS = 'J';
     public static final byte FILES = 'F';
     public static final byte INSPECT = 'I';
+    public static final byte SETTINGS = 'G';
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
