@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.settings.KeyRing;
 
 /**
@@ -50,6 +52,11 @@ public final class KeyRotation {
         return used;
     }
 
+    /** The keys in the file. */
+    public KeyRing listed() {
+        return listed;
+    }
+
     /** Whether all that the file says is done. */
     public boolean done() {
         return used.active() == listed.active()
@@ -76,17 +83,22 @@ public final class KeyRotation {
      * @param answers what each other member just said; empty bytes for one that said nothing
      */
     public void heard(SortedMap<NodeId, byte[]> answers) {
+        heard(answers, new TreeSet<>());
+    }
+
+    /** The same with the workers that need an old key, because they are not known to have a {@link #listed} one. */
+    public void heard(SortedMap<NodeId, byte[]> answers, SortedSet<NodeId> outdatedWorkers) {
         SortedMap<NodeId, KeyReport> reports = new TreeMap<>();
         answers.forEach((node, bytes) -> KeyReport.parse(bytes).ifPresent(report -> reports.put(node, report)));
         Set<NodeId> silent = new TreeSet<>(answers.keySet());
         silent.removeAll(reports.keySet());
         if (silent.isEmpty()) {
-            advance(reports.values());
+            advance(reports.values(), !outdatedWorkers.isEmpty());
         }
-        problem = difference(reports).or(() -> waiting(silent));
+        problem = difference(reports).or(() -> waiting(silent)).or(() -> waitingForWorkers(outdatedWorkers));
     }
 
-    private void advance(Collection<KeyReport> others) {
+    private void advance(Collection<KeyReport> others, boolean workersNeedOldKey) {
         int wanted = listed.active();
         if (others.stream().allMatch(other -> other.opens(listed, wanted))) {
             used = used.sendingWith(wanted);
@@ -94,7 +106,7 @@ public final class KeyRotation {
         Set<Integer> old = new TreeSet<>(used.keys().keySet());
         old.removeAll(listed.keys().keySet());
         boolean needed = old.contains(used.active()) || others.stream().anyMatch(o -> old.contains(o.sending()));
-        quiet = needed ? 0 : quiet + 1;
+        quiet = needed || workersNeedOldKey ? 0 : quiet + 1;
         if (quiet >= QUIET_ROUNDS && !old.isEmpty()) {
             used = listed.sendingWith(used.active());
         }
@@ -130,6 +142,17 @@ public final class KeyRotation {
                                 ? ""
                                 : " with a different value than on " + self)));
         return "auth " + report.auth() + " with keys " + String.join(", ", keys);
+    }
+
+    private Optional<String> waitingForWorkers(SortedSet<NodeId> workers) {
+        return workers.isEmpty()
+                        || listed.keys().keySet().containsAll(used.keys().keySet())
+                ? Optional.empty()
+                : Optional.of(self
+                        + " still accepts a key that its authkeys no longer lists, because these workers have"
+                        + " reported no other: "
+                        + NodeRanges.list(workers.stream().map(NodeId::value).toList(), ", ")
+                        + ". Update their authkeys, or their Systole if that is 0.2.0, before you restart a voter");
     }
 
     private Optional<String> waiting(Set<NodeId> silent) {

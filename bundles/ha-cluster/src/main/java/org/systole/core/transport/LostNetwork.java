@@ -3,8 +3,8 @@ package org.systole.core.transport;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
+import org.systole.core.model.NodeRanges;
 
 /**
  * A network that does not connect this node with all members, although they are still members.
@@ -23,7 +23,7 @@ public record LostNetwork(NodeId self, String name, boolean first, SortedSet<Nod
     /** What an operator has to know. */
     public String sentence() {
         String loss = name + " has lost the connection between " + self + " and "
-                + nodes.stream().map(NodeId::value).collect(Collectors.joining(", "));
+                + NodeRanges.list(nodes.stream().map(NodeId::value).toList(), ", ");
         if (!covered) {
             return loss + ". Check its cables and its switch";
         }

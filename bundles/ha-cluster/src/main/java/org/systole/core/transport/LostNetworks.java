@@ -15,7 +15,7 @@ import org.systole.core.heartbeat.Detector.Loss;
 import org.systole.core.settings.NodeSettings;
 
 /** Remembers which networks are lost to whom, and logs each change once. */
-final class LostNetworks {
+public final class LostNetworks {
     private static final Logger log = LoggerFactory.getLogger(LostNetworks.class);
 
     private final NodeId self;
@@ -75,9 +75,14 @@ final class LostNetworks {
         }
         List<LostNetwork> before = now;
         now = List.copyOf(next);
+        logChanges(before, next);
+    }
+
+    /** Logs each network that is lost to other nodes than before, or has recovered. */
+    public static void logChanges(List<LostNetwork> before, List<LostNetwork> next) {
         next.stream().filter(lost -> !before.contains(lost)).forEach(lost -> log.warn("SY-1104 {}", lost.sentence()));
         before.stream()
                 .filter(lost -> next.stream().noneMatch(l -> l.name().equals(lost.name())))
-                .forEach(lost -> log.info("{} connects {} with all members again", lost.name(), self));
+                .forEach(lost -> log.info("{} connects {} with all members again", lost.name(), lost.self()));
     }
 }

@@ -18,6 +18,7 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.LogLevel;
 import org.systole.core.thread.EssentialThread;
+import org.systole.core.worker.WorkerProtocol.Condition;
 import org.systole.core.worker.WorkerProtocol.Heartbeat;
 import org.systole.core.worker.WorkerProtocol.Lease;
 import org.systole.support.DaemonThreads;
@@ -53,6 +54,8 @@ final class VoterConnection implements AutoCloseable {
         Optional<Incarnation> announced();
 
         List<ResourceId> activeResources();
+
+        Condition condition();
 
         /** A lease does not show this: a second machine with the same name gets one too. */
         boolean hasJoined();
@@ -131,7 +134,8 @@ final class VoterConnection implements AutoCloseable {
             Heartbeat heartbeat = new Heartbeat(
                     incarnation.get(),
                     LogLevel.NEWEST,
-                    grant().isPresent() && owner.hasJoined() ? List.of() : owner.activeResources());
+                    grant().isPresent() && owner.hasJoined() ? List.of() : owner.activeResources(),
+                    owner.condition());
             var unused = current.ask(WorkerProtocol.HEARTBEAT, heartbeat.encode())
                     .thenAccept(response -> granted(current, response, requested))
                     .exceptionally(error -> {

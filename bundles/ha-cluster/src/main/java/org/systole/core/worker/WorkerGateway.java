@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,7 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.thread.EssentialThread;
+import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
 import org.systole.core.worker.WorkerLeases.Holder;
 import org.systole.core.worker.WorkerProtocol.Heartbeat;
@@ -63,6 +65,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private final OutsiderWatch outsiders;
     private final CombinedMembership membership;
     private final WorkerListener listener;
+    private final WorkerConditions conditions;
     private final LogFeed feed = new LogFeed();
     private final WorkerLeases leases = new WorkerLeases();
     private final Map<Holder, RpcChannel> channels = new ConcurrentHashMap<>();
@@ -95,6 +98,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         this.keys = keys;
         this.membership = new CombinedMembership(members, () -> state);
         this.listener = new WorkerListener(settings, keys, this::serve);
+        this.conditions = new WorkerConditions(self, settings.networkNames());
         members.listen(view -> changed.set(true));
     }
 
@@ -108,6 +112,18 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
 
     public List<String> problems() {
         return listener.problems();
+    }
+
+    /** Adds the workers to the networks that are lost among the voters. */
+    public List<LostNetwork> lostNetworks(List<LostNetwork> amongVoters) {
+        return conditions.lostNetworks(amongVoters);
+    }
+
+    /** The workers in the view that might not be able to reconnect if this voter had only these keys. */
+    public SortedSet<NodeId> workersWithoutAnyOf(KeyRing ring) {
+        return conditions.withoutAnyOf(
+                ring.fingerprints().values(),
+                membership.view().members().keySet().stream().filter(state::isWorker));
     }
 
     /** Takes the state after each committed entry, or without an entry after a restored snapshot. Does not block. */
@@ -151,6 +167,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         lease = currentLease().encode();
         if (refresh) {
             listener.bind();
+            conditions.update(membership.view().members().keySet(), listener::addressOfEachNetwork);
         }
     }
 
@@ -200,7 +217,8 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                 present,
                 absent,
                 knownAddresses(),
-                List.copyOf(keys.get().fingerprints().values()));
+                List.copyOf(keys.get().fingerprints().values()),
+                new TreeMap<>(addresses));
     }
 
     private void serve(RpcChannel channel) {
@@ -246,6 +264,9 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         }
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
+        }
+        if (heartbeat.incarnation().equals(member)) {
+            conditions.report(channel.peer(), heartbeat.condition());
         }
         Holder holder = new Holder(channel.peer(), heartbeat.incarnation());
         synchronized (leases) {

@@ -23,6 +23,7 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.state.WorkerRecords;
 import org.systole.core.thread.EssentialThread;
+import org.systole.core.transport.EncryptedStream;
 import org.systole.core.transport.Ports;
 import org.systole.core.transport.TimeLimit;
 import org.systole.support.DaemonThreads;
@@ -44,6 +45,8 @@ final class WorkerListener implements AutoCloseable {
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<Socket> unauthenticated = new LinkedBlockingQueue<>(MAX_UNAUTHENTICATED);
+    private final RefusedConnections refused =
+            new RefusedConnections(message -> LOG.warn("SY-1134 {}", message), System::nanoTime);
     private volatile boolean closed;
 
     /** The server is called on a thread for each connection, and returns when that has ended. */
@@ -77,8 +80,15 @@ final class WorkerListener implements AutoCloseable {
     }
 
     List<String> addresses() {
+        return addressOfEachNetwork().stream()
+                .filter(address -> !address.isEmpty())
+                .toList();
+    }
+
+    /** Empty text for a network in which this node has no address. */
+    List<String> addressOfEachNetwork() {
         return settings.allNetworks().stream()
-                .flatMap(network -> localAddress(network).stream())
+                .map(network -> localAddress(network).orElse(""))
                 .toList();
     }
 
@@ -123,12 +133,18 @@ final class WorkerListener implements AutoCloseable {
         TimeLimit.of(authenticated, WorkerProtocol.HANDSHAKE_TIMEOUT, () -> RpcChannel.closeQuietly(socket));
         try (socket) {
             socket.setSoTimeout((int) IDLE_TIMEOUT.toMillis());
-            byte[] key = keys.get().keys().get(socket.getInputStream().read());
+            int number = socket.getInputStream().read();
+            byte[] key = keys.get().keys().get(number);
+            if (key == null && number >= 0) {
+                refused.wrongKey(socket.getInetAddress().getHostAddress());
+            }
             if (key != null && !closed) {
                 authenticated.complete(WorkerProtocol.handshake(socket, key, settings.self(), false));
                 unauthenticated.remove(socket);
                 server.accept(authenticated.join());
             }
+        } catch (EncryptedStream.AuthenticationException e) {
+            refused.wrongKey(socket.getInetAddress().getHostAddress());
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("Refused a connection from {}: {}", socket.getRemoteSocketAddress(), e.getMessage());
         } finally {

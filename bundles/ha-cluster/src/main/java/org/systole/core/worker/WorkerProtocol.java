@@ -52,13 +52,26 @@ final class WorkerProtocol {
         void write(DataOutputStream out) throws IOException;
     }
 
+    /**
+     * What the voters cannot see from a worker's connections.
+     *
+     * @param keys the fingerprints of its keys
+     * @param lostAddresses the addresses that it cannot reach, of voters that it reaches in another network
+     */
+    record Condition(List<String> keys, List<String> lostAddresses) {
+        /** Version 0.2.0 reports none. */
+        static final Condition UNKNOWN = new Condition(List.of(), List.of());
+    }
+
     /** @param resources what the worker may be running; sent only until it has a lease and has joined */
-    record Heartbeat(Incarnation incarnation, int level, List<ResourceId> resources) {
+    record Heartbeat(Incarnation incarnation, int level, List<ResourceId> resources, Condition condition) {
         byte[] encode() {
             return bytes(out -> {
                 out.writeUTF(incarnation.toString());
                 out.writeInt(level);
                 writeList(out, resources.stream().map(ResourceId::value).toList());
+                writeList(out, condition.keys());
+                writeList(out, condition.lostAddresses());
             });
         }
 
@@ -69,7 +82,8 @@ final class WorkerProtocol {
                     in.readInt(),
                     in.available() == 0
                             ? List.of()
-                            : readList(in).stream().map(ResourceId::new).toList());
+                            : readList(in).stream().map(ResourceId::new).toList(),
+                    in.available() == 0 ? Condition.UNKNOWN : new Condition(readList(in), readList(in)));
         }
     }
 
@@ -80,6 +94,7 @@ final class WorkerProtocol {
      * @param absent the workers that are neither down nor in its view
      * @param addresses those of all voters
      * @param keys the fingerprints of the keys that it accepts
+     * @param networks the addresses of each voter, in the order of its networks; empty from version 0.2.0
      */
     record Lease(
             Leadership leadership,
@@ -87,7 +102,8 @@ final class WorkerProtocol {
             SortedMap<NodeId, Incarnation> members,
             List<String> absent,
             List<String> addresses,
-            List<String> keys) {
+            List<String> keys,
+            SortedMap<NodeId, List<String>> networks) {
         byte[] encode() {
             return bytes(out -> {
                 out.writeLong(leadership.term());
@@ -96,6 +112,11 @@ final class WorkerProtocol {
                 writeMembers(out, members);
                 for (List<String> list : List.of(absent, addresses, keys)) {
                     writeList(out, list);
+                }
+                out.writeInt(networks.size());
+                for (Map.Entry<NodeId, List<String>> voter : networks.entrySet()) {
+                    out.writeUTF(voter.getKey().value());
+                    writeList(out, voter.getValue());
                 }
             });
         }
@@ -106,7 +127,22 @@ final class WorkerProtocol {
                     in.readLong(),
                     Optional.of(in.readUTF()).filter(name -> !name.isEmpty()).map(NodeId::new),
                     false);
-            return new Lease(leadership, in.readBoolean(), readMembers(in), readList(in), readList(in), readList(in));
+            return new Lease(
+                    leadership,
+                    in.readBoolean(),
+                    readMembers(in),
+                    readList(in),
+                    readList(in),
+                    readList(in),
+                    readNetworks(in));
+        }
+
+        private static SortedMap<NodeId, List<String>> readNetworks(DataInputStream in) throws IOException {
+            SortedMap<NodeId, List<String>> networks = new TreeMap<>();
+            for (int left = in.available() == 0 ? 0 : in.readInt(); left > 0; left--) {
+                networks.put(new NodeId(in.readUTF()), readList(in));
+            }
+            return networks;
         }
     }
 

@@ -38,9 +38,11 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
+import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
 import org.systole.core.transport.Ports;
 import org.systole.core.worker.VoterConnection.Grant;
+import org.systole.core.worker.WorkerProtocol.Condition;
 import org.systole.core.worker.WorkerProtocol.Lease;
 import org.systole.core.worker.WorkerProtocol.Routed;
 import org.systole.support.PeriodicExecutor;
@@ -55,6 +57,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
     private final Supplier<KeyRing> keys;
     private final LogFollower follower;
     private final List<String> configured;
+    private final VoterNetworks networks;
     private final Map<String, VoterConnection> connections = new ConcurrentSkipListMap<>();
     private final List<Consumer<View>> viewListeners = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread =
@@ -78,6 +81,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
         this.incarnation = incarnation;
         this.keys = keys;
         this.configured = ((NodeSettings.Transport.Unicast) settings.transport()).peers();
+        this.networks = new VoterNetworks(settings.self(), configured);
         this.follower = new LogFollower(() -> state.clusterId(), diverged);
         this.view = new View(0, new TreeMap<>(Map.of(settings.self(), incarnation)));
     }
@@ -101,6 +105,11 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
         @Override
         public List<ResourceId> activeResources() {
             return activeResources.get();
+        }
+
+        @Override
+        public Condition condition() {
+            return new Condition(List.copyOf(keys.get().fingerprints().values()), networks.lostAddresses());
         }
 
         @Override
@@ -163,10 +172,41 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
             lease.ifPresent(current -> current.addresses().forEach(this::connect));
             publish(lease);
         }
+        networks.update(
+                lease.map(Lease::networks).orElseGet(TreeMap::new),
+                workingAddresses(),
+                settings.deadtime(),
+                System.nanoTime());
         if (lease.isEmpty() && System.nanoTime() - warnAtNanos >= 0) {
             warnAtNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
             LOG.warn("SY-1123 This worker {}", unreachable());
         }
+    }
+
+    private List<String> workingAddresses() {
+        return connections.entrySet().stream()
+                .filter(entry -> entry.getValue().isResponsive()
+                        && entry.getValue().grant().isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The voters report these as problems, each for all workers together. */
+    public List<LostNetwork> lostNetworks() {
+        return networks.lost();
+    }
+
+    /** The names of the voters' networks; empty without a session. */
+    public List<String> networkNames() {
+        return networks.names();
+    }
+
+    /** The fingerprints of the keys that each voter with a session accepts. */
+    public List<List<String>> keysOfVoters() {
+        return connections.values().stream()
+                .flatMap(connection -> connection.grant().stream())
+                .map(grant -> grant.lease().keys())
+                .toList();
     }
 
     private Optional<Grant> bestGrant(Predicate<VoterConnection> usable) {

@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.settings.KeyRing;
@@ -113,6 +115,22 @@ class KeyRotationTest {
         assertThat(node(1).problem().orElseThrow())
                 .contains("n3: auth 2 with keys 1, 2 with a different value than on n1")
                 .doesNotContain("typo", "new");
+    }
+
+    @Test
+    void keepsAnOldKeyWhileAWorkerHasNoOther() {
+        nodes.values().forEach(node -> node.list(keys(2, "", "new")));
+        for (int i = 0; i < ROUNDS; i++) {
+            nodes.forEach((name, node) -> node.heard(answersTo(name), new TreeSet<>(Set.of(new NodeId("io1")))));
+        }
+
+        assertThat(node(1).used()).hasToString("keys [1, 2], sending with 2");
+        assertThat(node(1).problem().orElseThrow()).contains("have reported no other: io1.");
+
+        rounds();
+
+        assertThat(node(1).used()).hasToString("keys [2], sending with 2");
+        assertThat(node(1).problem()).isEmpty();
     }
 
     @Test

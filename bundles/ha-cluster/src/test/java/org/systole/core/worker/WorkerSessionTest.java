@@ -193,6 +193,16 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
     }
 
     @Test
+    void theVoterLearnsWhichKeysAWorkerHas() {
+        start(WORKER, "right");
+        awaitSameState();
+
+        await().until(() -> gateway.membership().view().members().containsKey(WORKER)
+                && gateway.workersWithoutAnyOf(voter.keys()).isEmpty());
+        assertThat(gateway.workersWithoutAnyOf(settings(VOTER, "new").keys())).containsExactly(WORKER);
+    }
+
+    @Test
     void aLogThatLacksAppliedEntriesIsDetected() {
         start(WORKER, "right");
         awaitSameState();

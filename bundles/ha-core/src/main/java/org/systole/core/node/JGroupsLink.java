@@ -44,6 +44,7 @@ final class JGroupsLink implements ClusterLink {
         this.self = settings.self();
         this.workers = new WorkerGateway(
                 settings, node.membership(), node.messenger(), node.log()::leadership, keys::used, node.outsiders());
+        keys.waitFor(workers::workersWithoutAnyOf);
         this.lives = lives;
         this.node = node;
         this.keys = keys;
@@ -108,7 +109,7 @@ final class JGroupsLink implements ClusterLink {
 
     @Override
     public List<LostNetwork> lostNetworks() {
-        return node.lostNetworks();
+        return workers.lostNetworks(node.lostNetworks());
     }
 
     @Override
@@ -167,7 +168,7 @@ final class JGroupsLink implements ClusterLink {
 
     private List<String> networkProblems() {
         return Stream.of(
-                        node.lostNetworks().stream().map(LostNetwork::sentence),
+                        lostNetworks().stream().map(LostNetwork::sentence),
                         node.brokenLinks().stream().map(BrokenLink::message),
                         node.narrowNetworks().stream(),
                         node.portProblems().stream(),

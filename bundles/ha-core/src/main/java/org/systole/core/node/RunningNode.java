@@ -346,7 +346,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public Measures measures() {
-        return now().measures(settings.networkNames(), link.lostNetworks());
+        List<String> learned = link.learnedNetworks();
+        return now().measures(learned.isEmpty() ? settings.networkNames() : learned, link.lostNetworks());
     }
 
     /** Begins to hand over what runs here and to leave. */

@@ -2,6 +2,7 @@ package org.systole.core.node;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.systole.core.executor.ActivityFiles;
@@ -18,6 +19,7 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ActiveResource;
 import org.systole.core.state.ClusterState;
+import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
 import org.systole.core.worker.WorkerSession;
 
@@ -56,11 +58,30 @@ final class WorkerLink implements ClusterLink {
 
     private void reloadKeys() {
         try {
-            keys = AuthKeys.read(settings.base().resolve("authkeys"));
-            keyProblems = List.of();
+            KeyRing listed = AuthKeys.read(settings.base().resolve("authkeys"));
+            List<List<String>> voters = session.keysOfVoters();
+            boolean refused = voters.stream()
+                    .anyMatch(accepted ->
+                            Collections.disjoint(accepted, listed.fingerprints().values()));
+            // The previous keys stay until the voters are known to accept another, or no reconnection would succeed.
+            keys = voters.isEmpty() || refused ? listed.with(keys) : listed;
+            keyProblems = refused
+                    ? List.of("authkeys of " + settings.self() + " has no key that all voters accept, so it could not"
+                            + " join after a restart; add its key on the voters, or restore the file")
+                    : List.of();
         } catch (BadSettings e) {
             keyProblems = e.problems();
         }
+    }
+
+    @Override
+    public List<LostNetwork> lostNetworks() {
+        return session.lostNetworks();
+    }
+
+    @Override
+    public List<String> learnedNetworks() {
+        return session.networkNames();
     }
 
     @Override

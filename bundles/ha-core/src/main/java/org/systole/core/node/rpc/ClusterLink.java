@@ -32,6 +32,11 @@ public interface ClusterLink extends NodeServices.Service, AutoCloseable {
         return List.of();
     }
 
+    /** The names of the cluster's networks, if the settings do not list them. */
+    default List<String> learnedNetworks() {
+        return List.of();
+    }
+
     /** Whether this node has had its address on the first network. */
     default boolean hasFirstNetwork() {
         return true;

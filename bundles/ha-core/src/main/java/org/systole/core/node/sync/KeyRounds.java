@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +54,7 @@ public final class KeyRounds implements AutoCloseable {
     /** Whom the last round asked; empty before the first. */
     private Map<NodeId, Incarnation> asked = Map.of();
 
+    private volatile Function<KeyRing, SortedSet<NodeId>> workersWithoutAnyOf = ring -> new TreeSet<>();
     private volatile boolean unlike;
     private volatile List<String> problems = List.of();
 
@@ -84,6 +88,11 @@ public final class KeyRounds implements AutoCloseable {
         this.rotation = new KeyRotation(self, keys);
         this.taken = Reading.of(keys);
         this.last = taken;
+    }
+
+    /** An old key stays in use while the function returns workers that have none of the given keys. */
+    public void waitFor(Function<KeyRing, SortedSet<NodeId>> workers) {
+        workersWithoutAnyOf = workers;
     }
 
     public void start() {
@@ -195,7 +204,7 @@ public final class KeyRounds implements AutoCloseable {
         KeyRing before = used();
         Optional<String> difference;
         synchronized (rotation) {
-            rotation.heard(answers);
+            rotation.heard(answers, workersWithoutAnyOf.apply(rotation.listed()));
             difference = rotation.problem();
         }
         KeyRing after = used();
