@@ -34,7 +34,7 @@ class WorkerImageIT {
             cluster.require("node2", "systole join --worker " + cluster.require("node1", "systole invite --quiet"));
             cluster.startSoftware("node2");
             bootFromImage();
-            awaitOutput("node3", "systole status", "3/3 nodes");
+            awaitOutput("node3", "systole status", "online 3/3");
 
             runPlugin(directory);
             fillRunDirectory();
@@ -85,18 +85,19 @@ class WorkerImageIT {
         copy("node2", BASE + "/ha.cf", "node3", IMAGE + "/ha.cf");
         await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
                         cluster.run("node3", "systole status").text())
-                .contains("3/3 nodes")
+                .contains("online 3/3")
                 .doesNotContain("warning settings"));
     }
 
     private void restoreVoter() throws IOException {
         assertThat(cluster.run("node3", "systole backup /var/tmp/backup").text())
-                .startsWith("Saved");
+                .contains("Saved")
+                .doesNotContain("voters line");
         cluster.bed().killJvm("node1");
         copy("node3", "/var/tmp/backup", "node1", "/var/tmp/backup");
         cluster.require("node1", "rm -rf " + BASE + "/*; systole restore /var/tmp/backup");
         cluster.startSoftware("node1");
-        awaitOutput("node1", "systole resource config flag", "ocf:demo:Flag");
+        awaitOutput("node1", "cibadmin -Q -o resources", "type=\"Flag\"");
     }
 
     private void copy(String from, String source, String to, String target) throws IOException {

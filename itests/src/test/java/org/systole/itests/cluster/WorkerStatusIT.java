@@ -157,7 +157,7 @@ class WorkerStatusIT {
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> assertThat(cluster.run("node3", "systole status").text())
-                        .contains("3/3 nodes")
+                        .contains("online 3/3")
                         .doesNotContainPattern("\\[(warning|critical) (?!failover-)"));
     }
 
