@@ -38,7 +38,7 @@ class WorkerStatusIT {
         ClusterSpec spec = ClusterSpec.of(new Layout(1, 2, false))
                 .withNetwork(new NetworkLayout(false, 2, false))
                 .withSettings("keepalive 1500ms", "deadtime 9")
-.withSmallDisks();
+                .withSmallDisks();
         try (TestCluster started = TestCluster.start("worker-status", spec)) {
             cluster = started;
             Files.copy(
@@ -156,9 +156,10 @@ class WorkerStatusIT {
         await().atMost(TestCluster.LIMIT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(cluster.run("node3", "systole status").text())
-                        .contains("online 3/3")
-                        .doesNotContainPattern("\\[(warning|critical) (?!failover-)"));
+                .untilAsserted(
+                        () -> assertThat(cluster.run("node3", "systole status").text())
+                                .contains("online 3/3")
+                                .doesNotContainPattern("\\[(warning|critical) (?!failover-)"));
     }
 
     private void awaitLog(String node, String text) {
