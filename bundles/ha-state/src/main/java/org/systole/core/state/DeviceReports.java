@@ -63,7 +63,8 @@ public record DeviceReports(List<DeviceReport> all, long asked) {
     public List<DeviceReport> on(String device, String digest) {
         List<DeviceReport> found = new ArrayList<>();
         for (int i = firstIndex(device); i < all.size() && all.get(i).device().equals(device); i++) {
-            if (all.get(i).digest().equals(digest)) {
+            // A worker with the workers' key gets no digests.
+            if (all.get(i).digest().isEmpty() || all.get(i).digest().equals(digest)) {
                 found.add(all.get(i));
             }
         }

@@ -45,7 +45,8 @@ public final class StateCodec {
         }
     }
 
-    private static Element write(ClusterState s) {
+    /** The root element, without children. */
+    static Element header(ClusterState s) {
         Element root = of("state", "cluster", s.clusterId(), "term", s.coordinatorTerm())
                 .with("coordinator", text(s.coordinator()))
                 .with("admin-epoch", String.valueOf(s.version().adminEpoch()))
@@ -54,7 +55,11 @@ public final class StateCodec {
                 .with("change", s.lastChange())
                 .with("calls", String.valueOf(s.calls()))
                 .with("time", String.valueOf(s.time()));
-        root = s.graceEnds() == 0 ? root : root.with("grace-ends", String.valueOf(s.graceEnds()));
+        return s.graceEnds() == 0 ? root : root.with("grace-ends", String.valueOf(s.graceEnds()));
+    }
+
+    private static Element write(ClusterState s) {
+        Element root = header(s);
         Stream<Element> nodes = s.nodes().values().stream().map(StateCodec::write);
         Stream<Element> fencings = FencingCodec.write(s.fencing());
         Stream<Element> tickets =
@@ -99,7 +104,7 @@ public final class StateCodec {
     }
 
     /** Nothing while there is none. */
-    private static Stream<Element> write(Roll roll) {
+    static Stream<Element> write(Roll roll) {
         Stream<Element> voters =
                 roll.called() ? Stream.of(of("voters", "nodes", EntryCodec.names(roll.voters()))) : Stream.empty();
         Stream<Element> addresses = roll.addresses().entrySet().stream()
@@ -125,7 +130,7 @@ public final class StateCodec {
                 .flatMap(x -> x);
     }
 
-    private static Roll roll(Element e) {
+    static Roll roll(Element e) {
         TreeSet<NodeId> voters = new TreeSet<>();
         e.children("voters").forEach(v -> voters.addAll(EntryCodec.nodes(need(v, "nodes"))));
         TreeMap<NodeId, List<String>> addresses = new TreeMap<>();
@@ -150,7 +155,7 @@ public final class StateCodec {
                 duplicates);
     }
 
-    private static Element write(NodeRecord n) {
+    static Element write(NodeRecord n) {
         Element element = of("node", "name", n.node(), "life", text(n.incarnation()), "state", n.life())
                 .with("barred", n.barredBoot())
                 .with("why", n.why())
@@ -179,7 +184,7 @@ public final class StateCodec {
         return new LastFailures(failures);
     }
 
-    private static NodeRecord readNode(Element e) {
+    static NodeRecord readNode(Element e) {
         TreeMap<ResourceId, ResourceRecord> resources = new TreeMap<>();
         e.children("resource").forEach(r -> resources.put(new ResourceId(need(r, "id")), readResource(r)));
         TreeMap<String, String> attributes = new TreeMap<>();

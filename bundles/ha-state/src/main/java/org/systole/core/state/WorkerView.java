@@ -1,0 +1,126 @@
+package org.systole.core.state;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.cib.verify.Secrets;
+
+/**
+ * Decides which secrets of a state a worker with the workers' key may read. {@link WorkerViewCodec} sends it nothing
+ * else. See decision 0053.
+ */
+public final class WorkerView {
+    /** Only the scheduler causes these, and only within the scope. A worker can cause a probe of any resource. */
+    private static final Set<String> SCHEDULED = Set.of("start", "promote", "demote", "migrate_from");
+
+    private final ClusterState state;
+    private final NodeId worker;
+    /** The resources that have left the worker's scope, and that it has yet to stop. */
+    private final SortedSet<ResourceId> leaving = new TreeSet<>();
+
+    /** Computed when it is needed; threads may compute it twice. */
+    private volatile Element configuration;
+
+    /** @param previous what the worker has received last, if that is known */
+    public WorkerView(ClusterState state, NodeId worker, Optional<WorkerView> previous) {
+        this.state = state;
+        this.worker = worker;
+        state.node(worker).resources().forEach((id, record) -> {
+            if (!record.certainlyInactive()
+                    && !record.isFenceDevice()
+                    && !isInScope(state, id, worker)
+                    && (wasScheduled(record)
+                            || previous.filter(view -> view.reveals(id)).isPresent())) {
+                leaving.add(KeptSecrets.owner(id));
+            }
+        });
+        previous.filter(this::hasConfigurationOf).ifPresent(view -> configuration = view.configuration);
+    }
+
+    private static boolean wasScheduled(ResourceRecord record) {
+        return record.history().values().stream()
+                .anyMatch(line -> line.intervalMillis() == 0 && SCHEDULED.contains(line.operation()));
+    }
+
+    /** Whether the primitive is configured, is no fence device, and may run on the node. */
+    public static boolean isInScope(ClusterState state, ResourceId resource, NodeId node) {
+        return state.facts().of(resource).filter(fact -> !fact.fencing()).isPresent()
+                && state.view().scopes().includes(KeptSecrets.owner(resource), node);
+    }
+
+    ClusterState state() {
+        return state;
+    }
+
+    NodeId worker() {
+        return worker;
+    }
+
+    boolean reveals(ResourceId resource) {
+        return leaving.contains(KeptSecrets.owner(resource)) || isInScope(state, resource, worker);
+    }
+
+    /** Whether both have the same configuration, and reveal the same of it. */
+    @SuppressWarnings("ReferenceEquality") // an unchanged configuration is the same object
+    boolean hasConfigurationOf(WorkerView other) {
+        return state.configuration() == other.state.configuration() && leaving.equals(other.leaving);
+    }
+
+    /** The other secrets have stars, so that the worker does not report them as missing. */
+    KeptSecrets secrets() {
+        SortedMap<ResourceId, SortedMap<String, String>> all =
+                new TreeMap<>(state.secrets().all());
+        all.replaceAll((owner, values) -> {
+            SortedMap<String, String> shown = new TreeMap<>(values);
+            if (!reveals(owner)) {
+                shown.replaceAll((name, value) -> Secrets.STARS);
+            }
+            return shown;
+        });
+        return new KeptSecrets(all, state.secrets().lifetimes());
+    }
+
+    /** The {@code <configuration>} without alerts, whose recipients can contain tokens, and with masked secrets. */
+    public Element configuration() {
+        if (configuration == null) {
+            Set<String> referenced = new TreeSet<>();
+            Element result;
+            int known;
+            do {
+                known = referenced.size();
+                result = state.configuration().mapChildren(section -> switch (section.name()) {
+                    case "alerts" -> section.withChildren(List.of());
+                    case "nodes" -> section;
+                    default -> masked(section, section.name().endsWith("_defaults"), referenced);
+                });
+            } while (referenced.size() > known);
+            configuration = result;
+        }
+        return configuration;
+    }
+
+    /** Adds the ids of the templates and shared sets that revealed elements refer to. */
+    private Element masked(Element element, boolean inherited, Set<String> referenced) {
+        boolean revealed =
+                switch (element.name()) {
+                    case "primitive", "group", "clone", "master" -> element.descendants()
+                            .anyMatch(part -> part.name().equals("primitive")
+                                    && !part.id().isEmpty()
+                                    && reveals(new ResourceId(part.id())));
+                    default -> inherited || referenced.contains(element.id());
+                };
+        if (revealed) {
+            element.attribute("template").ifPresent(referenced::add);
+            element.attribute("id-ref").ifPresent(referenced::add);
+        }
+        Element own = revealed ? element : Secrets.covered(element);
+        return own.children().isEmpty() ? own : own.mapChildren(child -> masked(child, revealed, referenced));
+    }
+}
