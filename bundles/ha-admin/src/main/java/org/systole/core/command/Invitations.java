@@ -1,6 +1,7 @@
 package org.systole.core.command;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.systole.cib.change.NodesChange.Replace;
 
@@ -18,6 +19,11 @@ public interface Invitations {
      * @return the token that {@code systole join} takes on the new machine
      */
     String invite(Duration valid, Optional<Replace> place) throws Refused;
+
+    /** The lines of a worker's {@code authkeys}. */
+    default List<String> workerKey() throws Refused {
+        throw new Refused("cannot derive the workers' key: no node is running here");
+    }
 
     /** Nobody can join here now; the message says why. */
     final class Refused extends Exception {

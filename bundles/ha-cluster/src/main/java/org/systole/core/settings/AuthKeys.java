@@ -24,6 +24,9 @@ import org.systole.support.InputLimit;
  * method only says how the key was made: Systole derives its own keys from the text. Messages never show a key.
  */
 public final class AuthKeys {
+    static final String VOTER_WITH_WORKER_KEY =
+            "this is the workers' key, but a voter needs the cluster key; copy authkeys from another voter";
+
     private static final int MOST_KEYS = 15;
 
     private static final Set<PosixFilePermission> OTHERS = EnumSet.complementOf(EnumSet.of(
@@ -34,6 +37,7 @@ public final class AuthKeys {
     private final SortedMap<Integer, byte[]> keys = new TreeMap<>();
     private final SortedMap<Integer, byte[]> inUse;
     private int active;
+    private int workerKeys;
     private String where = "";
 
     private AuthKeys(String file, Optional<KeyRing> inUse) {
@@ -123,6 +127,8 @@ public final class AuthKeys {
         } else if (words.length > 1 && words[1].equalsIgnoreCase("crc")) {
             problem("crc provides no authentication: anyone could take over the cluster; write: " + number
                     + " sha1 KEY, with a key of at least 20 random characters");
+        } else if (words.length > 1 && words[1].equalsIgnoreCase(WorkerKey.METHOD)) {
+            workerKey(number, words.length < 3 ? "" : words[2]);
         } else if (words.length < 2 || !words[1].matches("(?i)md5|sha1")) {
             problem("key " + number + " has an unknown method; use sha1 or md5");
         } else if (words.length < 3) {
@@ -134,6 +140,18 @@ public final class AuthKeys {
                         + " in use, so the nodes could not communicate; give the new key its own number");
             }
             keys.put(number, key);
+        }
+    }
+
+    private void workerKey(int number, String text) {
+        if (!inUse.isEmpty()) {
+            problem(VOTER_WITH_WORKER_KEY);
+        } else if (WorkerKey.isValid(text)) {
+            keys.put(number, text.getBytes(StandardCharsets.US_ASCII));
+            workerKeys++;
+        } else {
+            problem("the workers' key " + number
+                    + " is damaged; replace the file with the output of: systole worker key");
         }
     }
 
@@ -155,9 +173,12 @@ public final class AuthKeys {
             problem("auth " + active + " refers to an undefined key; keys in the file: " + keys.keySet()
                     + "; add a line '" + active + " sha1 KEY' or change the auth line");
         }
+        if (workerKeys > 0 && workerKeys < keys.size()) {
+            problem("it has both a cluster key and a workers' key; replace it with the output of: systole worker key");
+        }
         if (!problems.isEmpty()) {
             throw new BadSettings(problems);
         }
-        return new KeyRing(active, keys);
+        return new KeyRing(active, keys, workerKeys > 0);
     }
 }

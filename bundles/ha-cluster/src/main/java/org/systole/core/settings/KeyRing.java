@@ -23,6 +23,7 @@ public final class KeyRing {
     private static final int FINGERPRINT = 8;
 
     private final int active;
+    private final boolean forWorkers;
     private final SortedMap<Integer, byte[]> keys;
     private final SortedMap<Integer, String> fingerprints;
 
@@ -31,6 +32,11 @@ public final class KeyRing {
      * @param keys the key material by number, as written in {@code authkeys}; seeds, never used directly
      */
     public KeyRing(int active, SortedMap<Integer, byte[]> keys) {
+        this(active, keys, false);
+    }
+
+    KeyRing(int active, SortedMap<Integer, byte[]> keys, boolean forWorkers) {
+        this.forWorkers = forWorkers;
         if (!keys.containsKey(active)) {
             throw new IllegalArgumentException("auth " + active + " refers to an undefined key; keys in the file: "
                     + keys.keySet() + "; add a line '" + active + " sha1 KEY' or change the auth line");
@@ -40,10 +46,15 @@ public final class KeyRing {
         SortedMap<Integer, String> prints = new TreeMap<>();
         keys.forEach((number, key) -> {
             copy.put(number, key.clone());
-            prints.put(number, fingerprint(key));
+            prints.put(number, forWorkers ? WorkerKey.fingerprint(key) : fingerprint(key));
         });
         this.keys = Collections.unmodifiableSortedMap(copy);
         this.fingerprints = Collections.unmodifiableSortedMap(prints);
+    }
+
+    /** Whether these are {@link WorkerKey}s. They have the numbers and fingerprints of their cluster keys. */
+    public boolean isForWorkers() {
+        return forWorkers;
     }
 
     public int active() {
@@ -68,12 +79,12 @@ public final class KeyRing {
     public KeyRing with(KeyRing other) {
         SortedMap<Integer, byte[]> all = new TreeMap<>(other.keys);
         all.putAll(keys);
-        return new KeyRing(other.active, all);
+        return new KeyRing(other.active, all, forWorkers);
     }
 
     /** The same keys, sending with another one of them. */
     public KeyRing sendingWith(int number) {
-        return number == active ? this : new KeyRing(number, keys);
+        return number == active ? this : new KeyRing(number, keys, forWorkers);
     }
 
     /** What tells two keys apart without telling the keys; for members of the cluster only. */

@@ -59,6 +59,9 @@ public final class SettingsFiles {
         KeyRing keys = AuthKeys.read(base.resolve("authkeys"));
         NodeId name = new NodeId(self.isPresent() ? self.get() : ownName(haCf));
         boolean worker = haCf.nodes().isEmpty();
+        if (!worker && keys.isForWorkers()) {
+            throw new BadSettings(base.resolve("authkeys") + ": " + AuthKeys.VOTER_WITH_WORKER_KEY);
+        }
         if (!worker && !haCf.nodes().contains(name)) {
             throw new BadSettings(path + " does not list this node, " + name + " ("
                     + (self.isPresent() ? "as specified at startup" : "uname -n") + "); it lists "

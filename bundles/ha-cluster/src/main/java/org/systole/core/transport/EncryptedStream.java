@@ -36,7 +36,7 @@ public final class EncryptedStream implements Closeable {
     public static final class AuthenticationException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        AuthenticationException() {
+        public AuthenticationException() {
             super("the peer uses a different key");
         }
     }

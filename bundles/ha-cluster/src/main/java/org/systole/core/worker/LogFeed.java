@@ -40,6 +40,7 @@ final class LogFeed implements AutoCloseable {
 
     static final byte SNAPSHOT = 1;
     static final byte DIVERGED = 2;
+    static final byte VIEW = 3;
     static final Duration POLL_TIMEOUT = Duration.ofSeconds(20);
     static final int KEPT_BYTES = 2 << 20;
     private static final int CHUNK_BYTES = 128 << 10;
@@ -51,6 +52,7 @@ final class LogFeed implements AutoCloseable {
             new PeriodicExecutor(DaemonThreads.factory("systole-log-feed"), new ThreadPoolExecutor.DiscardPolicy());
     private final ExecutorService snapshotThread =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("systole-log-snapshot"));
+    private final ViewFeed views = new ViewFeed(snapshotThread);
     private final NavigableMap<Long, Stored> entries = new TreeMap<>();
     private final Map<NodeId, Long> concernedAt = new HashMap<>();
     private final List<Poll> polls = new ArrayList<>();
@@ -68,7 +70,13 @@ final class LogFeed implements AutoCloseable {
     private record Stored(Position position, ByteBuffer compressed, long nanos) {}
 
     private record Poll(
-            NodeId worker, String clusterId, Position after, long nanos, CompletableFuture<byte[]> response) {}
+            NodeId worker,
+            boolean restricted,
+            String clusterId,
+            Position after,
+            boolean hasView,
+            long nanos,
+            CompletableFuture<byte[]> response) {}
 
     private record Snapshot(Position position, AtomicLong usedNanos, CompletableFuture<byte[]> compressed) {}
 
@@ -85,6 +93,7 @@ final class LogFeed implements AutoCloseable {
             }
             state = next;
             head = position;
+            views.applied(position, next);
             respondWhereDue();
         });
     }
@@ -125,12 +134,14 @@ final class LogFeed implements AutoCloseable {
         });
     }
 
-    CompletableFuture<byte[]> fetch(NodeId worker, byte[] request) throws IOException {
+    CompletableFuture<byte[]> fetch(NodeId worker, boolean restricted, byte[] request) throws IOException {
         DataInputStream in = WorkerProtocol.reader(request);
         Poll poll = new Poll(
                 worker,
+                restricted,
                 in.readUTF(),
                 new Position(in.readLong(), in.readLong()),
+                in.available() > 0 && in.readBoolean(),
                 System.nanoTime(),
                 new CompletableFuture<>());
         thread.execute(() -> {
@@ -156,6 +167,8 @@ final class LogFeed implements AutoCloseable {
     private boolean respondIfDue(Poll poll) {
         if (hasDiverged(poll)) {
             poll.response().complete(new byte[] {DIVERGED});
+        } else if (poll.restricted()) {
+            return respondWithView(poll);
         } else if (poll.after().index() < base.index() || (poll.after().index() == 0 && state.seeded())) {
             announceSnapshot(poll.response());
         } else if (isDue(poll)) {
@@ -164,6 +177,28 @@ final class LogFeed implements AutoCloseable {
             return false;
         }
         return true;
+    }
+
+    private boolean respondWithView(Poll poll) {
+        long index = poll.after().index();
+        if (poll.hasView() && index >= base.index() && !isDue(poll)) {
+            return false;
+        }
+        if (index > head.index() || (poll.hasView() && index == head.index())) {
+            boolean expired = isDue(poll);
+            if (expired) {
+                poll.response().complete(new byte[] {ENTRIES, 0});
+            }
+            return expired;
+        }
+        Optional<CompletableFuture<byte[]>> changes =
+                views.changes(poll.worker(), Optional.of(poll.after()).filter(position -> poll.hasView()));
+        changes.ifPresent(future -> {
+            var unused = future.handle((bytes, failure) -> failure == null
+                    ? poll.response().complete(bytes)
+                    : poll.response().completeExceptionally(failure));
+        });
+        return changes.isPresent();
     }
 
     /** Whether the worker has applied entries that this log lacks: after a restore, or a loss of the majority. */
@@ -202,7 +237,7 @@ final class LogFeed implements AutoCloseable {
         });
     }
 
-    private static void writeHeader(DataOutputStream out, Position position, int length) throws IOException {
+    static void writeHeader(DataOutputStream out, Position position, int length) throws IOException {
         out.writeLong(position.term());
         out.writeLong(position.index());
         out.writeInt(length);

@@ -28,6 +28,8 @@ final class LogFollower implements AutoCloseable {
     private Optional<RpcChannel> source = Optional.empty();
     private CompletableFuture<byte[]> pending = new CompletableFuture<>();
     private Position applied = Position.NONE;
+    private boolean hasView;
+    private boolean viewRejected;
 
     LogFollower(Supplier<String> clusterId, Runnable diverged) {
         this.clusterId = clusterId;
@@ -67,11 +69,14 @@ final class LogFollower implements AutoCloseable {
     }
 
     private boolean fetch(RpcChannel voter, StateMachine machine) {
+        // Entries cannot be applied to a state without its secrets.
+        Position after = hasView && !voter.access().restricted() ? Position.NONE : applied;
         try {
             DataInputStream in = WorkerProtocol.reader(ask(voter, WorkerProtocol.FETCH, out -> {
                         out.writeUTF(clusterId.get());
-                        out.writeLong(applied.term());
-                        out.writeLong(applied.index());
+                        out.writeLong(after.term());
+                        out.writeLong(after.index());
+                        out.writeBoolean(hasView && !viewRejected);
                     })
                     .join());
             switch (in.readByte()) {
@@ -86,7 +91,9 @@ final class LogFollower implements AutoCloseable {
                     Position position = new Position(in.readLong(), in.readLong());
                     machine.restore(position, download(voter, position, in.readInt()));
                     applied = position;
+                    hasView = false;
                 }
+                case LogFeed.VIEW -> applyView(in, (ViewReceiver) machine);
                 default -> {
                     close();
                     diverged.run();
@@ -97,6 +104,19 @@ final class LogFollower implements AutoCloseable {
             LOG.debug("Cannot fetch the Raft log from {}: {}", voter.peer(), RpcChannel.messageOf(e));
             return false;
         }
+    }
+
+    private void applyView(DataInputStream in, ViewReceiver machine) throws IOException {
+        Position position = new Position(in.readLong(), in.readLong());
+        try {
+            machine.applyView(position, WorkerProtocol.decompress(in.readNBytes(in.readInt())));
+        } catch (IllegalArgumentException e) {
+            viewRejected = true;
+            throw new IOException(e.getMessage(), e);
+        }
+        applied = position;
+        hasView = true;
+        viewRejected = false;
     }
 
     private byte[] download(RpcChannel voter, Position position, int length) throws IOException {

@@ -32,6 +32,7 @@ import org.systole.support.DaemonThreads;
 final class RpcChannel implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RpcChannel.class);
     private static final int MAX_BYTES = 64 << 20;
+    private static final int MAX_RESTRICTED_BYTES = 4 << 20;
     private static final int HEADER_BYTES = 1 + Long.BYTES;
     private static final int MAX_QUEUED_FRAMES = 4096;
     private static final byte RESPONSE = 0;
@@ -39,6 +40,7 @@ final class RpcChannel implements AutoCloseable {
 
     private final NodeId peer;
     private final String address;
+    private final Access access;
     private final EncryptedStream stream;
     private final TransferActivity transfers = new TransferActivity(System::nanoTime);
     private final AtomicLong numbers = new AtomicLong();
@@ -59,7 +61,22 @@ final class RpcChannel implements AutoCloseable {
         CompletableFuture<byte[]> handle(byte kind, byte[] body) throws IOException;
     }
 
-    RpcChannel(NodeId peer, String address, EncryptedStream stream) {
+    /**
+     * How the connection was authenticated.
+     *
+     * @param onWorker whether this is the worker's end
+     * @param restricted whether the worker has used the workers' key
+     * @param fingerprint that of the cluster key
+     */
+    record Access(boolean onWorker, boolean restricted, String fingerprint) {
+        /** The largest frame from the worker. */
+        int maxWorkerBytes() {
+            return restricted ? MAX_RESTRICTED_BYTES : MAX_BYTES;
+        }
+    }
+
+    RpcChannel(NodeId peer, String address, EncryptedStream stream, Access access) {
+        this.access = access;
         this.peer = peer;
         this.address = address;
         this.stream = stream;
@@ -67,6 +84,10 @@ final class RpcChannel implements AutoCloseable {
 
     NodeId peer() {
         return peer;
+    }
+
+    Access access() {
+        return access;
     }
 
     String address() {
@@ -98,6 +119,11 @@ final class RpcChannel implements AutoCloseable {
     }
 
     private CompletableFuture<byte[]> request(byte kind, long number, byte[] body) {
+        if (access.onWorker() && HEADER_BYTES + body.length > access.maxWorkerBytes()) {
+            return CompletableFuture.failedFuture(
+                    new IOException("the request was not sent, because it exceeds this worker's limit of "
+                            + (access.maxWorkerBytes() >> 20) + " MiB; run the command on a voter"));
+        }
         CompletableFuture<byte[]> response = new CompletableFuture<>();
         pending.put(number, response);
         trackIfLarge(kind, body, response);
@@ -148,7 +174,8 @@ final class RpcChannel implements AutoCloseable {
     void serve(Handler handler) {
         try {
             while (isOpen()) {
-                ByteBuffer frame = ByteBuffer.wrap(stream.read(MAX_BYTES, transfers::received));
+                ByteBuffer frame = ByteBuffer.wrap(
+                        stream.read(access.onWorker() ? MAX_BYTES : access.maxWorkerBytes(), transfers::received));
                 byte kind = frame.get();
                 long number = frame.getLong();
                 byte[] body = Arrays.copyOfRange(frame.array(), HEADER_BYTES, frame.limit());

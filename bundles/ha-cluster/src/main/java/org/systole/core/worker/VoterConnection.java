@@ -60,6 +60,9 @@ final class VoterConnection implements AutoCloseable {
         /** A lease does not show this: a second machine with the same name gets one too. */
         boolean hasJoined();
 
+        /** See {@link NameOwners}. */
+        String token();
+
         void leasesChanged();
     }
 
@@ -89,7 +92,7 @@ final class VoterConnection implements AutoCloseable {
                 next = System.nanoTime() + owner.settings().keepalive().toNanos();
                 sendHeartbeat();
                 // After packet loss TCP backs off for longer than deadtime, so a new connection is quicker.
-                if (!isResponsive() && owner.announced().isPresent()) {
+                if (!(isResponsive() && hasCurrentKey()) && owner.announced().isPresent()) {
                     reconnect();
                 }
                 closeReplaced(old -> !old.isTransferring());
@@ -125,6 +128,13 @@ final class VoterConnection implements AutoCloseable {
         return channel != null && channel.isOpen() && unanswered.get() <= MAX_UNANSWERED;
     }
 
+    /** Whether authkeys still has the key of the connection. */
+    private boolean hasCurrentKey() {
+        KeyRing ring = owner.keys();
+        return channel.access().restricted() == ring.isForWorkers()
+                && ring.fingerprints().containsValue(channel.access().fingerprint());
+    }
+
     private void sendHeartbeat() {
         RpcChannel current = channel;
         Optional<Incarnation> incarnation = owner.announced();
@@ -135,7 +145,8 @@ final class VoterConnection implements AutoCloseable {
                     incarnation.get(),
                     LogLevel.NEWEST,
                     grant().isPresent() && owner.hasJoined() ? List.of() : owner.activeResources(),
-                    owner.condition());
+                    owner.condition(),
+                    owner.token());
             var unused = current.ask(WorkerProtocol.HEARTBEAT, heartbeat.encode())
                     .thenAccept(response -> granted(current, response, requested))
                     .exceptionally(error -> {
@@ -169,7 +180,7 @@ final class VoterConnection implements AutoCloseable {
             socket = SmallSegmentSocket.open();
             socket.connect(address, (int) owner.settings().keepalive().toMillis());
             RpcChannel next = authenticate(socket);
-            if (isResponsive()) {
+            if (isResponsive() && hasCurrentKey()) {
                 next.close();
                 return;
             }
@@ -196,16 +207,20 @@ final class VoterConnection implements AutoCloseable {
                     .deadtime()
                     .dividedBy(grant().isPresent() ? 3 : 1)
                     .toMillis());
-            socket.getOutputStream().write(number);
-            RpcChannel next = WorkerProtocol.handshake(
-                    socket, ring.keys().get(number), owner.settings().self(), true);
+            RpcChannel next = WorkerProtocol.connect(
+                    socket, ring, number, owner.settings().self());
             socket.setSoTimeout(0);
             return next;
         } catch (SocketTimeoutException e) {
             throw new IOException("no response", e);
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             failedHandshakes++;
-            throw new IOException("it closed the connection; check that both have the same authkeys", e);
+            throw new IOException(
+                    "it closed the connection; "
+                            + (ring.isForWorkers()
+                                    ? "check that authkeys is the current output of 'systole worker key'"
+                                    : "check that both have the same authkeys"),
+                    e);
         }
     }
 

@@ -68,6 +68,8 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private final WorkerConditions conditions;
     private final LogFeed feed = new LogFeed();
     private final WorkerLeases leases = new WorkerLeases();
+    private final NameOwners owners = new NameOwners();
+    private final Map<BudgetKey, RequestBudget> budgets = new ConcurrentHashMap<>();
     private final Map<Holder, RpcChannel> channels = new ConcurrentHashMap<>();
     private final Map<NodeId, List<String>> addresses = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer =
@@ -75,6 +77,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean changed = new AtomicBoolean();
     private volatile BiFunction<NodeId, byte[], CompletableFuture<byte[]>> handler;
+    private volatile RequestFilter filter = RequestFilter.DENY_ALL;
     private volatile ClusterState state = ClusterState.empty();
     private volatile SortedMap<NodeId, Incarnation> heard = new TreeMap<>();
     private volatile Duration deadtime;
@@ -104,6 +107,11 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
 
     public Membership membership() {
         return membership;
+    }
+
+    /** Until this is called, a worker with the workers' key can request nothing. */
+    public void filterWith(RequestFilter next) {
+        filter = next;
     }
 
     public void setDeadtime(Duration next) {
@@ -167,6 +175,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         lease = currentLease().encode();
         if (refresh) {
             listener.bind();
+            listener.closeRevoked();
             conditions.update(membership.view().members().keySet(), listener::addressOfEachNetwork);
         }
     }
@@ -222,8 +231,10 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     }
 
     private void serve(RpcChannel channel) {
+        Connection connection = new Connection(channel);
         AtomicReference<byte[]> sentLease = new AtomicReference<>();
-        channel.serve((kind, body) -> fromWorker(channel, kind, body)
+        channel.serve((kind, body) -> connection
+                .handle(kind, body)
                 .thenApply(response ->
                         kind == WorkerProtocol.HEARTBEAT && Arrays.equals(sentLease.getAndSet(response), response)
                                 ? new byte[0]
@@ -233,23 +244,97 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         }
     }
 
-    private CompletableFuture<byte[]> fromWorker(RpcChannel channel, byte kind, byte[] body) throws IOException {
-        NodeId worker = channel.peer();
-        if (!state.isWorker(worker)) {
-            if (kind == WorkerProtocol.HEARTBEAT) {
-                report(channel, Heartbeat.decode(body));
-            }
-            throw new IOException(
-                    worker + " is not a worker of this cluster; on a voter, run: systole worker add " + worker);
+    private record BudgetKey(NodeId worker, boolean restricted, byte kind) {}
+
+    /** The requests on one connection of a worker. Used only on its reading thread. */
+    private final class Connection {
+        private final RpcChannel channel;
+        private final NodeId worker;
+        private final boolean restricted;
+
+        /** Any holder of a key can claim a name, so heartbeats do not count against the name's budget. */
+        private final RequestBudget heartbeats;
+
+        private Optional<String> token = Optional.empty();
+
+        Connection(RpcChannel channel) {
+            this.channel = channel;
+            this.worker = channel.peer();
+            this.restricted = channel.access().restricted();
+            this.heartbeats = newBudget(WorkerProtocol.HEARTBEAT);
         }
-        return switch (kind) {
-            case WorkerProtocol.HEARTBEAT -> CompletableFuture.completedFuture(renew(channel, Heartbeat.decode(body)));
-            case WorkerProtocol.FETCH -> feed.fetch(worker, body);
-            case WorkerProtocol.SNAPSHOT_CHUNK -> feed.snapshotChunk(body);
-            case WorkerProtocol.ROUTED -> route(Routed.decode(body), true)
-                    .whenComplete((response, failure) -> feed.flush(worker));
-            default -> throw new IOException("request of unknown kind " + kind);
-        };
+
+        private RequestBudget newBudget(byte kind) {
+            return new RequestBudget(kind, restricted, channel.access().maxWorkerBytes(), System::nanoTime);
+        }
+
+        CompletableFuture<byte[]> handle(byte kind, byte[] body) throws IOException {
+            if (kind == WorkerProtocol.HEARTBEAT) {
+                return heartbeats.handle(kind, body, (same, bytes) -> heartbeat(Heartbeat.decode(bytes)));
+            }
+            requireWorker();
+            if (restricted && (token.isEmpty() || !token.equals(owners.token(worker)))) {
+                throw new IOException("this process has no session as " + worker);
+            }
+            return budgets.computeIfAbsent(new BudgetKey(worker, restricted, kind), key -> newBudget(kind))
+                    .handle(kind, body, this::request);
+        }
+
+        private void requireWorker() throws IOException {
+            if (!state.isWorker(worker)) {
+                throw new IOException(
+                        worker + " is not a worker of this cluster; on a voter, run: systole worker add " + worker);
+            }
+        }
+
+        private CompletableFuture<byte[]> heartbeat(Heartbeat heartbeat) throws IOException {
+            if (!state.isWorker(worker)) {
+                report(channel, heartbeat);
+            }
+            requireWorker();
+            byte[] granted = renew(channel, heartbeat);
+            token = Optional.of(heartbeat.token());
+            return CompletableFuture.completedFuture(granted);
+        }
+
+        private CompletableFuture<byte[]> request(byte kind, byte[] body) throws IOException {
+            if (kind == WorkerProtocol.FETCH) {
+                return feed.fetch(worker, restricted, body);
+            }
+            if (kind == WorkerProtocol.ROUTED) {
+                Routed request = Routed.decode(body);
+                return (restricted ? filtered(request) : route(request, true))
+                        .whenComplete((response, failure) -> feed.flush(worker));
+            }
+            if (kind == WorkerProtocol.SNAPSHOT_CHUNK && !restricted) {
+                return feed.snapshotChunk(body);
+            }
+            throw new IOException("request of unknown kind " + kind);
+        }
+
+        private CompletableFuture<byte[]> filtered(Routed request) throws IOException {
+            if (state.isWorker(request.to())) {
+                throw WorkerProtocol.noRouteToWorkers(worker);
+            }
+            return filter.handle(
+                    worker,
+                    state,
+                    request.body().array(),
+                    permitted -> route(
+                            new Routed(worker, request.to(), request.timeout(), ByteBuffer.wrap(permitted)), true));
+        }
+    }
+
+    /** Whether the process is connected, and is the machine that the cluster has recorded, if there is one. */
+    private boolean isEstablished(Holder holder) {
+        RpcChannel channel = channels.get(holder);
+        return channel != null
+                && channel.isOpen()
+                && state.node(holder.node())
+                        .incarnation()
+                        .map(recorded ->
+                                recorded.uuid().equals(holder.incarnation().uuid()))
+                        .orElse(true);
     }
 
     private byte[] renew(RpcChannel channel, Heartbeat heartbeat) throws IOException {
@@ -265,15 +350,21 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
         }
-        if (heartbeat.incarnation().equals(member)) {
-            conditions.report(channel.peer(), heartbeat.condition());
-        }
         Holder holder = new Holder(channel.peer(), heartbeat.incarnation());
         synchronized (leases) {
+            boolean restricted = channel.access().restricted();
+            if ((restricted && heartbeat.token().isEmpty())
+                    || !owners.claim(holder, heartbeat.token(), current -> restricted && isEstablished(current))) {
+                throw new IOException(
+                        "another process is connected as " + channel.peer() + "; give each machine its own host name");
+            }
             channels.put(holder, channel);
             if (leases.renew(holder)) {
                 changed.set(true);
             }
+        }
+        if (heartbeat.incarnation().equals(member)) {
+            conditions.report(channel.peer(), heartbeat.condition());
         }
         return lease;
     }

@@ -5,13 +5,16 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,6 +41,10 @@ final class WorkerListener implements AutoCloseable {
     /** A machine that loses power closes no connection. */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
+    /** The oldest is closed for a new one. */
+    private static final int MAX_RESTRICTED_PER_ADDRESS = 16;
+
+    private final Queue<RpcChannel> restricted = new ConcurrentLinkedQueue<>();
     private final NodeSettings settings;
     private final Supplier<KeyRing> keys;
     private final Consumer<RpcChannel> server;
@@ -133,15 +140,10 @@ final class WorkerListener implements AutoCloseable {
         TimeLimit.of(authenticated, WorkerProtocol.HANDSHAKE_TIMEOUT, () -> RpcChannel.closeQuietly(socket));
         try (socket) {
             socket.setSoTimeout((int) IDLE_TIMEOUT.toMillis());
-            int number = socket.getInputStream().read();
-            byte[] key = keys.get().keys().get(number);
-            if (key == null && number >= 0) {
-                refused.wrongKey(socket.getInetAddress().getHostAddress());
-            }
-            if (key != null && !closed) {
-                authenticated.complete(WorkerProtocol.handshake(socket, key, settings.self(), false));
+            if (!closed) {
+                authenticated.complete(WorkerProtocol.accept(socket, keys.get(), settings.self()));
                 unauthenticated.remove(socket);
-                server.accept(authenticated.join());
+                serve(authenticated.join());
             }
         } catch (EncryptedStream.AuthenticationException e) {
             refused.wrongKey(socket.getInetAddress().getHostAddress());
@@ -151,6 +153,31 @@ final class WorkerListener implements AutoCloseable {
             unauthenticated.remove(socket);
             connections.remove(socket);
         }
+    }
+
+    private void serve(RpcChannel channel) {
+        if (channel.access().restricted()) {
+            restricted.add(channel);
+            List<RpcChannel> sameAddress = restricted.stream()
+                    .filter(other -> other.isOpen() && other.address().equals(channel.address()))
+                    .toList();
+            if (sameAddress.size() > MAX_RESTRICTED_PER_ADDRESS) {
+                sameAddress.get(0).close();
+            }
+        }
+        try {
+            server.accept(channel);
+        } finally {
+            restricted.remove(channel);
+        }
+    }
+
+    /** Ends the connections whose workers' key was derived from a cluster key that has been removed. */
+    void closeRevoked() {
+        Collection<String> valid = keys.get().fingerprints().values();
+        restricted.stream()
+                .filter(channel -> !valid.contains(channel.access().fingerprint()))
+                .forEach(RpcChannel::close);
     }
 
     @Override

@@ -25,6 +25,8 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
+import org.systole.core.settings.KeyRing;
+import org.systole.core.settings.WorkerKey;
 import org.systole.core.transport.EncryptedStream;
 
 /** The messages between workers and voters. A reader ignores trailing bytes, so a later version can add fields. */
@@ -42,6 +44,9 @@ final class WorkerProtocol {
 
     /** Between voters: the workers that the sender hears. The response lists the receiver's addresses. */
     static final byte PRESENCE = 'P';
+
+    /** Added to the number of the key, which is the first byte of a connection, for the workers' key. */
+    static final int WORKERS_KEY = 0x80;
 
     static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_NAME_BYTES = 256;
@@ -63,8 +68,12 @@ final class WorkerProtocol {
         static final Condition UNKNOWN = new Condition(List.of(), List.of());
     }
 
-    /** @param resources what the worker may be running; sent only until it has a lease and has joined */
-    record Heartbeat(Incarnation incarnation, int level, List<ResourceId> resources, Condition condition) {
+    /**
+     * @param resources what the worker may be running; sent only until it has a lease and has joined
+     * @param token see {@link NameOwners}; empty from version 0.2.0
+     */
+    record Heartbeat(
+            Incarnation incarnation, int level, List<ResourceId> resources, Condition condition, String token) {
         byte[] encode() {
             return bytes(out -> {
                 out.writeUTF(incarnation.toString());
@@ -72,6 +81,7 @@ final class WorkerProtocol {
                 writeList(out, resources.stream().map(ResourceId::value).toList());
                 writeList(out, condition.keys());
                 writeList(out, condition.lostAddresses());
+                out.writeUTF(token);
             });
         }
 
@@ -83,7 +93,8 @@ final class WorkerProtocol {
                     in.available() == 0
                             ? List.of()
                             : readList(in).stream().map(ResourceId::new).toList(),
-                    in.available() == 0 ? Condition.UNKNOWN : new Condition(readList(in), readList(in)));
+                    in.available() == 0 ? Condition.UNKNOWN : new Condition(readList(in), readList(in)),
+                    in.available() == 0 ? "" : in.readUTF());
         }
     }
 
@@ -168,8 +179,53 @@ final class WorkerProtocol {
         }
     }
 
+    /** Authenticates a worker's connection with the key of this number. */
+    static RpcChannel connect(Socket socket, KeyRing ring, int number, NodeId self) throws IOException {
+        byte[] secret = ring.keys().get(number);
+        if (ring.isForWorkers()) {
+            WorkerKey.Agreement agreement = WorkerKey.agreeAsWorker(secret);
+            socket.getOutputStream().write(bytes(out -> {
+                out.write(WORKERS_KEY | number);
+                out.write(agreement.offer().array());
+            }));
+            secret = agreement.secret().array();
+        } else {
+            socket.getOutputStream().write(number);
+        }
+        return handshake(
+                socket,
+                secret,
+                self,
+                new RpcChannel.Access(
+                        true, ring.isForWorkers(), ring.fingerprints().get(number)));
+    }
+
+    /** The voter's side of {@link #connect}. */
+    static RpcChannel accept(Socket socket, KeyRing ring, NodeId self) throws IOException {
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        int first = in.readUnsignedByte();
+        int number = first & ~WORKERS_KEY;
+        byte[] secret = ring.keys().get(number);
+        if (secret == null) {
+            throw new EncryptedStream.AuthenticationException();
+        }
+        if (first != number) {
+            byte[] offer = new byte[WorkerKey.PUBLIC_BYTES];
+            in.readFully(offer);
+            secret = WorkerKey.agreeAsVoter(secret, offer);
+        }
+        return handshake(
+                socket,
+                secret,
+                self,
+                new RpcChannel.Access(
+                        false, first != number, ring.fingerprints().get(number)));
+    }
+
     /** Both sides send their names. The worker goes first, so a voter encrypts nothing for a stranger. */
-    static RpcChannel handshake(Socket socket, byte[] key, NodeId self, boolean worker) throws IOException {
+    private static RpcChannel handshake(Socket socket, byte[] key, NodeId self, RpcChannel.Access access)
+            throws IOException {
+        boolean worker = access.onWorker();
         socket.setTcpNoDelay(true);
         EncryptedStream stream = new EncryptedStream(socket, key, "systole worker 1", worker);
         byte[] name = self.value().getBytes(StandardCharsets.UTF_8);
@@ -180,7 +236,11 @@ final class WorkerProtocol {
         if (!worker) {
             stream.write(name);
         }
-        return new RpcChannel(peer, socket.getInetAddress().getHostAddress(), stream);
+        return new RpcChannel(peer, socket.getInetAddress().getHostAddress(), stream, access);
+    }
+
+    static IOException noRouteToWorkers(NodeId worker) {
+        return new IOException(worker + " has only the workers' key, so it cannot send requests to other workers");
     }
 
     static byte[] bytes(Encoder encoder) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -55,6 +56,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
     private static final Logger LOG = LoggerFactory.getLogger(WorkerSession.class);
 
     private final Supplier<KeyRing> keys;
+    private final String token = UUID.randomUUID().toString();
     private final LogFollower follower;
     private final List<String> configured;
     private final VoterNetworks networks;
@@ -116,6 +118,11 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
         public boolean hasJoined() {
             NodeRecord self = state.nodes().get(settings.self());
             return self != null && self.isLiving(incarnation);
+        }
+
+        @Override
+        public String token() {
+            return token;
         }
 
         @Override
@@ -277,7 +284,11 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
             }
         }
         if (!keys.get().fingerprints().values().containsAll(lease.keys())) {
-            problems.add("authkeys of " + self + " lacks a key of the voters; copy the file, also into the boot image");
+            problems.add("authkeys of " + self + " lacks a key of the voters; "
+                    + (keys.get().isForWorkers()
+                            ? "replace it with the output of 'systole worker key'"
+                            : "copy the file")
+                    + ", also in the boot image");
         }
         return problems;
     }
@@ -325,6 +336,10 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
     public CompletableFuture<byte[]> ask(NodeId node, byte[] question, Duration timeout) {
         if (node.equals(settings.self())) {
             return handler.apply(node, question);
+        }
+        if (keys.get().isForWorkers() && state.isWorker(node)) {
+            // The voter would refuse it, and count it against this worker's budget.
+            return CompletableFuture.failedFuture(WorkerProtocol.noRouteToWorkers(settings.self()));
         }
         return connections.values().stream()
                 .filter(VoterConnection::isResponsive)

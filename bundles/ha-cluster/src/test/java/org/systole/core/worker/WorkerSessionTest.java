@@ -1,6 +1,7 @@
 package org.systole.core.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.TestPorts;
 import org.systole.core.membership.Membership;
@@ -38,20 +40,25 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.replication.ReplicatedLog;
+import org.systole.core.settings.AuthKeys;
+import org.systole.core.settings.BadSettings;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
+import org.systole.core.settings.WorkerKey;
 import org.systole.core.state.Applier;
 import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
 import org.systole.core.state.StateCodec;
+import org.systole.core.state.WorkerViewCodec;
 import org.systole.core.transport.Messenger;
 import org.systole.core.transport.Ports;
 
 /** A session and a gateway over a real connection. The test commits the entries. */
 @Timeout(60)
-class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Listener, Membership, Messenger {
+class WorkerSessionTest
+        implements ReplicatedLog.StateMachine, ViewReceiver, ReplicatedLog.Listener, Membership, Messenger {
     private static final NodeId VOTER = new NodeId("voter");
     private static final NodeId WORKER = new NodeId("worker");
     private static final Incarnation INCARNATION = new Incarnation("uuid", "boot", 1);
@@ -59,9 +66,16 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
 
     private final int port = TestPorts.next();
     private final NodeSettings voter = settings(VOTER, "right");
+    private volatile KeyRing voterKeys = voter.keys();
+    private volatile KeyRing workerKeys;
     private final OutsiderWatch outsiders = new OutsiderWatch();
     private final WorkerGateway gateway = new WorkerGateway(
-            voter, this, this, () -> new Leadership(1, Optional.of(VOTER), true), voter::keys, outsiders);
+            voter,
+            this,
+            this,
+            () -> new Leadership(1, Optional.of(VOTER), true),
+            () -> WorkerSessionTest.this.voterKeys,
+            outsiders);
     private final AtomicBoolean diverged = new AtomicBoolean();
     private final AtomicInteger snapshots = new AtomicInteger();
     private WorkerSession session;
@@ -104,7 +118,8 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
                 List.of(VOTER),
                 1));
         NodeSettings settings = settings(name, key, voterPort);
-        session = new WorkerSession(settings, INCARNATION, settings::keys, () -> diverged.set(true));
+        workerKeys = workerKeys == null ? settings.keys() : workerKeys;
+        session = new WorkerSession(settings, INCARNATION, () -> workerKeys, () -> diverged.set(true));
         session.answerWith((from, request) -> CompletableFuture.completedFuture(request));
         session.start(this, this);
     }
@@ -220,6 +235,53 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
         assertThat(snapshots).hasValue(0);
     }
 
+    private void startWithWorkersKey() throws BadSettings {
+        workerKeys = AuthKeys.parse("authkeys", WorkerKey.file(voterKeys));
+        start(WORKER, "unused");
+        awaitSameState();
+    }
+
+    @Test
+    void theWorkersKeyGetsViewsAndPassesTheFilter() throws BadSettings {
+        startWithWorkersKey();
+        commit(new Entry.Secret(new ResourceId("other"), "token", Optional.of("hidden"), 1));
+        await().until(() -> followed.version().equals(committed.version()));
+        assertThat(followed.secrets().value(new ResourceId("other"), "token")).contains("***");
+        assertThat(snapshots).hasValue(0);
+
+        await().untilAsserted(() -> assertThatThrownBy(session.ask(VOTER, new byte[1], TIMEOUT)::join)
+                .hasMessageContaining("accepts no requests"));
+        gateway.filterWith((worker, state, request, forward) -> forward.apply(request));
+        assertThat(session.ask(VOTER, new byte[1], TIMEOUT).join()).asString().isEqualTo("worker");
+        assertThatThrownBy(session.ask(VOTER, new byte[4 << 20], TIMEOUT)::join).hasMessageContaining("4 MiB");
+
+        workerKeys = voterKeys;
+        commit(new Entry.SetAttribute(WORKER, "after", Optional.of("1"), 1));
+        await().until(() -> snapshots.get() == 1);
+        awaitSameState();
+    }
+
+    @Test
+    void theWorkersKeyCannotTakeTheNameOfAConnectedWorker() throws BadSettings {
+        startWithWorkersKey();
+        Incarnation later = new Incarnation(INCARNATION.uuid(), "another-boot", 2);
+        try (WorkerSession second = new WorkerSession(settings(WORKER, "unused"), later, () -> workerKeys, () -> {})) {
+            second.start(this, this);
+            await().untilAsserted(() ->
+                    assertThat(second.problems()).singleElement().asString().contains("another process is connected"));
+            assertThat(gateway.membership().view().members()).containsEntry(WORKER, INCARNATION);
+        }
+    }
+
+    @Test
+    void removingAClusterKeyEndsTheSessionsOfItsWorkersKey() throws BadSettings {
+        startWithWorkersKey();
+        await().until(() -> gateway.membership().view().members().containsKey(WORKER));
+        voterKeys = settings(VOTER, "another").keys();
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> !gateway.membership().view().members().containsKey(WORKER));
+    }
+
     @Test
     void randomBytesDisturbNoSession() throws IOException {
         start(WORKER, "right");
@@ -229,7 +291,7 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
             byte[] bytes = new byte[21 + random.nextInt(300)];
             random.nextBytes(bytes);
             ByteBuffer.wrap(bytes)
-                    .put((byte) 1)
+                    .put((byte) (random.nextBoolean() ? 1 : WorkerProtocol.WORKERS_KEY | 1))
                     .putInt(17, random.nextBoolean() ? random.nextInt() : random.nextInt(300));
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 socket.getOutputStream().write(bytes);
@@ -250,6 +312,12 @@ class WorkerSessionTest implements ReplicatedLog.StateMachine, ReplicatedLog.Lis
     public void restore(Position position, byte[] snapshot) {
         snapshots.incrementAndGet();
         followed = StateCodec.decode(snapshot);
+        session.applied(followed);
+    }
+
+    @Override
+    public void applyView(Position position, byte[] changes) {
+        followed = WorkerViewCodec.apply(followed, changes);
         session.applied(followed);
     }
 

@@ -111,10 +111,11 @@ public final class Join {
             tryLargeMessages(talk, token);
             Element hello = Element.of("hello", "name", name, "level", String.valueOf(LogLevel.NEWEST))
                     .with("time", String.valueOf(System.currentTimeMillis() / 1000));
+            hello = asked.worker() && !asked.clusterKey() ? hello.with("workers-key", "true") : hello;
             talk.say(asked.worker() ? hello.with("worker", "true") : hello);
             Element welcome = answer(talk);
             if (asked.worker()) {
-                writeWorkerFiles(welcome, directory);
+                writeWorkerFiles(asked, welcome, directory);
             } else {
                 joinAsVoter(asked, socket, talk, welcome, directory);
             }
@@ -133,11 +134,16 @@ public final class Join {
                 + (asked.node().isPresent() ? " --node " + name : ""));
     }
 
-    private static void writeWorkerFiles(Element files, NewNode directory) throws Stop {
+    private void writeWorkerFiles(JoinWords asked, Element files, NewNode directory) throws Stop {
         if (!files.name().equals("files")) {
             throw new Stop(JoinWords.REFUSED, "workers need version 0.2.0 on all nodes; update the cluster first");
         }
-        directory.write(Reception.lines(files.childOrEmpty("ha.cf")), Reception.lines(files.childOrEmpty("authkeys")));
+        List<String> keys = Reception.lines(files.childOrEmpty("authkeys"));
+        directory.write(Reception.lines(files.childOrEmpty("ha.cf")), keys);
+        if (!asked.clusterKey() && keys.stream().noneMatch(line -> line.matches("\\d+ worker .*"))) {
+            err.println("Warning: this worker got the cluster key, because the voter runs version 0.2.0. After updating"
+                    + " the voters, replace authkeys with the output of: systole worker key");
+        }
     }
 
     private void joinAsVoter(JoinWords asked, Socket socket, SealedTalk talk, Element welcome, NewNode directory)

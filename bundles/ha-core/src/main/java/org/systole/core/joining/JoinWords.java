@@ -19,7 +19,13 @@ import org.systole.core.joining.Join.Stop;
  * @param devices by which names this machine has the devices of the cluster's nodes
  */
 record JoinWords(
-        String token, Path base, Optional<String> node, boolean again, boolean worker, Map<String, String> devices) {
+        String token,
+        Path base,
+        Optional<String> node,
+        boolean again,
+        boolean worker,
+        boolean clusterKey,
+        Map<String, String> devices) {
     static final int USAGE = 64;
     static final int CANNOT_READ = 66;
     static final int NO_ANSWER = 69;
@@ -39,6 +45,9 @@ record JoinWords(
                 }
                 devices.put(names[0], names[1]);
             }
+            if (parsed.has("cluster-key") && !parsed.has("worker")) {
+                throw wrong("--cluster-key requires --worker; a voter always gets that key");
+            }
             Path base = parsed.value("base")
                     .or(() -> Optional.ofNullable(System.getenv("SYSTOLE_BASE")))
                     .filter(name -> !name.isEmpty())
@@ -50,6 +59,7 @@ record JoinWords(
                     parsed.value("node"),
                     parsed.has("again"),
                     parsed.has("worker"),
+                    parsed.has("cluster-key"),
                     devices);
         } catch (UsageError e) {
             throw wrong(e.withoutHelpHint());

@@ -50,7 +50,7 @@ final class NewNode {
                         "this machine may still be running " + String.join(", ", active)
                                 + ", which the cluster could then start a second time. Reboot it, or stop them and remove "
                                 + files.directory() + ". A worker can instead keep them: run 'systole worker add' on a"
-                                + " voter, and copy authkeys from there");
+                                + " voter, and use the output of 'systole worker key' as authkeys");
             }
         } catch (IOException | UncheckedIOException e) {
             throw new Stop(JoinWords.CANNOT_READ, e.getMessage());

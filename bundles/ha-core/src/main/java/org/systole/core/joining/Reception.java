@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.core.command.Invitations;
 import org.systole.support.DaemonThreads;
 
 /**
@@ -43,6 +44,9 @@ public final class Reception implements AutoCloseable {
 
         /** The lines of {@code authkeys}. */
         List<String> authKeys() throws IOException;
+
+        /** The lines of {@code authkeys} with the workers' key. */
+        List<String> workerKey() throws Invitations.Refused;
 
         /** TCP ports at which the others have to reach it. */
         List<Integer> ports();
@@ -135,10 +139,20 @@ public final class Reception implements AutoCloseable {
         }
         NodeId name = new NodeId(called);
         if (hello.attribute("worker").isPresent()) {
+            List<String> keys;
+            try {
+                // Version 0.2.0 cannot use the workers' key, and does not ask for it.
+                keys = hello.attribute("workers-key").isPresent() ? household.workerKey() : household.authKeys();
+            } catch (Invitations.Refused e) {
+                return refuse(
+                        talk,
+                        called,
+                        e.getMessage() + ". To give this worker the cluster key instead, add --cluster-key");
+            }
             Optional<String> refusal = household.addWorker(name);
             return refusal.isPresent()
                     ? refuse(talk, called, refusal.get())
-                    : sendFiles(talk, name, household.workerHaCf());
+                    : sendFiles(talk, name, household.workerHaCf(), keys);
         }
         talk.say(lines("welcome", household.haCf(name, List.of()))
                 .with(
@@ -156,11 +170,11 @@ public final class Reception implements AutoCloseable {
         if (silence.isPresent()) {
             return refuse(talk, called, silence.get());
         }
-        return sendFiles(talk, name, household.haCf(name, addresses));
+        return sendFiles(talk, name, household.haCf(name, addresses), household.authKeys());
     }
 
-    private boolean sendFiles(SealedTalk talk, NodeId name, List<String> haCf) throws IOException {
-        talk.say(Element.of("files").and(lines("ha.cf", haCf)).and(lines("authkeys", household.authKeys())));
+    private boolean sendFiles(SealedTalk talk, NodeId name, List<String> haCf, List<String> keys) throws IOException {
+        talk.say(Element.of("files").and(lines("ha.cf", haCf)).and(lines("authkeys", keys)));
         talk.hear(); // that they are written; who is cut off here can be invited once more
         log.info("{} has joined and can be started.", name);
         return true;

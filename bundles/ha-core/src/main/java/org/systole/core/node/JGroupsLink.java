@@ -23,11 +23,13 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.sync.KeyRounds;
 import org.systole.core.replication.ClusterNode;
 import org.systole.core.replication.ReplicatedLog;
+import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
 import org.systole.core.transport.BrokenLink;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
+import org.systole.core.worker.RequestFilter;
 import org.systole.core.worker.WorkerGateway;
 
 /** The link over JGroups and the log on this node's disk. */
@@ -95,6 +97,16 @@ final class JGroupsLink implements ClusterLink {
     @Override
     public List<String> voterAddresses() {
         return workers.exchangePresence().join();
+    }
+
+    @Override
+    public void filterWorkersWith(RequestFilter filter) {
+        workers.filterWith(filter);
+    }
+
+    @Override
+    public Optional<KeyRing> keys() {
+        return Optional.of(keys.used());
     }
 
     @Override

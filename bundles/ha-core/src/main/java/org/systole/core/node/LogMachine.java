@@ -16,9 +16,11 @@ import org.systole.core.state.StateCodec;
 import org.systole.core.state.TwoNodeMode;
 import org.systole.core.state.Verdict;
 import org.systole.core.state.VoterSelection;
+import org.systole.core.state.WorkerViewCodec;
+import org.systole.core.worker.ViewReceiver;
 
 /** Applies the log to the cluster's state and hands each new state on. Called on the log's thread. */
-public final class LogMachine implements StateMachine {
+public final class LogMachine implements StateMachine, ViewReceiver {
     private static final Logger log = LoggerFactory.getLogger(LogMachine.class);
 
     private final BiConsumer<Position, ClusterState> listener;
@@ -72,6 +74,12 @@ public final class LogMachine implements StateMachine {
         steps.applied(position, time, before, state);
         feed.committed(position, Optional.of(entry), state);
         return verdict.encode();
+    }
+
+    @Override
+    public void applyView(Position position, byte[] changes) {
+        state = WorkerViewCodec.apply(state, changes);
+        listener.accept(position, state);
     }
 
     @Override

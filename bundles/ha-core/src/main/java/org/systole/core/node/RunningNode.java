@@ -11,6 +11,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.boot.NodePlugins;
 import org.systole.cib.Element;
+import org.systole.cib.verify.Secrets;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ConfigurationVersions;
@@ -66,7 +67,9 @@ import org.systole.core.node.validation.DryRuns;
 import org.systole.core.node.validation.LocalCheck;
 import org.systole.core.node.validation.ReservedAddresses;
 import org.systole.core.request.Answer;
+import org.systole.core.request.NotAllowed;
 import org.systole.core.request.Verb;
+import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
@@ -142,7 +145,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         services.add(new PluginFaults(self, plugIns.registries(), () -> pluginFiles.get()));
         this.agentAttributes = services.add(new AgentAttributes(this::now, requests::submit));
         services.add(runtime.links().polling(requests::submit));
-        this.hosting = services.add(new Hosting(settings, this::now, requests::submit, link::voterAddresses));
+        this.hosting =
+                services.add(new Hosting(settings, this::now, requests::submit, link::voterAddresses, link::keys));
         this.outliving = services.add(new Outliving(self, settings.nodes(), this::now, dispatch, link));
         this.reports =
                 services.add(new ReportRounds(self, dispatch, LiveFacts.folder(settings, this::now, this::snapshot)));
@@ -204,6 +208,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     /** Begins to take part. */
     public void start() {
+        link.filterWorkersWith(new WorkerRights(() -> now().time(), System::nanoTime));
         link.messenger().answerWith(services::answer);
         services.start(link.membership());
         runtime.repeat(
@@ -263,7 +268,13 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public Optional<String> secret(ResourceId resource, String name) {
-        return now().state().secrets().value(resource, name);
+        Optional<String> value = now().state().secrets().value(resource, name);
+        if (value.equals(Optional.of(Secrets.STARS))
+                && link.keys().filter(KeyRing::isForWorkers).isPresent()) {
+            throw new NotAllowed("permission denied: this node has only the workers' key, and is not in the scope of "
+                    + resource + ". Run the command on a voter.");
+        }
+        return value;
     }
 
     @Override
@@ -273,6 +284,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public Optional<Element> backup() {
+        if (link.keys().filter(KeyRing::isForWorkers).isPresent()) {
+            throw new NotAllowed(
+                    "permission denied: this node has only the workers' key, and lacks the secrets and users"
+                            + " that a backup needs. Run the command on a voter.");
+        }
         return Optional.of(now().state())
                 .filter(ClusterState::seeded)
                 .map(state -> voterSettings.addTo(

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.systole.core.executor.ActivityFiles;
 import org.systole.core.membership.IncarnationSource;
@@ -64,7 +65,11 @@ final class WorkerLink implements ClusterLink {
                     .anyMatch(accepted ->
                             Collections.disjoint(accepted, listed.fingerprints().values()));
             // The previous keys stay until the voters are known to accept another, or no reconnection would succeed.
-            keys = voters.isEmpty() || refused ? listed.with(keys) : listed;
+            if (listed.isForWorkers() == keys.isForWorkers()) {
+                keys = voters.isEmpty() || refused ? listed.with(keys) : listed;
+            } else if (!refused) {
+                keys = listed;
+            }
             keyProblems = refused
                     ? List.of("authkeys of " + settings.self() + " has no key that all voters accept, so it could not"
                             + " join after a restart; add its key on the voters, or restore the file")
@@ -92,6 +97,11 @@ final class WorkerLink implements ClusterLink {
     @Override
     public Membership membership() {
         return session;
+    }
+
+    @Override
+    public Optional<KeyRing> keys() {
+        return Optional.of(keys);
     }
 
     @Override

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.core.command.Invitations;
 import org.systole.core.membership.IncarnationSource;
 import org.systole.core.replication.Newcomer;
 import org.systole.core.settings.LocalNetwork;
@@ -53,6 +54,7 @@ class JoinTest implements Reception.Household {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final List<String> added = new ArrayList<>();
     private Optional<String> objection = Optional.empty();
+    private Optional<String> workerKeyRefusal = Optional.empty();
     private Reception reception;
     private int port;
 
@@ -75,6 +77,34 @@ class JoinTest implements Reception.Household {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         byte[] typed = (reception.token().text() + "\n").getBytes(StandardCharsets.UTF_8);
         return new Join(NETWORK, new ByteArrayInputStream(typed), out, out).run(words);
+    }
+
+    @Override
+    public List<String> workerKey() throws Invitations.Refused {
+        if (workerKeyRefusal.isPresent()) {
+            throw new Invitations.Refused(workerKeyRefusal.get());
+        }
+        return List.of("auth 1", "1 worker derived");
+    }
+
+    @Test
+    void aWorkerGetsTheClusterKeyOnlyOnRequest() throws IOException {
+        Path keys = directory.resolve("base/authkeys");
+        workerKeyRefusal = Optional.of("a voter is too old");
+        assertThat(join("-", "--worker")).isEqualTo(77);
+        assertThat(said()).contains("a voter is too old", "--cluster-key");
+        assertThat(added).isEmpty();
+
+        workerKeyRefusal = Optional.empty();
+        assertThat(join("-", "--worker")).as(said()).isZero();
+        assertThat(keys).hasContent("auth 1\n1 worker derived\n");
+
+        reception.close();
+        reception = Reception.open(this, "127.0.0.1", 0, Duration.ofMinutes(1));
+        assertThat(join("-", "--again", "--cluster-key")).isEqualTo(64);
+        assertThat(join("-", "--again", "--worker", "--cluster-key")).as(said()).isZero();
+        assertThat(Files.readString(keys, StandardCharsets.ISO_8859_1)).contains("1 sha1 ");
+        assertThat(said()).doesNotContain("Warning");
     }
 
     private String said() {

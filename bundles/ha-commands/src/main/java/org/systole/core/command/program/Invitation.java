@@ -1,6 +1,7 @@
 package org.systole.core.command.program;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.systole.cib.change.NodesChange.Replace;
 import org.systole.core.command.ExitCode;
@@ -16,6 +17,23 @@ final class Invitation {
 
     static ExitCode run(Session session) throws Refusal {
         return to(session, Optional.empty(), "");
+    }
+
+    /** {@code systole worker key}. Like a backup, the key does not leave the machine through JMX or the console. */
+    static ExitCode workerKey(Session session) throws Refusal {
+        session.cluster().users(); // only for administrators
+        if (!session.terminal().way().equals("socket")) {
+            throw new Refusal(ExitCode.ERROR, "Run systole worker key in a shell on a voter.");
+        }
+        try {
+            List<String> lines = session.cluster().invitations().workerKey();
+            session.record("done: the workers' key was printed");
+            session.data("authkeys", lines);
+            lines.forEach(session::println);
+            return ExitCode.OK;
+        } catch (Invitations.Refused e) {
+            throw new Refusal(ExitCode.ERROR, e.getMessage());
+        }
     }
 
     /** @param who the machine that is meant, if it is a certain one, with a comma behind */

@@ -284,6 +284,9 @@ final class Subcommands {
                         Option.flag(' ', "new", "they run no resources, so nothing waits for them to join")),
                 NodeRole::addWorkers);
         add(
+                query("worker key", "print the workers' key, as authkeys for a boot image", ADMINISTRATOR),
+                Invitation::workerKey);
+        add(
                 change(
                         "remove NODE",
                         "remove a node that is down",

@@ -44,7 +44,7 @@ import org.systole.core.status.PluginCrash.Evidence;
  */
 public final class PluginSupervisor implements NodeServices.Service, CallSupervisor {
     /** The first byte of these messages, in addition to those in {@link Dispatch}. */
-    static final byte KIND = 'x';
+    public static final byte KIND = 'x';
 
     private static final Logger log = LoggerFactory.getLogger(PluginSupervisor.class);
     private static final Duration INTERVAL = Duration.ofMillis(250);

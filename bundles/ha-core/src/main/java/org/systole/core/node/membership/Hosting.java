@@ -16,8 +16,11 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
+import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
+import org.systole.core.settings.WorkerKey;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
 import org.systole.core.transport.Ports;
 
@@ -29,13 +32,16 @@ public final class Hosting implements NodeServices.Service, Invitations, AutoClo
     private final Supplier<NodeSnapshot> now;
     private final BiFunction<Verb, Duration, CompletableFuture<Answer>> submit;
     private final Supplier<List<String>> voterAddresses;
+    private final Supplier<Optional<KeyRing>> keys;
     private Optional<Reception> open = Optional.empty();
 
     public Hosting(
             NodeSettings settings,
             Supplier<NodeSnapshot> now,
             BiFunction<Verb, Duration, CompletableFuture<Answer>> submit,
-            Supplier<List<String>> voterAddresses) {
+            Supplier<List<String>> voterAddresses,
+            Supplier<Optional<KeyRing>> keys) {
+        this.keys = keys;
         this.settings = settings;
         this.now = now;
         this.submit = submit;
@@ -62,7 +68,7 @@ public final class Hosting implements NodeServices.Service, Invitations, AutoClo
         Transport transport = settings.transport();
         try {
             Reception reception = Reception.open(
-                    new Welcome(settings, now, submit, voterAddresses, place),
+                    new Welcome(settings, now, submit, voterAddresses, place, this),
                     transport.bindAddress(),
                     transport.port() + Ports.JOINING,
                     valid);
@@ -71,6 +77,30 @@ public final class Hosting implements NodeServices.Service, Invitations, AutoClo
         } catch (IOException e) {
             throw new Refused(e.getMessage());
         }
+    }
+
+    @Override
+    public List<String> workerKey() throws Refused {
+        if (settings.isWorker()) {
+            throw new Refused("the voters derive the workers' key; run this command on one of "
+                    + now.get().state().fullMembers());
+        }
+        if (!isSupported(now.get().state())) {
+            throw new Refused(
+                    "the workers' key needs version 0.3.0 on all voters; update them, and start each at least once");
+        }
+        KeyRing ring = keys.get().orElse(settings.keys());
+        Optional<String> weak = ring.shortKeyWarning();
+        if (weak.isPresent()) {
+            throw new Refused("the workers' key would reveal the cluster key: " + weak.get());
+        }
+        return WorkerKey.file(ring);
+    }
+
+    private static boolean isSupported(ClusterState state) {
+        return state.seeded()
+                && state.fullMembers().stream()
+                        .allMatch(voter -> state.node(voter).level() >= LogLevel.WORKERS_KEY);
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.text.FileText;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.NodesChange.Replace;
+import org.systole.core.command.Invitations;
 import org.systole.core.joining.Reception;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
@@ -43,6 +44,7 @@ final class Welcome implements Reception.Household {
     private final BiFunction<Verb, Duration, CompletableFuture<Answer>> submit;
     private final Supplier<List<String>> voterAddresses;
     private final Optional<Replace> place;
+    private final Invitations invitations;
 
     /** @param place whose place the machine is to take */
     Welcome(
@@ -50,7 +52,9 @@ final class Welcome implements Reception.Household {
             Supplier<NodeSnapshot> now,
             BiFunction<Verb, Duration, CompletableFuture<Answer>> submit,
             Supplier<List<String>> voterAddresses,
-            Optional<Replace> place) {
+            Optional<Replace> place,
+            Invitations invitations) {
+        this.invitations = invitations;
         this.settings = settings;
         this.now = now;
         this.submit = submit;
@@ -96,6 +100,11 @@ final class Welcome implements Reception.Household {
     public List<String> authKeys() throws IOException {
         byte[] plain = FileText.plain(InputLimit.SETTINGS.read(settings.base().resolve("authkeys")));
         return new String(plain, StandardCharsets.ISO_8859_1).lines().toList();
+    }
+
+    @Override
+    public List<String> workerKey() throws Invitations.Refused {
+        return invitations.workerKey();
     }
 
     private List<String> lines(String name) throws IOException {

@@ -13,6 +13,7 @@ import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
+import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
 
 /**
@@ -123,9 +124,11 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
 
     private synchronized void ended(Wanted one, Verb.SetTransientAttribute sent, Answer answer) {
         one.underWay = false;
-        boolean hopeless = !now.get().state().nodes().containsKey(sent.node()) || !maySpeakOf(sent.node());
+        boolean hopeless = !now.get().state().nodes().containsKey(sent.node())
+                || !maySpeakOf(sent.node())
+                || (answer instanceof Answer.Refused refused && refused.code() == Rights.FORBIDDEN);
         if (one.newest == sent && (answer instanceof Answer.Done || hopeless)) {
-            one.writtenAt = System.nanoTime();
+            one.writtenAt = System.nanoTime() - (answer instanceof Answer.Done ? 0 : SHOWN_NANOS);
             one.written.complete(answer);
         } else if (answer instanceof Answer.Done) {
             send(one);

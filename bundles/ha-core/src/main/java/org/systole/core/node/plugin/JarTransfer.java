@@ -85,6 +85,12 @@ final class JarTransfer implements AutoCloseable {
         });
     }
 
+    static boolean isDownload(byte[] request, Set<String> checksums) {
+        return request.length > CHECKSUM_BYTES
+                && request[0] == GET_CHUNK
+                && checksums.contains(new String(request, 1, CHECKSUM_BYTES, StandardCharsets.US_ASCII));
+    }
+
     private interface Task {
         byte[] call() throws IOException, InterruptedException;
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -114,6 +115,11 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     /** Answers another node's request for a jar. */
     public CompletableFuture<byte[]> answer(NodeId from, byte[] request) {
         return transfer.answer(from, request);
+    }
+
+    /** Whether the request only reads one of the jars with these checksums. */
+    public static boolean isDownload(byte[] request, Set<String> checksums) {
+        return JarTransfer.isDownload(request, checksums);
     }
 
     private void run() {

@@ -13,9 +13,11 @@ import org.systole.core.model.Outsider;
 import org.systole.core.model.Position;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.replication.ReplicatedLog;
+import org.systole.core.settings.KeyRing;
 import org.systole.core.state.ClusterState;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
+import org.systole.core.worker.RequestFilter;
 
 /** What connects this node with the others: one messenger, one membership, one log. */
 public interface ClusterLink extends NodeServices.Service, AutoCloseable {
@@ -54,6 +56,14 @@ public interface ClusterLink extends NodeServices.Service, AutoCloseable {
     /** The addresses at which a worker reaches the voters. */
     default List<String> voterAddresses() {
         return List.of();
+    }
+
+    /** Sets what decides on the requests of workers with the workers' key. */
+    default void filterWorkersWith(RequestFilter filter) {}
+
+    /** The keys in use; empty for a link that is not encrypted. */
+    default Optional<KeyRing> keys() {
+        return Optional.empty();
     }
 
     /** Goes by these times from now on. */

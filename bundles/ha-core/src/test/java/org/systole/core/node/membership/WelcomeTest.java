@@ -15,6 +15,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.change.NodesChange.Replace;
+import org.systole.core.command.Invitations;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
@@ -87,7 +88,8 @@ class WelcomeTest {
                     return CompletableFuture.completedFuture(new Answer.Done("done"));
                 },
                 () -> List.of("10.0.0.1"),
-                place);
+                place,
+                Invitations.NONE);
     }
 
     @Test

@@ -67,7 +67,8 @@ public final class LocalSubcommands {
                     LOCAL,
                     BASE,
                     NAME,
-                    Option.flag(' ', "worker", "run resources without a vote"),
+                    Option.flag(' ', "worker", "run resources without a vote, with the workers' key"),
+                    Option.flag(' ', "cluster-key", "with --worker: get the cluster key, and all rights of a voter"),
                     Option.flag(' ', "again", "the machine was a node before; move its ha.cf and Raft log to a backup"),
                     Option.value(
                             ' ',
