@@ -6,16 +6,16 @@ import java.util.function.LongSupplier;
 /** A token bucket. Thread-safe. */
 public final class RateLimit {
     private final long perSecond;
-    private final long burst;
+    private final double burst;
     private final LongSupplier nanoTime;
     private double available;
     private long refilledNanos;
 
     public RateLimit(long perSecond, long burst, LongSupplier nanoTime) {
         this.perSecond = perSecond;
-        this.burst = burst;
+        this.burst = (double) burst;
         this.nanoTime = nanoTime;
-        this.available = burst;
+        this.available = this.burst;
         this.refilledNanos = nanoTime.getAsLong();
     }
 

@@ -41,7 +41,7 @@ public final class WorkerViewCodec {
         this.reconfigured = base.filter(view::hasConfigurationOf).isEmpty();
     }
 
-    /** @param base what the worker has; empty to send everything */
+    /** Encodes what differs from the base, which the worker has. Without a base, that is everything. */
     public static byte[] encode(WorkerView view, Optional<WorkerView> base) {
         return Xml.compact(new WorkerViewCodec(view, base).write()).getBytes(StandardCharsets.UTF_8);
     }
