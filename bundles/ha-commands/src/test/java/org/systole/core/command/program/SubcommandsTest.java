@@ -26,6 +26,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange;
+import org.systole.cib.change.NodesChange.Replace;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.AuditTrail.Change;
 import org.systole.core.command.AuditTrail.Kept;
@@ -135,6 +136,7 @@ class SubcommandsTest {
     (un)?acknowledge = clock
     remove|replace|witness = node5
     worker add = io[1-4]
+    worker key =
     identify = node1 1a2b3c4d
     give-up = node5 --confirm
     set-aside restore = --yes
@@ -228,7 +230,17 @@ class SubcommandsTest {
 
         @Override
         public Invitations invitations() {
-            return (valid, place) -> String.valueOf(effects.add("invitation"));
+            return new Invitations() {
+                @Override
+                public String invite(Duration valid, Optional<Replace> place) {
+                    return String.valueOf(effects.add("invitation"));
+                }
+
+                @Override
+                public List<String> workerKey() {
+                    return List.of("auth 1");
+                }
+            };
         }
 
         @Override
@@ -293,6 +305,7 @@ class SubcommandsTest {
     private ExitCode run(String line, Role role) {
         terminal = new FakeTerminal()
                 .by(Caller.of("ana", role))
+                .through(line.startsWith("worker key") ? "socket" : "test")
                 .file("setup", SETUP)
                 .file("lines", "resource delete server0 --force")
                 .file("cluster.yaml", "properties: {batch-limit: 5}")

@@ -13,11 +13,17 @@ public final class FakeTerminal implements Terminal {
     private final Map<String, byte[]> written = new TreeMap<>();
     private final Map<String, String> files = new TreeMap<>();
     private long again = -1;
+    private String way = "test";
     private Caller caller = Caller.administrator("ana");
 
     /** Somebody else calls. */
     public FakeTerminal by(Caller other) {
         caller = other;
+        return this;
+    }
+
+    public FakeTerminal through(String other) {
+        way = other;
         return this;
     }
 
@@ -60,7 +66,7 @@ public final class FakeTerminal implements Terminal {
 
     @Override
     public String way() {
-        return "test";
+        return way;
     }
 
     @Override
