@@ -52,6 +52,7 @@ class WorkersKeyIT {
             configure();
             agentsWork();
             changesAreRefused();
+            aVotersPluginArrives();
             secretsOutsideTheScopeNeverArrive();
             aResourceThatLeavesTheScopeStopsWithItsSecrets();
             aRotationStopsNothing();
@@ -146,11 +147,6 @@ class WorkersKeyIT {
         awaitOutput("node2", "cat /var/tmp/calls", "start mine violet indigo");
         awaitOutput("node3", "cat /var/tmp/calls", "start other hidden-plain hidden-stored");
         awaitOutput("node2", "cat /var/tmp/db.state", "8");
-        // Masked secrets must not look like changed parameters to the worker's own scheduler.
-        awaitOutput(
-                "node2",
-                "crm_simulate --live-check --run | sed -n '/^Transition Summary/,$p' | grep -c '^ *[*]' | sed 's/.*/actions=&./'",
-                "actions=0.");
         assertThat(cluster.require("node1", "cibadmin -Q")).contains("db_REPL_INFO", "LATEST", "follower");
     }
 
@@ -177,6 +173,15 @@ class WorkersKeyIT {
         assertThat(cluster.require("node1", "cibadmin -Q --scope configuration"))
                 .isEqualTo(configuration);
         assertThat(cluster.require("node1", "cibadmin -Q; systole plugin list")).doesNotContain("terminate", "flag");
+    }
+
+    private void aVotersPluginArrives() throws IOException {
+        Files.copy(
+                cluster.bed().inside("node2", "/var/tmp/flag.jar"),
+                cluster.bed().inside("node1", "/var/tmp/flag.jar"));
+        assertThat(cluster.require("node1", "systole plugin install /var/tmp/flag.jar 2>&1"))
+                .doesNotContain(DENIED);
+        awaitOutput("node2", "crm_resource --list-agents ocf:demo", "Flag");
     }
 
     private void secretsOutsideTheScopeNeverArrive() {

@@ -61,8 +61,7 @@ final class WorkerRights implements RequestFilter {
         byte[] body = Arrays.copyOfRange(request, Math.min(1, request.length), request.length);
         Function<byte[], CompletableFuture<byte[]>> send =
                 permitted -> forward.apply(Dispatch.prefixed(kind, permitted));
-        if (kind == Dispatch.JARS
-                && PluginService.isDownload(body, state.plugins().checksums())) {
+        if (kind == Dispatch.JARS && PluginService.isDownload(body)) {
             return send.apply(body);
         }
         return switch (kind) {

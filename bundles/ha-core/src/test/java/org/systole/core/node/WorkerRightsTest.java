@@ -88,10 +88,16 @@ class WorkerRightsTest {
         for (int kind = Byte.MIN_VALUE; kind <= Byte.MAX_VALUE; kind++) {
             byte refused = (byte) kind;
             if ("EVHTx".indexOf(kind) < 0) {
-                assertThatIOException().isThrownBy(() -> ask(refused, ("G" + "0".repeat(68)).getBytes(UTF_8)));
+                assertThatIOException().isThrownBy(() -> ask(refused, ("F" + "0".repeat(68)).getBytes(UTF_8)));
             }
         }
         assertThat(forwarded).isEmpty();
+    }
+
+    @Test
+    void aJarIsDownloadedOnlyByItsChecksum() throws IOException {
+        assertThat(ask(Dispatch.JARS, ("G" + "0".repeat(68)).getBytes(UTF_8))).isEqualTo("forwarded");
+        assertThatIOException().isThrownBy(() -> ask(Dispatch.JARS, ("G../" + "0".repeat(65)).getBytes(UTF_8)));
     }
 
     @Test

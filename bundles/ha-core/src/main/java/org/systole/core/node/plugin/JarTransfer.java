@@ -85,10 +85,10 @@ final class JarTransfer implements AutoCloseable {
         });
     }
 
-    static boolean isDownload(byte[] request, Set<String> checksums) {
+    static boolean isDownload(byte[] request) {
         return request.length > CHECKSUM_BYTES
                 && request[0] == GET_CHUNK
-                && checksums.contains(new String(request, 1, CHECKSUM_BYTES, StandardCharsets.US_ASCII));
+                && new String(request, 1, CHECKSUM_BYTES, StandardCharsets.US_ASCII).matches("[0-9a-f]+");
     }
 
     private interface Task {

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -117,9 +116,9 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
         return transfer.answer(from, request);
     }
 
-    /** Whether the request only reads one of the jars with these checksums. */
-    public static boolean isDownload(byte[] request, Set<String> checksums) {
-        return JarTransfer.isDownload(request, checksums);
+    /** Whether the request only reads a stored jar. Nodes fetch a jar before the Raft log names it. */
+    public static boolean isDownload(byte[] request) {
+        return JarTransfer.isDownload(request);
     }
 
     private void run() {
