@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.TestCluster;
-import org.systole.testbed.BedException;
 import org.systole.itests.platform.PlugInBuilder;
+import org.systole.testbed.BedException;
 
 /** The voter node1, the worker node2 with the workers' key, and the worker node3 with the cluster key. */
 @Tag("cluster")
