@@ -46,6 +46,20 @@ public record Plan(
         return steps.stream().filter(step -> !blocked.get(step.id())).toList();
     }
 
+    /** The healthy instances whose stop is deferred until a node has been fenced. */
+    public SortedSet<ResourceId> runningUntilFencing() {
+        SortedSet<ResourceId> running = new TreeSet<>();
+        for (Step step : steps) {
+            if (step.action() instanceof Action.ResourceAction stop
+                    && stop.operation() == Action.Operation.STOP
+                    && step.after().stream()
+                            .anyMatch(id -> steps.get(id).action() instanceof Action.Fence fence && fence.cuts())) {
+                running.add(stop.instance());
+            }
+        }
+        return running;
+    }
+
     /** Whether nothing is left to do, but for what nodes tidy up by themselves; what is in flight is left to do. */
     public boolean idle() {
         return steps.stream().allMatch(s -> s.action().accept(TIDIES));

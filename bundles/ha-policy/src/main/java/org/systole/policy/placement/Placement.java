@@ -13,6 +13,7 @@ import org.systole.cib.view.RemoteNode;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.Instances;
+import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RuntimeResource;
 
@@ -25,6 +26,7 @@ public final class Placement {
     private final List<ResourceId> order;
     private final Map<ResourceId, Turn> turns;
     private final Set<ResourceId> kept;
+    private final Set<ResourceId> mayStay;
 
     private Placement(
             Assignments table,
@@ -32,7 +34,9 @@ public final class Placement {
             NodeStatuses health,
             List<ResourceId> order,
             Map<ResourceId, Turn> turns,
-            Set<ResourceId> kept) {
+            Set<ResourceId> kept,
+            Set<ResourceId> mayStay) {
+        this.mayStay = mayStay;
         this.turns = turns;
         this.kept = Collections.unmodifiableSet(kept);
         this.order = List.copyOf(order);
@@ -124,7 +128,40 @@ public final class Placement {
                 .forEach(r -> reached.remove(r.connection())); // it cannot be made without the container
         NodeStatuses end = remotes.isEmpty() ? health : health.connected(reached);
         List<ResourceId> order = sorted.stream().map(RuntimeResource::id).toList();
-        return new Placement(table, causes.all(), end, order, turns.all(), known.keySet());
+        Set<ResourceId> mayStay = defersStops(snapshot, end) ? mayStay(instances, end, table, assigner) : Set.of();
+        return new Placement(table, causes.all(), end, order, turns.all(), known.keySet(), mayStay);
+    }
+
+    private static boolean defersStops(ClusterSnapshot snapshot, NodeStatuses health) {
+        return snapshot.origin().scopesFencing()
+                && health.quorate()
+                && health.nodes().stream().anyMatch(NodeStatus::unclean)
+                && (!snapshot.configuration().scopes().isEmpty()
+                        || health.nodes().stream()
+                                .anyMatch(node -> node.report().node().worker()));
+    }
+
+    /** An instance that must not run at all has no scores. */
+    private static Set<ResourceId> mayStay(
+            Instances instances, NodeStatuses health, Assignments table, Assigner assigner) {
+        Map<ResourceId, int[]> scored = table.scores();
+        Set<ResourceId> found = new TreeSet<>();
+        instances
+                .all()
+                .filter(one -> one.active().size() == 1 && !one.active().get(0).failed())
+                .filter(one -> scored.containsKey(one.id()))
+                .filter(one ->
+                        assigner.bearable(one, health.node(one.active().get(0).node())))
+                .forEach(one -> found.add(one.id()));
+        return found;
+    }
+
+    /**
+     * Whether the instance is healthy, and its own constraints let it stay on its node while another node waits to be
+     * fenced. Always false in a cluster without workers and discovery scopes.
+     */
+    public boolean mayStay(Instance instance) {
+        return mayStay.contains(instance.id());
     }
 
     /** Whether what contains the guest has failed and cannot be started anew, so that the guest does not come back. */

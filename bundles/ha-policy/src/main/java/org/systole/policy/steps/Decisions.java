@@ -53,6 +53,7 @@ public final class Decisions {
             if (work.managed() && work.atHome() && unfencing.renews(instance.primitive(), work.assignment.node())) {
                 work.requireStop(Unfencing.RESTART);
             }
+            work.mayKeepRunning = placement.mayStay(instance) && !needsOwnRestart(work) && !notifies(work, instances);
             if (work.start && work.places.isEmpty()) { // what runs is known: nobody else need be asked before it moves
                 siblings(instance, instances)
                         .filter(i ->
@@ -74,6 +75,16 @@ public final class Decisions {
         MandatoryDependents followers = MandatoryDependents.of(snapshot, instances, works);
         OrderingUpdates.run(List.copyOf(works.values()), relations.all(), followers);
         return new Decisions(works, relations, unfencing);
+    }
+
+    private static boolean needsOwnRestart(ResourceActions work) {
+        return work.recover || (work.stop && work.assignment.assigned());
+    }
+
+    /** The other instances would be told of a stop long before it happens. */
+    private static boolean notifies(ResourceActions work, Instances instances) {
+        return instances.unit(work.instance.top()).orElse(null) instanceof RuntimeResource.Clone clone
+                && clone.config().notifies();
     }
 
     /** The copies of a unique clone: none starts before all have been asked for, and the last says so. */

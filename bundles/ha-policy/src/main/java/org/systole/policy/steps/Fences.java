@@ -24,6 +24,7 @@ final class Fences {
     private final NodeStatuses health;
     private final Decisions decisions;
     private final Draft draft;
+    private final IndependentClones independent;
     private final SortedMap<NodeId, Integer> fences = new TreeMap<>();
 
     private Fences(
@@ -33,6 +34,11 @@ final class Fences {
         this.health = health;
         this.decisions = decisions;
         this.draft = draft;
+        this.independent = new IndependentClones(snapshot, instances, health, decisions.works());
+    }
+
+    IndependentClones independentClones() {
+        return independent;
     }
 
     /** Adds the fencings to the draft. */
@@ -93,8 +99,13 @@ final class Fences {
         if (instance.primitive().fencing() && health.node(node).report().node().worker()) {
             return false;
         }
-        Stream<Instance> related = instances.unit(instance.top()).stream().flatMap(RuntimeResource::instances);
-        return snapshot.configuration().scopes().includes(instance.primitive().id(), node)
+        boolean shared = !independent.contains(instance.top());
+        Stream<Instance> related =
+                instances.unit(instance.top()).filter(unit -> shared).stream().flatMap(RuntimeResource::instances);
+        return (shared
+                        && snapshot.configuration()
+                                .scopes()
+                                .includes(instance.primitive().id(), node))
                 || Stream.concat(related, instances.orphans().stream())
                         .flatMap(other -> other.active().stream())
                         .anyMatch(active -> active.node().equals(node));
@@ -105,7 +116,7 @@ final class Fences {
         for (ResourceActions work : fences.isEmpty()
                 ? List.<ResourceActions>of()
                 : decisions.works().values()) {
-            boolean goes = stops(work) && (work.stop || !work.leaves.isEmpty());
+            boolean goes = stops(work) && work.wants(Act.STOP) && !independent.contains(work.instance.top());
             for (NodeStatus place : goes ? work.places : List.<NodeStatus>of()) {
                 Integer fence = place.unclean() ? fences.get(place.id()) : null;
                 if (fence != null) {

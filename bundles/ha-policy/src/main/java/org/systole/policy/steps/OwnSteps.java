@@ -60,7 +60,9 @@ final class OwnSteps {
             if (promoted && (work.demote || leaves)) {
                 steps.demotes.add(down(work, place, Action.Operation.DEMOTE, "demote"));
             }
-            if (leaves) {
+            if (leaves && place.unclean() && fences.independentClones().contains(work.instance.top())) {
+                down(work, place, Action.Operation.STOP, "stop"); // nothing waits for it
+            } else if (leaves) {
                 int stop = down(work, place, Action.Operation.STOP, "stop");
                 steps.stops.add(stop);
                 stopsByPlace

@@ -42,6 +42,9 @@ final class ResourceActions {
     BlockReason unstartable = BlockReason.NONE;
     BlockReason unstoppable = BlockReason.NONE;
     boolean recover;
+
+    /** Whether only a better node or another resource can make it stop. See {@link DeferredStops}. */
+    boolean mayKeepRunning;
     /** Whether it is not promoted because of what it must be near in that role. */
     boolean held;
     /** Whether it would have to begin anew where it runs, had it a place; what it is part of then begins in vain. */

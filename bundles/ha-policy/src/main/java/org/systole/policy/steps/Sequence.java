@@ -43,7 +43,7 @@ public final class Sequence {
         decisions.works().values().forEach(w -> byWork.put(w, own.of(w)));
         byWork.forEach((work, steps) -> own.order(work, steps, probes));
         new Unfences(decisions, health, draft, probes, byWork).add();
-        decisions.relations().all().forEach(this::relate);
+        decisions.relations().all().forEach(relation -> relate(relation, fences.independentClones()));
         CloneNotifications notices = brackets(probes, fences);
         byWork.forEach((work, steps) -> own.monitors(work, steps, notices));
         new StoppedMonitors(snapshot, health, draft).add(byWork, probes);
@@ -51,7 +51,7 @@ public final class Sequence {
         new NodeSteps(snapshot, health, draft).add(byWork, fences.all().values());
         fences.guests(byWork);
         new RemoteOrder(health, draft, decisions, byWork).apply();
-        return draft.steps();
+        return DeferredStops.apply(draft.steps(), byWork, health);
     }
 
     private CloneNotifications brackets(Probes probes, Fences fences) {
@@ -59,7 +59,7 @@ public final class Sequence {
         byWork.forEach((work, own) -> moves.put(work.instance.id(), own));
         PseudoActions brackets = new PseudoActions(snapshot, decisions, draft, moves, probes, fences.all());
         instances.units().forEach(brackets::frame);
-        WholeTies ties = new WholeTies(health, draft, moves, brackets);
+        WholeTies ties = new WholeTies(health, draft, moves, brackets, fences.independentClones());
         decisions.relations().wholes().forEach(ties::relate);
         for (Colocation c : snapshot.configuration().colocations()) {
             Optional<RuntimeResource> one = instances.unit(c.dependent());
@@ -83,7 +83,7 @@ public final class Sequence {
         return brackets.notices();
     }
 
-    private void relate(Ordering relation) {
+    private void relate(Ordering relation, IndependentClones clones) {
         Steps then = byWork.get(relation.then());
         for (ResourceActions work : relation.first()) {
             Steps first = byWork.get(work);
@@ -103,6 +103,8 @@ public final class Sequence {
                     boolean goes = RemoteOrder.goesWith(draft.action(t), work.instance.id(), health);
                     first.of(relation.firstAct().opposite()).stream()
                             .filter(f -> !goes)
+                            .filter(f -> relation.firstAct() != Act.START
+                                    || !clones.mayStopBefore(work, draft.action(f), relation.then(), draft.action(t)))
                             .forEach(f -> tie(relation, t, f));
                 }
             }

@@ -20,9 +20,16 @@ final class WholeTies {
     private final Draft draft;
     private final Map<ResourceId, Steps> moves;
     private final PseudoActions brackets;
+    private final IndependentClones independent;
     private final Map<String, Integer> gates = new LinkedHashMap<>();
 
-    WholeTies(NodeStatuses health, Draft draft, Map<ResourceId, Steps> moves, PseudoActions brackets) {
+    WholeTies(
+            NodeStatuses health,
+            Draft draft,
+            Map<ResourceId, Steps> moves,
+            PseudoActions brackets,
+            IndependentClones independent) {
+        this.independent = independent;
         this.health = health;
         this.draft = draft;
         this.moves = moves;
@@ -51,6 +58,7 @@ final class WholeTies {
                     && !order.binding()
                     && !sent(order.then(), order.thenAct()).isEmpty(); // it is sent on, and need not have left before
             if (!passes
+                    && !(order.firstAct() == Act.START && independent.contains(first.id()))
                     && !inside(order.then(), first)
                     && !(order.neighbours()
                             && underWay(order.then(), order.thenAct().opposite()))) {
