@@ -230,6 +230,11 @@ final class PairProcess implements Effect.Visitor<Void> {
     }
 
     @Override
+    public Void readPower(Effect.ReadPower effect) {
+        throw new IllegalStateException("two nodes have no workers: " + effect);
+    }
+
+    @Override
     public Void proveDevice(Effect.ProveDevice effect) {
         tellLater(new Event.DeviceProved(effect.device(), true, true, new TreeSet<>(effect.nodes()), "simulated"));
         return null;

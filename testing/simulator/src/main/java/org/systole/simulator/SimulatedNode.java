@@ -332,6 +332,20 @@ final class SimulatedNode implements Effect.Visitor<Void> {
         return null;
     }
 
+    /** Under random faults, a device also lies. */
+    @Override
+    public Void readPower(Effect.ReadPower effect) {
+        boolean responds = simulation
+                .powerSwitch
+                .map(devices -> devices.responds(effect.device()) && devices.confirms)
+                .orElse(true);
+        TreeSet<NodeId> off = new TreeSet<>(effect.nodes());
+        off.removeIf(worker ->
+                !responds || (world.machine(worker).power && !(simulation.troubled() && agenda.chance(0.05))));
+        agenda.within(5, responds ? 500 : 5000, () -> tell(new Event.PowerRead(effect.device(), off)));
+        return null;
+    }
+
     @Override
     public Void proveDevice(Effect.ProveDevice effect) {
         boolean looked = agenda.chance(0.9);

@@ -19,7 +19,7 @@ final class ClusterOptionRows {
             fence-remote-without-quorum | boolean | false | no effect | Workers are never fenced without quorum.
             no-quorum-policy | {stop freeze ignore demote fence suicide} | stop | AloneTest#fenceResetsTheMachineInAnySpelling | What a node without quorum does with its resources. `fence` (or `suicide`) resets the machine; `ignore` acts as `freeze`.
             no-quorum-grace | duration | 0 | QuorumGraceTest#thePolicyAppliesWhenTheGracePeriodEnds | How long a node without quorum keeps its resources before `no-quorum-policy` applies, where every takeover needs a confirmed power cut.
-            worker-fencing-limit | integer | 3 | WorkerFencingGuardTest#manyWorkersLostTogetherAreNotFenced | If more workers than this are lost together, none of them is fenced without an operator.
+            worker-fencing-limit | integer | 3 | WorkerFencingGuardTest#manyWorkersLostTogetherAreNotFenced | If more workers than this are lost together, only those that read as off are fenced without an operator.
             maintenance-mode | boolean | false | DateRuleEffectsTest#aMaintenanceWindowOpensAndClosesWithoutAnyChange | Whether all resources are in maintenance mode: the cluster does not start, stop or monitor them.
             stop-all-resources | boolean | false | ClusterOptionEffectsTest#stopAllResourcesStopsEverything | Whether all resources are stopped.
             symmetric-cluster | boolean | true | ClusterOptionEffectsTest#anAsymmetricClusterRunsOnlyWhatIsAllowedSomewhere | Whether a resource may run on a node that no constraint names.

@@ -186,6 +186,10 @@ final class Coordinator {
         deadlines.behind(members);
     }
 
+    void powerRead(Event.PowerRead reading) {
+        workerFencing.powerRead(reading);
+    }
+
     void seedFound(Element cib, String clusterId) {
         if (known.coordinating() && !known.state.seeded()) {
             known.submit(new Entry.Seed(clusterId, cib, known.settings.voters(), known.at()), s -> seedAsked = false);

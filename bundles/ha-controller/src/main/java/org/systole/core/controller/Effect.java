@@ -38,6 +38,8 @@ public sealed interface Effect {
 
         R proveDevice(ProveDevice effect);
 
+        R readPower(ReadPower effect);
+
         R feedWatchdog(FeedWatchdog effect);
 
         R findSeed(FindSeed effect);
@@ -134,6 +136,18 @@ public sealed interface Effect {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.proveDevice(this);
+        }
+    }
+
+    /** Asks a fence device which of the nodes are off, and switches nothing. {@link Event.PowerRead} must follow. */
+    record ReadPower(String device, Set<NodeId> nodes) implements Effect {
+        public ReadPower {
+            nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.readPower(this);
         }
     }
 

@@ -81,6 +81,9 @@ public sealed interface Event {
         }
     }
 
+    /** The result of {@link Effect.ReadPower}. A node whose state could not be read is not among those that are off. */
+    record PowerRead(String device, SortedSet<NodeId> off) implements Event {}
+
     /** The agents and drivers this node offers now. */
     record AgentsChanged(SortedSet<String> offered) implements Event {}
 

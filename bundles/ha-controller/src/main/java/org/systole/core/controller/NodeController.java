@@ -129,6 +129,8 @@ public final class NodeController {
             participant.ended(e);
         } else if (event instanceof Event.DeviceProved e) {
             participant.proved(e);
+        } else if (event instanceof Event.PowerRead e) {
+            coordinator.powerRead(e);
         } else if (event instanceof Event.AgentsChanged e) {
             participant.offered(e.offered());
         } else if (event instanceof Event.ActivityRestored e) {

@@ -41,6 +41,7 @@ record Returning(Element configuration, SortedMap<ResourceId, NodeId> places) {
         SortedSet<ResourceId> leaving = stopping(state);
         leaving.addAll(operations(plan, Action.Operation.STOP).keySet());
         leaving.addAll(by(state).keySet());
+        leaving.removeAll(plan.runningUntilFencing()); // the stop may never be needed
         starting.keySet().retainAll(leaving);
         return new Returning(state.configuration(), starting);
     }

@@ -3,6 +3,7 @@ package org.systole.core.controller;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.CibVersion;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Position;
@@ -22,6 +24,7 @@ import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
+import org.systole.core.state.Fencing;
 import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.UnrecordedActivity;
@@ -47,8 +50,20 @@ final class WorkerFencingGuard {
     private List<Object> evaluated = List.of();
     private final SortedSet<NodeId> held = new TreeSet<>();
 
+    private final PowerReadings power;
+
     WorkerFencingGuard(Knowledge known) {
         this.known = known;
+        this.power = new PowerReadings(known);
+    }
+
+    void powerRead(Event.PowerRead reading) {
+        power.received(reading);
+        if (reading.off().isEmpty()) {
+            power.request(held);
+        } else {
+            evaluated = List.of();
+        }
     }
 
     /** The workers that must not be fenced now. The plan may be for an earlier state. */
@@ -58,25 +73,32 @@ final class WorkerFencingGuard {
             lastHeldMillis.clear();
             forecasts.clear();
             heldByReason.clear();
+            held.clear();
             return Set.of();
         }
         List<Object> inputs = List.of(known.state.version(), known.view, known.nowMillis / 1000, plan.map(Plan::steps));
         if (!inputs.equals(evaluated)) {
             evaluated = inputs;
             evaluate(plan.map(this::fencingsThatEnableNothing).orElse(Set.of()));
+            power.request(held);
         }
         return held;
     }
 
     private void evaluate(Set<NodeId> enablesNothing) {
-        List<Demand> absent = known.state.fencing().demands().values().stream()
+        List<Demand> lost = known.state.fencing().demands().values().stream()
                 .filter(demand -> demand.how().isEmpty() && demand.byCluster() && known.state.isWorker(demand.target()))
                 .filter(demand -> !known.view.members().containsKey(demand.target()))
-                .filter(demand -> demand.since()
-                        > known.state.fencing().brake().released().at())
+                .filter(demand -> demand.since() > releasedAt())
+                .toList();
+        power.update(lost);
+        // A worker that is off serves nobody, and is no sign of a network failure.
+        List<Demand> absent = lost.stream()
+                .filter(demand -> !power.wasOff(demand.target(), demand.since()))
                 .toList();
         List<Long> lossTimes =
                 new ArrayList<>(absent.stream().map(Demand::since).toList());
+        lossTimes.addAll(completedFencings());
         // The log records losses one by one, so those that it does not have yet count too.
         known.state.roll().workers().stream()
                 .filter(worker -> !known.view.members().containsKey(worker))
@@ -110,6 +132,25 @@ final class WorkerFencingGuard {
                 hold(worker, "other nodes are just returning; fencing begins within " + WINDOW_SECONDS + " s");
             }
         }
+    }
+
+    private long releasedAt() {
+        return known.state.fencing().brake().released().at();
+    }
+
+    /** When the cluster fenced each worker that may have been running, and that has not returned. */
+    private Collection<Long> completedFencings() {
+        SortedMap<NodeId, Long> times = new TreeMap<>();
+        known.state.fencingHistory().stream()
+                .filter(attempt -> attempt.cuts() && attempt.outcome() == Fencing.Outcome.CONFIRMED)
+                .filter(attempt -> Demand.isCluster(attempt.order().who()) && known.state.isWorker(attempt.target()))
+                .filter(attempt -> known.state.node(attempt.target()).fenced())
+                .forEach(attempt -> times.merge(attempt.target(), attempt.at(), Math::max));
+        // A release covers the workers that were lost by then, however late their turn came.
+        times.entrySet()
+                .removeIf(fenced -> power.wasOff(fenced.getKey(), fenced.getValue())
+                        || power.lostAt(fenced.getKey()).orElse(fenced.getValue()) <= releasedAt());
+        return times.values();
     }
 
     private void hold(NodeId worker, String reason) {
@@ -154,8 +195,12 @@ final class WorkerFencingGuard {
 
     /** The targets of the planned fencings for which no start or promotion on a reachable node waits. */
     private Set<NodeId> fencingsThatEnableNothing(Plan plan) {
-        Deque<Plan.Step> open = new ArrayDeque<>(
-                plan.steps().stream().filter(this::activatesOnReachableNode).toList());
+        // The move or restart of a healthy resource is no reason to fence a worker that may be serving.
+        Set<ResourceId> running = plan.runningUntilFencing();
+        Deque<Plan.Step> open = new ArrayDeque<>(plan.steps().stream()
+                .filter(this::activatesOnReachableNode)
+                .filter(step -> !running.contains(((Action.ResourceAction) step.action()).instance()))
+                .toList());
         boolean activates = !open.isEmpty();
         BitSet awaited = new BitSet();
         while (!open.isEmpty()) {

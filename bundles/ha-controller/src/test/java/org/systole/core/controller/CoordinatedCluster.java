@@ -6,11 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
+import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
+import org.systole.core.model.View;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
@@ -52,6 +55,9 @@ final class CoordinatedCluster {
     final List<String> delayed = new ArrayList<>();
 
     private final SortedSet<String> running = new TreeSet<>();
+    /** Nodes that the fence devices report as off. */
+    final SortedSet<NodeId> off = new TreeSet<>();
+
     private Coordinator coordinator;
     private int probes;
 
@@ -173,6 +179,20 @@ final class CoordinatedCluster {
         return offers(node, LogLevel.NEWEST);
     }
 
+    /** The node joins in a new boot, in which nothing runs. Nothing is decided yet. */
+    CoordinatedCluster reboots(NodeId node) {
+        Incarnation old = state().node(node).incarnation().orElseThrow();
+        Incarnation life = new Incarnation(old.uuid(), old.boot() + "+", old.counter() + 1);
+        SortedSet<String> offered = state().node(Members.SELF).agents();
+        running.removeIf(one -> one.endsWith(" on " + node));
+        members.apply(new Entry.Joined(1, node, life, members.known.wallSeconds));
+        members.apply(new Entry.Agents(node, life, offered, members.known.wallSeconds));
+        TreeMap<NodeId, Incarnation> present = new TreeMap<>(members.known.view.members());
+        present.put(node, life);
+        members.known.view = new View(members.known.view.number() + 1, present);
+        return this;
+    }
+
     /** The devices confirm every attempt, until none is ordered any more. */
     CoordinatedCluster confirmFencings() {
         while (!settle().fencings().isEmpty()) {
@@ -281,6 +301,10 @@ final class CoordinatedCluster {
                 operations.add(intent.order().how() + " " + intent.order().target());
             }
             busy |= effect instanceof Effect.Submit || effect instanceof Effect.MakePlan;
+            if (effect instanceof Effect.ReadPower read) {
+                busy = true;
+                coordinator.powerRead(new Event.PowerRead(read.device(), new TreeSet<>(off)));
+            }
             if (effect instanceof Effect.MakePlan make) {
                 var plan = new PlanMaker(new PolicyBrain()).make(make.request());
                 coordinator.planned(new Event.Planned(make.request(), Optional.of(plan), ""));

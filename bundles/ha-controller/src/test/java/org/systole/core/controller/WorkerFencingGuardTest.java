@@ -64,6 +64,55 @@ class WorkerFencingGuardTest {
     }
 
     @Test
+    void workersThatReadAsOffAreFencedAtOnceAndStartNothingBeforeThat() {
+        CoordinatedCluster cluster = cluster();
+        cluster.off.addAll(List.of(worker(1), worker(3), worker(5), worker(7)));
+        assertThat(unreachable(cluster, 1, 3, 5, 7).operations)
+                .containsExactlyInAnyOrder("reboot w1", "reboot w3", "reboot w5", "reboot w7");
+        assertThat(cluster.confirmFencings().operations)
+                .contains("start s1 on w2", "start s3 on w4", "start s5 on w6", "start s7 on w8");
+    }
+
+    @Test
+    void theDevicesAreAskedAgainAndOnlyWorkersThatAreOffAreFenced() {
+        CoordinatedCluster cluster = unreachable(cluster(), 1, 3, 5, 7, 8).runFor(40);
+        cluster.off.add(worker(3));
+        assertThat(cluster.runFor(70).operations).containsExactly("reboot w3");
+    }
+
+    @Test
+    void aReadingDoesNotOutlastTheLoss() {
+        CoordinatedCluster cluster = cluster();
+        cluster.off.addAll(List.of(worker(1), worker(2)));
+        unreachable(cluster, 1, 2).confirmFencings().runFor(40).off.clear();
+        cluster.reboots(worker(1)).reboots(worker(2)).runFor(5).operations.clear();
+        assertThat(unreachable(cluster, 1, 2).runFor(40).operations).isEmpty();
+    }
+
+    @Test
+    void theLimitCountsCompletedFencingsAlsoForANewCoordinator() {
+        CoordinatedCluster cluster = cluster();
+        unreachable(cluster, 1).confirmFencings().runFor(8);
+        unreachable(cluster, 1, 3).confirmFencings().runFor(8);
+        unreachable(cluster, 1, 3, 5).confirmFencings().restartCoordinator().runFor(4);
+        assertThat(unreachable(cluster, 1, 3, 5, 7).runFor(60).operations)
+                .contains("reboot w5")
+                .doesNotContain("reboot w7");
+        assertThat(cluster.problems()).anyMatch(problem -> problem.startsWith("the fencing of w7 is suspended"));
+    }
+
+    @Test
+    void theLimitIgnoresOldFencingsAndThoseOfWorkersThatWereOff() {
+        CoordinatedCluster old =
+                unreachable(cluster(), 1, 3, 5).confirmFencings().runFor(31);
+        assertThat(unreachable(old, 1, 3, 5, 7).operations).endsWith("reboot w7");
+        CoordinatedCluster chassis = cluster();
+        chassis.off.addAll(List.of(worker(1), worker(2), worker(3), worker(5)));
+        unreachable(chassis, 1, 2, 3, 5).confirmFencings().runFor(5);
+        assertThat(unreachable(chassis, 1, 2, 3, 5, 7).operations).endsWith("reboot w7");
+    }
+
+    @Test
     void aPairIsFencedOnlyWhenOneOfItHasReturned() {
         CoordinatedCluster cluster = unreachable(cluster(), 1, 2).runFor(40);
         assertThat(unreachable(cluster, 1).runFor(25).operations).isEmpty();

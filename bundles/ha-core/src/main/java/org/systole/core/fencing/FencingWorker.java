@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,6 +18,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,10 +98,7 @@ public final class FencingWorker implements AutoCloseable {
 
         private DeviceCalls.Call call(Device configured, Kind kind, boolean ownReboot) {
             Device device = attempt.how().equals("reboot") ? configured.forReboot() : configured;
-            Map<String, String> about = new TreeMap<>();
-            if (device.plugs().size() != 1 || !device.parameters().containsKey("nodename")) {
-                about.put("nodename", attempt.target().value());
-            }
+            Map<String, String> about = about(device, attempt.target());
             about.put(MailboxDriver.ARMED, String.join(" ", watched));
             boolean reboot =
                     attempt.how().equals("reboot") && !configured.options().staysOff();
@@ -179,6 +178,15 @@ public final class FencingWorker implements AutoCloseable {
                 then.accept(Fencing.Outcome.FAILED, "the wait for the watchdog was aborted: this node lost quorum");
             }
         });
+    }
+
+    /** The parameters that tell a driver which node is meant. */
+    static Map<String, String> about(Device device, NodeId target) {
+        Map<String, String> about = new TreeMap<>();
+        if (device.plugs().size() != 1 || !device.parameters().containsKey("nodename")) {
+            about.put("nodename", target.value());
+        }
+        return about;
     }
 
     /** What came of it at one device. */
@@ -311,6 +319,19 @@ public final class FencingWorker implements AutoCloseable {
     /** The same, on a thread of the worker. */
     public void prove(Device device, Collection<NodeId> cluster, Consumer<Optional<DeviceProof>> then) {
         attempts.execute(() -> then.accept(prove(device, cluster)));
+    }
+
+    /** Reports once, on a thread of the worker, which of the nodes a device shows as off. Switches nothing. */
+    public void readPower(
+            Supplier<Optional<Device>> device, Collection<NodeId> nodes, Consumer<SortedSet<NodeId>> then) {
+        attempts.execute(() -> {
+            SortedSet<NodeId> off = new TreeSet<>();
+            try {
+                device.get().ifPresent(found -> off.addAll(PowerStatus.offNodes(calls, found, nodes)));
+            } finally {
+                then.accept(off);
+            }
+        });
     }
 
     /** What a driver says of itself; empty if there is none of this type. */

@@ -288,6 +288,13 @@ final class NodeEdge implements Effect.Visitor<Void> {
     }
 
     @Override
+    public Void readPower(Effect.ReadPower effect) {
+        parts.fencing().readPower(() -> devices().device(effect.device()), effect.nodes(), off -> parts.tell()
+                .accept(new Event.PowerRead(effect.device(), off)));
+        return null;
+    }
+
+    @Override
     public Void feedWatchdog(Effect.FeedWatchdog effect) {
         parts.localFencing().feedWatchdog();
         return null;

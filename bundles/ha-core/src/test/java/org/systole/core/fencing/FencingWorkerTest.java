@@ -108,6 +108,28 @@ class FencingWorkerTest {
         }
     }
 
+    private Set<NodeId> readAsOff() {
+        CompletableFuture<Set<NodeId>> off = new CompletableFuture<>();
+        worker.readPower(() -> Optional.of(PDU), List.of(new NodeId("node2"), new NodeId("node9")), off::complete);
+        return off.join();
+    }
+
+    @Test
+    void aNodeReadsAsOffOnlyIfAReadableDeviceSaysSoOfItsPlug() {
+        assertThat(readAsOff()).containsExactly(new NodeId("node2"));
+        assertThat(strip.asked).containsExactly("pdu STATUS 2");
+        for (FencingDriver.PowerState state : List.of(FencingDriver.PowerState.ON, FencingDriver.PowerState.OTHER)) {
+            strip.afterOff = state;
+            assertThat(readAsOff()).isEmpty();
+        }
+        strip.afterOff = FencingDriver.PowerState.OFF;
+        strip.refuses = "pdu";
+        assertThat(readAsOff()).isEmpty();
+        strip.refuses = "";
+        strip.traits = Set.of(FencingDriver.Trait.CANNOT_BE_READ);
+        assertThat(readAsOff()).isEmpty();
+    }
+
     private static FencingDevices.Device device(String id, Map<String, String> parameters) {
         TreeMap<String, List<String>> plugs = new TreeMap<>(Map.of("node2", List.of("2"), "node3", List.of("3")));
         TreeMap<String, String> all = new TreeMap<>(parameters);

@@ -37,6 +37,11 @@ public record Demand(NodeId target, String how, String who, String reason, long 
 
     /** Whether no operator asked for it. */
     public boolean byCluster() {
+        return isCluster(who);
+    }
+
+    /** Whether the requester of a fencing is the cluster itself. */
+    public static boolean isCluster(String who) {
         return who.startsWith(CLUSTER);
     }
 
