@@ -1,10 +1,13 @@
 package org.systole.core.command;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.systole.core.model.ProblemCode;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -54,6 +57,37 @@ public final class Steps {
 
     /** What the plan does and can do, in an order in which it could be done. */
     public static List<String> inOrder(Plan plan) {
+        return inOrder(plan, step -> true);
+    }
+
+    /** What the cluster is doing: the snapshot's plan without the steps that are suspended. */
+    public static List<String> current(ClusterAccess.Snapshot snapshot) {
+        return snapshot.plan()
+                .map(plan -> inOrder(plan, isExecuted(snapshot, plan)))
+                .orElse(List.of());
+    }
+
+    private static Predicate<Plan.Step> isExecuted(ClusterAccess.Snapshot snapshot, Plan plan) {
+        if (!snapshot.quorate() && snapshot.keepsResources()) {
+            return Plan.Step::inFlight;
+        }
+        List<Action> notBegun = plan.steps().stream()
+                .filter(step -> step.action() instanceof Action.Fence fence && fence.cuts() && !step.inFlight())
+                .map(Plan.Step::action)
+                .toList();
+        if (notBegun.isEmpty()
+                || snapshot.status()
+                        .health()
+                        .all()
+                        .noneMatch(problem -> problem.code() == ProblemCode.FENCING_BLOCKED)) {
+            return step -> true;
+        }
+        BitSet runnable = new BitSet();
+        plan.runnable(notBegun::contains).forEach(step -> runnable.set(step.id()));
+        return step -> runnable.get(step.id());
+    }
+
+    private static List<String> inOrder(Plan plan, Predicate<Plan.Step> isShown) {
         List<Plan.Step> left = new ArrayList<>(plan.steps());
         Set<Integer> done = new TreeSet<>();
         List<String> out = new ArrayList<>();
@@ -64,7 +98,7 @@ public final class Steps {
                 throw new IllegalStateException("the plan contains a cycle: " + left);
             }
             next.stream()
-                    .filter(s -> s.blocked().isEmpty())
+                    .filter(s -> s.blocked().isEmpty() && isShown.test(s))
                     .map(Steps::text)
                     .filter(t -> !t.isEmpty())
                     .forEach(out::add);

@@ -18,7 +18,7 @@ import org.systole.cib.view.Resource;
 
 /**
  * Partitions the nodes so that no resource and no constraint spans two domains. A failure affects only its own domain,
- * so one plan can forecast the loss of one node in each. Immutable.
+ * so one plan can forecast the loss of one node in each. What waits for a fencing is read from that plan. Immutable.
  */
 final class FailoverDomains {
     private final Configuration configuration;
@@ -122,7 +122,7 @@ final class FailoverDomains {
 
     /** For a clone that runs everywhere, that of no node. */
     Object ofResource(String id) {
-        return root(new ResourceId(id));
+        return root(top(new ResourceId(id)));
     }
 
     boolean isEverywhere(String resource) {

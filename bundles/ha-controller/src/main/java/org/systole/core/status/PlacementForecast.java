@@ -3,8 +3,10 @@ package org.systole.core.status;
 import java.lang.ref.SoftReference;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,7 +19,9 @@ import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Clone;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
+import org.systole.cib.view.Configuration;
 import org.systole.cib.view.EvaluationTime;
+import org.systole.policy.Action;
 import org.systole.policy.Action.Operation;
 import org.systole.policy.Action.ResourceAction;
 import org.systole.policy.ClusterSnapshot;
@@ -32,6 +36,9 @@ public final class PlacementForecast {
 
     /** Holds only the parsed CIB, which the plans for all nodes share. */
     private SoftReference<ClusterSnapshot> parsed = new SoftReference<>(null);
+
+    /** By lost node: an unclean node whose fencing all its services would wait for. */
+    private final Map<String, String> blockers = new TreeMap<>();
 
     private final ClusterReport report;
     private FailoverDomains domains;
@@ -68,7 +75,7 @@ public final class PlacementForecast {
                     .filter(group -> group.contains(node))
                     .findFirst()
                     .orElse(Set.of(node));
-            store(lost, placesWithout(lost, fenced));
+            forecast(lost, fenced);
         }
         return Collections.unmodifiableSortedMap(cache.get(node));
     }
@@ -85,16 +92,36 @@ public final class PlacementForecast {
         return groups;
     }
 
+    /** The unclean node for whose fencing every recovery from the loss of this node would wait. */
+    synchronized Optional<String> blocker(String node, boolean fenced) {
+        without(node, fenced);
+        return Optional.ofNullable(blockers.get(node));
+    }
+
+    /** Whether only the plan can tell what an unclean node blocks. Without fencing, it has no such waits. */
+    synchronized boolean plansWaitsByScope() {
+        Configuration configuration = parse(input).configuration();
+        return !configuration.scopes().isEmpty() && configuration.options().fencingEnabled();
+    }
+
     synchronized boolean areInOneDomain(String node, String other) {
         groups();
         return domains.ofNode(node).equals(domains.ofNode(other));
     }
 
-    private Places placesWithout(Set<String> lost, boolean fenced) {
+    private void forecast(Set<String> lost, boolean fenced) {
         Places after = new Places(report, lost);
         Element down = withNodesDown(AgentElections.withAssumedScores(input.cib(), report, lost), lost);
         Plan plan = plan(input.with(down));
         Set<String> stopped = stoppedDuringFencing(plan, report);
+        // What depends on a worker stops only after its fencing, unless that worker is in maintenance.
+        Set<Object> ofWorkers = new LinkedHashSet<>();
+        parse(input).configuration().nodes().stream()
+                .filter(node -> node.worker() && lost.contains(node.id().value()))
+                .flatMap(node -> report.node(node.id().value()).stream())
+                .filter(node -> !node.maintenance())
+                .forEach(node -> ofWorkers.add(domains.ofNode(node.name())));
+        stopped.removeIf(id -> ofWorkers.contains(domains.ofResource(id)));
         if (fenced && !stopped.isEmpty()) {
             SortedMap<ResourceId, NodeId> returning = new TreeMap<>();
             Places.runnable(plan).stream()
@@ -111,7 +138,52 @@ public final class PlacementForecast {
                     returning));
         }
         after.execute(plan);
-        return after;
+        store(lost, after);
+        findBlockers(lost, plan);
+    }
+
+    private void findBlockers(Set<String> lost, Plan plan) {
+        List<Action> fencings = plan.steps().stream()
+                .map(Plan.Step::action)
+                .filter(Places::isOtherFencing)
+                .toList();
+        if (fencings.isEmpty()) {
+            return;
+        }
+        Set<String> possible = activated(plan, action -> false);
+        Set<String> unblocked = activated(plan, Places::isOtherFencing);
+        Map<String, Set<String>> blocked = new TreeMap<>();
+        for (String node : lost) {
+            Set<String> recovered = new TreeSet<>();
+            report.resources().stream()
+                    .filter(item -> item.nodes().contains(node) && !domains.isEverywhere(item.id()))
+                    .forEach(item -> item.instances().forEach(instance -> recovered.add(instance.id())));
+            recovered.retainAll(possible);
+            if (!recovered.isEmpty() && Collections.disjoint(recovered, unblocked)) {
+                blocked.put(node, recovered);
+            }
+        }
+        for (int i = 0; i < fencings.size() && !blocked.isEmpty(); i++) {
+            Action.Fence fence = (Action.Fence) fencings.get(i);
+            Set<String> without = activated(plan, fence::equals);
+            blocked.forEach((node, recovered) -> {
+                if (Collections.disjoint(recovered, without)) {
+                    blockers.put(node, fence.node().value());
+                }
+            });
+            blocked.keySet().removeAll(blockers.keySet());
+        }
+    }
+
+    private static Set<String> activated(Plan plan, Predicate<Action> isRefused) {
+        Set<String> ids = new TreeSet<>();
+        for (Plan.Step step : plan.runnable(isRefused)) {
+            if (step.action() instanceof ResourceAction action
+                    && (action.operation() == Operation.START || action.operation() == Operation.PROMOTE)) {
+                ids.add(action.resource().value());
+            }
+        }
+        return ids;
     }
 
     /** Until a node in maintenance is fenced, no start is planned for what depends on its resources. */
@@ -173,7 +245,7 @@ public final class PlacementForecast {
         return new Scheduler().plan(parse(from));
     }
 
-    /** What depends on a lost service stops at once. The plan after the fencing no longer finds it running. */
+    /** What depends on a lost voter's service stops at once. The plan after the fencing no longer finds it running. */
     private static Set<String> stoppedDuringFencing(Plan plan, ClusterReport report) {
         Set<String> stopped = new TreeSet<>();
         Places.runnable(plan).stream()
@@ -245,8 +317,13 @@ public final class PlacementForecast {
             }
         }
 
+        /** The lost nodes are down already. A fencing that is outstanding now may never succeed. */
+        private static boolean isOtherFencing(Action action) {
+            return action instanceof Action.Fence fence && fence.cuts();
+        }
+
         private static List<ResourceAction> runnable(Plan plan) {
-            return plan.runnable(action -> false).stream()
+            return plan.runnable(Places::isOtherFencing).stream()
                     .map(Plan.Step::action)
                     .filter(ResourceAction.class::isInstance)
                     .map(ResourceAction.class::cast)

@@ -198,9 +198,22 @@ public final class StatusModel {
                 () -> AssumedCluster.of(input.cib(), input.time().instant().getEpochSecond()));
     }
 
+    private boolean blocks(String unclean, String lost) {
+        if (!placement.plansWaitsByScope()) {
+            return placement.areInOneDomain(unclean, lost);
+        }
+        return unclean.equals(lost)
+                || (runsResources(lost)
+                        && placement.blocker(lost, isFenced(lost)).equals(Optional.of(unclean)));
+    }
+
+    private boolean runsResources(String node) {
+        return report.node(node).filter(line -> line.running() > 0).isPresent();
+    }
+
     /** Costs a plan the first time, unless quorum or fencing already prevents the failover. */
     public Forecast ifLost(String node) {
-        Coverage coverage = outage(health.problems(), unclean -> placement.areInOneDomain(unclean, node))
+        Coverage coverage = outage(health.problems(), unclean -> blocks(unclean, node))
                 .or(() -> nothingManaged().filter(any -> isFenced(node)))
                 .map(Coverage::none)
                 .or(() -> live.map(readiness -> readiness.ifLost(new NodeId(node))))
@@ -215,7 +228,7 @@ public final class StatusModel {
                     .forEach(item -> destinations.put(item.id(), List.of()));
             return new Forecast(coverage.obstacle(), "", destinations, List.of());
         }
-        if (report.node(node).filter(line -> line.running() > 0).isPresent()) {
+        if (runsResources(node)) {
             destinations.putAll(placement.without(node, isFenced(node)));
         }
         List<String> lost = (destinations.containsValue(List.of()) ? report.resources() : List.<Item>of())

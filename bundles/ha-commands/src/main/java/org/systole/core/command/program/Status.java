@@ -388,6 +388,6 @@ final class Status {
     }
 
     private List<String> doing() {
-        return snapshot.plan().map(Steps::inOrder).orElse(List.of());
+        return Steps.current(snapshot);
     }
 }

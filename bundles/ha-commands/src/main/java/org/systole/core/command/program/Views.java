@@ -190,7 +190,7 @@ public final class Views {
         return snapshot.plan()
                 .map(p -> new PlanView(
                         true,
-                        Steps.inOrder(p),
+                        Steps.current(snapshot),
                         p.steps().stream()
                                 .filter(s ->
                                         !s.blocked().isEmpty() && !Steps.text(s).isEmpty())
