@@ -47,7 +47,10 @@ final class Chaos {
             change(WorkerLayout.scope(
                     List.of("g0", "g1", "v0").get(agenda.pick(3)),
                     agenda.pick(2),
-                    1 + agenda.pick(WorkerLayout.NODES)));
+                    1 + agenda.pick(simulation.options.nodes())));
+        }
+        if (simulation.options.hasChassis() && agenda.chance(0.3)) {
+            failChassis(WorkerLayout.chassis(agenda.pick(WorkerLayout.CHASSIS)));
         }
         switch (agenda.pick(19)) {
             case 0, 1 -> {
@@ -79,6 +82,20 @@ final class Chaos {
                 100,
                 simulation.options.nodes() == 2 ? 9000 : simulation.options.hasWorkers() ? 4000 : 1200,
                 this::strike);
+    }
+
+    private void failChassis(List<NodeId> workers) {
+        boolean power = agenda.chance(0.6);
+        simulation.tale("the chassis of " + workers + " loses its " + (power ? "power" : "network"));
+        for (NodeId worker : workers) {
+            if (power) {
+                simulation.powerCut(worker);
+                agenda.within(3000, 20_000, () -> simulation.boot(worker));
+            } else {
+                world.machine(worker).group = 2;
+            }
+        }
+        simulation.networkChanged();
     }
 
     /** What only matters to watchdogs; often nothing more happens for as long as the others wait for one. */

@@ -63,6 +63,7 @@ final class Configurations {
             primitive(text, ROAMER, true);
             text.append("</clone>");
         }
+        text.append(networkClone(options));
         if (!options.habits().isEmpty()) {
             primitive(text, LOOSE.get(0), false);
             text.append("<template id='%s' class='ocf' provider='simulated' type='Service'/>".formatted(TEMPLATE));
@@ -98,6 +99,12 @@ final class Configurations {
         } catch (Xml.Malformed e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private static String networkClone(Options options) {
+        StringBuilder text = new StringBuilder();
+        primitive(text, WorkerLayout.NETWORK, false);
+        return options.hasChassis() ? WorkerLayout.networkClone(text.toString()) : "";
     }
 
     /** All services that run once. */

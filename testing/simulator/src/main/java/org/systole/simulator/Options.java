@@ -197,8 +197,28 @@ public record Options(
                 Set.of(Check.EXACTLY, Check.CALM, Check.TIME));
     }
 
+    /** The same with 16 workers, a clone on all nodes, and chassis that lose their power or their network. */
+    public Options withChassis() {
+        Options few = withWorkers();
+        return new Options(
+                seed,
+                WorkerLayout.NODES_WITH_CHASSIS,
+                services,
+                8000,
+                quietMillis,
+                bugs,
+                noQuorumPolicy,
+                supply,
+                few.habits,
+                few.checks);
+    }
+
+    boolean hasChassis() {
+        return nodes == WorkerLayout.NODES_WITH_CHASSIS;
+    }
+
     boolean hasWorkers() {
-        return nodes == WorkerLayout.NODES;
+        return nodes == WorkerLayout.NODES || hasChassis();
     }
 
     boolean hasDynamicVoters() {

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.report.ClusterReport;
 import org.systole.core.controller.FailoverReadiness;
@@ -58,6 +59,9 @@ final class ReadinessSimulation {
         for (Change change : chosen) {
             changes.apply(change);
             history.check.advance(change == Change.CRASH_DAEMON ? 60_000 : 15_000);
+        }
+        if (history.site.hasChassis() && simulation.agenda.chance(0.6)) {
+            changes.loseUnfenceable(changes.pick(WorkerLayout.chassis(simulation.agenda.pick(WorkerLayout.CHASSIS))));
         }
         simulation.operators.ask(new Verb.ProveDevices("test")); // stands for the hourly device check
         history.check.advance(40_000);
@@ -165,8 +169,8 @@ final class ReadinessSimulation {
                 nodes(machine -> Site.GROUP.stream().map(Site::identity).allMatch(machine.running.keySet()::contains)));
         places.put(Site.NEIGHBOR, nodes(machine -> machine.running.containsKey(Site.identity(Site.NEIGHBOR))));
         places.put("p", nodes(machine -> !machine.promoted.isEmpty()));
-        changes.services.forEach(
-                id -> places.put(id, nodes(machine -> machine.running.containsKey(Site.identity(id)))));
+        Stream.concat(changes.services.stream(), WorkerLayout.services().stream())
+                .forEach(id -> places.put(id, nodes(machine -> machine.running.containsKey(Site.identity(id)))));
         return places;
     }
 

@@ -62,8 +62,18 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onF
                 seed, WorkerLayout.NODES, supply == Supply.WATCHDOG ? Supply.ONE : supply, quorumPolicy, onFail, kept);
     }
 
+    /** The same with six more pairs of workers, each with a service, and with a clone that all services need. */
+    Site withChassis() {
+        Site few = withWorkers();
+        return new Site(seed, WorkerLayout.NODES_WITH_CHASSIS, few.supply, quorumPolicy, onFail, few.features);
+    }
+
+    boolean hasChassis() {
+        return nodes == WorkerLayout.NODES_WITH_CHASSIS;
+    }
+
     boolean hasWorkers() {
-        return nodes == WorkerLayout.NODES;
+        return nodes == WorkerLayout.NODES || hasChassis();
     }
 
     boolean mayRunGroup(NodeId node) {
@@ -132,6 +142,7 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onF
                 resources(),
                 (has(Feature.PROMOTABLE) ? promotion : "")
                         + (hasWorkers() ? WorkerLayout.pair("web", 4) + WorkerLayout.pair(NEIGHBOR, 6) : "")
+                        + (hasChassis() ? WorkerLayout.chassisConstraints() : "")
                         + (hasWorkers() && has(Feature.PROMOTABLE) ? WorkerLayout.pair("p", 4) : ""),
                 defaults,
                 Configurations.topology(options()));
@@ -142,6 +153,10 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, String onF
         StringBuilder xml = new StringBuilder("<group id='web'>");
         GROUP.forEach(id -> xml.append(service(id, "")));
         xml.append("</group>").append(hasWorkers() ? service(NEIGHBOR, "") : "");
+        if (hasChassis()) {
+            WorkerLayout.services().stream().skip(1).forEach(id -> xml.append(service(id, "")));
+            xml.append(WorkerLayout.networkClone(service(WorkerLayout.NETWORK, "")));
+        }
         if (has(Feature.PROMOTABLE)) {
             xml.append("<clone id='p'><meta_attributes id='p-m'>" + pair("p", "promotable", true)
                             + "</meta_attributes>")

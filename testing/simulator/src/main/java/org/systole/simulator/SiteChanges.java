@@ -127,6 +127,14 @@ final class SiteChanges {
         }
     }
 
+    /** The worker loses its power, and no device covers it any more. */
+    void loseUnfenceable(NodeId worker) {
+        simulation.tale("---- " + worker + " fails and cannot be fenced");
+        Configurations.devices(simulation.options).forEach(device -> omitHost(device, worker));
+        site.operator.cutPower(worker);
+        site.check.advance(10_000);
+    }
+
     void omitHost(String device, NodeId node) {
         String hosts = simulation.machines().stream()
                 .filter(other -> !other.equals(node))
