@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
@@ -30,7 +30,7 @@ final class PowerReadings {
     /** What is known about one loss of a worker. */
     private static final class Loss {
         final long since;
-        final SortedSet<String> offAt = new TreeSet<>();
+        final Set<String> offAt = new TreeSet<>();
         List<List<String>> levels = List.of();
 
         /** What the levels were resolved from. */
