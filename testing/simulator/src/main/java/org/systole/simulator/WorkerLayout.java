@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
 
-/** The configuration of a simulated cluster in which node1 to node3 vote, and the others are workers: four, or 16 in chassis of four. */
+/** A simulated cluster in which node1 to node3 vote, and the others are workers: four, or 16 in chassis of four. */
 final class WorkerLayout {
     static final int VOTERS = 3;
     static final int NODES = 7;

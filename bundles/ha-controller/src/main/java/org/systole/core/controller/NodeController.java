@@ -153,15 +153,19 @@ public final class NodeController {
             participant.lifeBegan();
             alone.lifeBegan();
         } else if (event instanceof Event.Planned e) {
-            if (e.request().manner() == PlanRequest.Manner.TOGETHER
-                    || e.request().manner() == PlanRequest.Manner.FORECAST) {
-                coordinator.planned(e);
-            } else {
-                alone.planned(e);
-            }
+            planned(e);
         } else if (event instanceof Event.DrainSelf) {
             participant.drainSelf();
             alone.drainSelf();
+        }
+    }
+
+    private void planned(Event.Planned e) {
+        PlanRequest.Manner manner = e.request().manner();
+        if (manner == PlanRequest.Manner.TOGETHER || manner == PlanRequest.Manner.FORECAST) {
+            coordinator.planned(e);
+        } else {
+            alone.planned(e);
         }
     }
 

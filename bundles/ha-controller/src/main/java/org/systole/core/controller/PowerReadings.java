@@ -36,6 +36,9 @@ final class PowerReadings {
         /** What the levels were resolved from. */
         List<Object> resolvedFrom = List.of();
 
+        /** Whether an attempt to fence it came before the reading, and may be why it is off. */
+        boolean attempted;
+
         Loss(long since) {
             this.since = since;
         }
@@ -61,10 +64,15 @@ final class PowerReadings {
         this.known = known;
     }
 
-    /** Whether the worker was read as off during a loss that had begun by then, and none has begun since. */
-    boolean wasOff(NodeId worker, long seconds) {
+    /** Whether a worker that {@link #update} has just seen was read as off. */
+    boolean isOff(NodeId worker) {
+        return losses.get(worker).isOff();
+    }
+
+    /** Whether the worker was off without any fencing, during its latest loss, and that loss had begun by then. */
+    boolean hadLostPower(NodeId worker, long seconds) {
         Loss loss = losses.get(worker);
-        return loss != null && loss.since <= seconds && loss.isOff();
+        return loss != null && loss.since <= seconds && loss.isOff() && !loss.attempted;
     }
 
     /** The cluster time at which the worker's latest loss began, if this node coordinated during it. */
@@ -141,6 +149,11 @@ final class PowerReadings {
                         .contains(device.parameters().getOrDefault("missing_as_off", ""));
     }
 
+    private boolean wasAttempted(NodeId worker) {
+        return known.state.fencings().containsKey(worker)
+                || known.state.fencing().demand(worker).map(Demand::tries).orElse(1) > 0;
+    }
+
     void received(Event.PowerRead reading) {
         String device = reading.device();
         SortedMap<NodeId, Loss> asked = inProgress.remove(device);
@@ -148,6 +161,7 @@ final class PowerReadings {
             return;
         }
         asked.forEach((worker, loss) -> {
+            loss.attempted |= !loss.isOff() && wasAttempted(worker);
             if (reading.off().contains(worker)) {
                 loss.offAt.add(device);
             } else if (!loss.isOff()) {

@@ -92,12 +92,13 @@ final class WorkerFencingGuard {
                 .filter(demand -> demand.since() > releasedAt())
                 .toList();
         power.update(lost);
-        // A worker that is off serves nobody, and is no sign of a network failure.
-        List<Demand> absent = lost.stream()
-                .filter(demand -> !power.wasOff(demand.target(), demand.since()))
-                .toList();
-        List<Long> lossTimes =
-                new ArrayList<>(absent.stream().map(Demand::since).toList());
+        // A worker that is off serves nobody. One that has lost its power is no sign of a network failure either.
+        List<Demand> absent =
+                lost.stream().filter(demand -> !power.isOff(demand.target())).toList();
+        List<Long> lossTimes = new ArrayList<>(lost.stream()
+                .filter(demand -> !power.hadLostPower(demand.target(), demand.since()))
+                .map(Demand::since)
+                .toList());
         lossTimes.addAll(completedFencings());
         // The log records losses one by one, so those that it does not have yet count too.
         known.state.roll().workers().stream()
@@ -148,7 +149,7 @@ final class WorkerFencingGuard {
                 .forEach(attempt -> times.merge(attempt.target(), attempt.at(), Math::max));
         // A release covers the workers that were lost by then, however late their turn came.
         times.entrySet()
-                .removeIf(fenced -> power.wasOff(fenced.getKey(), fenced.getValue())
+                .removeIf(fenced -> power.hadLostPower(fenced.getKey(), fenced.getValue())
                         || power.lostAt(fenced.getKey()).orElse(fenced.getValue()) <= releasedAt());
         return times.values();
     }

@@ -102,6 +102,14 @@ class WorkerFencingGuardTest {
     }
 
     @Test
+    void workersThatTheClusterHasSwitchedOffStillCount() {
+        CoordinatedCluster cluster = unreachable(cluster(), 1, 3, 5).runFor(5);
+        cluster.off.addAll(List.of(worker(1), worker(3), worker(5)));
+        unreachable(cluster, 1, 3, 5, 7).runFor(5).confirmFencings();
+        assertThat(cluster.runFor(60).operations).doesNotContain("reboot w7");
+    }
+
+    @Test
     void theLimitIgnoresOldFencingsAndThoseOfWorkersThatWereOff() {
         CoordinatedCluster old =
                 unreachable(cluster(), 1, 3, 5).confirmFencings().runFor(31);

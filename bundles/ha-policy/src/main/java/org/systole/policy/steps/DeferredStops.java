@@ -18,8 +18,8 @@ import org.systole.policy.state.NodeStatuses;
 
 /**
  * Keeps a healthy resource running until the fencing for which its stop is only a preparation: that which a later
- * start needs, or that of a worker on which it depends. A fencing can fail or be suspended for hours, and the worker may
- * still be serving. This only adds waits, so it cannot start anything earlier.
+ * start needs, or that of a worker on which it depends. A fencing can fail or be suspended for hours, and the worker
+ * may still be serving. This only adds waits, so it cannot start anything earlier.
  */
 final class DeferredStops {
     private final List<Plan.Step> steps;
