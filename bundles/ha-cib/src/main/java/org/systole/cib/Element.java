@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -18,6 +19,9 @@ public final class Element {
     private final Attributes attributes;
     private final List<Element> children;
     private final Location location;
+
+    /** Belongs to {@link Derived}. */
+    volatile Derived.Value derived;
 
     private Element(String name, Attributes attributes, List<Element> children, Location location) {
         this.name = Objects.requireNonNull(name);
@@ -112,10 +116,23 @@ public final class Element {
         return all.stream();
     }
 
+    /** Whether this element or one below it matches. */
+    public boolean anyMatch(Predicate<Element> condition) {
+        if (condition.test(this)) {
+            return true;
+        }
+        for (int i = 0; i < children.size(); i++) {
+            if (children.get(i).anyMatch(condition)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void addTo(List<Element> all) {
         all.add(this);
-        for (Element child : children) {
-            child.addTo(all);
+        for (int i = 0; i < children.size(); i++) {
+            children.get(i).addTo(all);
         }
     }
 

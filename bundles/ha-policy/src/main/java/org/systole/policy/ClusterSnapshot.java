@@ -23,6 +23,7 @@ import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
 import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.Text;
+import org.systole.cib.view.TimedConfiguration;
 import org.systole.policy.state.NaturalOrder;
 import org.systole.policy.state.NodeReport;
 import org.systole.policy.state.Tickets;
@@ -129,8 +130,7 @@ public final class ClusterSnapshot {
     private static boolean timeless(Element cib) {
         return cib.childOrEmpty("configuration").children().stream()
                 .filter(c -> !c.name().equals("constraints")) // whose rules are evaluated for each plan
-                .flatMap(Element::descendants)
-                .noneMatch(e -> e.name().equals("date_expression"));
+                .noneMatch(TimedConfiguration::hasDateExpression);
     }
 
     /** What was read of each node, by its id. */

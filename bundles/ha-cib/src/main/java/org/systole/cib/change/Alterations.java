@@ -16,8 +16,8 @@ public final class Alterations {
 
     /** The objects that differ, by kind and id, such as {@code primitive web}. */
     public static SortedSet<String> objects(Element before, Element after) {
-        Map<String, Element> old = Difference.objects(before);
-        Map<String, Element> now = Difference.objects(after);
+        Map<String, Element> old = Difference.objects(before, after);
+        Map<String, Element> now = Difference.objects(after, before);
         SortedSet<String> differ = new TreeSet<>(old.keySet());
         differ.addAll(now.keySet());
         differ.removeIf(key -> old.containsKey(key) && old.get(key).equals(now.get(key)));
@@ -26,8 +26,8 @@ public final class Alterations {
 
     /** One line for each value that differs, below its object: {@code +} came, {@code -} went, {@code ~} changed. */
     public static List<String> lines(Element before, Element after) {
-        Map<String, Element> old = Difference.objects(before);
-        Map<String, Element> now = Difference.objects(after);
+        Map<String, Element> old = Difference.objects(before, after);
+        Map<String, Element> now = Difference.objects(after, before);
         List<String> lines = new ArrayList<>();
         for (String key : objects(before, after)) {
             lines.add((!old.containsKey(key) ? "+ " : now.containsKey(key) ? "~ " : "- ") + key);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.systole.cib.ChangedRange;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
@@ -11,8 +12,6 @@ import org.systole.cib.legacy.LegacyImport;
 import org.systole.cib.patch.CibPatch;
 import org.systole.cib.path.Place;
 import org.systole.cib.verify.Finding;
-import org.systole.cib.verify.Finding.Severity;
-import org.systole.cib.verify.Known;
 import org.systole.cib.verify.Secrets;
 import org.systole.cib.verify.Verifier;
 
@@ -48,8 +47,6 @@ public final class CibChanges {
     /** The controller evaluates a change, and decides nothing else meanwhile. */
     private static final int MAX_CHILDREN = 20_000;
 
-    private static final int MAX_NEW_ERRORS = 100;
-
     private CibChanges() {}
 
     /** What the request makes of the document. */
@@ -62,6 +59,10 @@ public final class CibChanges {
             return new Outcome.Unchanged(nothing.sentence());
         }
         Edit.Done done = (Edit.Done) edit;
+        if (!Secrets.hasStars(
+                ChangedRange.trimmed(done.cib().childOrEmpty("configuration"), cib.childOrEmpty("configuration")))) {
+            return judged(cib, done.cib(), request, done.note());
+        }
         Element edited = Secrets.restored(cib, done.cib());
         Optional<String> lost = Secrets.lost(cib, edited);
         return lost.isPresent()
@@ -237,12 +238,8 @@ public final class CibChanges {
                     "version " + CibVersion.of(after) + " leaves no room for later changes; set admin_epoch and epoch"
                             + " to at most " + MAX_VERSION_PART);
         }
-        List<Finding> foundBefore = Verifier.verify(before);
-        List<Finding> found = Verifier.verify(
-                after,
-                Known.NOTHING,
-                2 * (int) foundBefore.stream().filter(Finding::isError).count() + MAX_NEW_ERRORS);
-        List<Finding> errors = Verifier.added(Severity.ERROR, found, foundBefore);
+        List<Finding> found = Verifier.addedBy(before, after);
+        List<Finding> errors = found.stream().filter(Finding::isError).toList();
         if (!errors.isEmpty()) {
             return new Outcome.Refused(
                     Outcome.INVALID, "the configuration would be invalid, so it was not changed:" + lines(errors));
@@ -251,8 +248,7 @@ public final class CibChanges {
         String what = bump ? "epoch incremented" : Difference.sentence(before, next);
         return new Outcome.Changed(
                 next,
-                what + "; configuration " + CibVersion.of(before) + " -> " + CibVersion.of(next) + note
-                        + lines(Verifier.added(Severity.WARNING, found, foundBefore)));
+                what + "; configuration " + CibVersion.of(before) + " -> " + CibVersion.of(next) + note + lines(found));
     }
 
     private static boolean leavesNoRoom(CibVersion before, CibVersion asked) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.systole.cib.ChangedRange;
 import org.systole.cib.Element;
 
 /** Says in a sentence which objects differ between two configurations. */
@@ -13,8 +14,8 @@ final class Difference {
     private Difference() {}
 
     static String sentence(Element before, Element after) {
-        Map<String, Element> old = objects(before);
-        Map<String, Element> now = objects(after);
+        Map<String, Element> old = objects(before, after);
+        Map<String, Element> now = objects(after, before);
         List<String> parts = new ArrayList<>();
         part("added", now.keySet().stream().filter(k -> !old.containsKey(k)).toList(), parts);
         part("removed", old.keySet().stream().filter(k -> !now.containsKey(k)).toList(), parts);
@@ -35,11 +36,12 @@ final class Difference {
         parts.add(verb + " " + String.join(", ", objects.subList(0, Math.min(NAMED, objects.size()))) + more);
     }
 
-    /** The objects of the sections, by kind and id; members of groups and clones count for their own. */
-    static Map<String, Element> objects(Element cib) {
+    /** The objects that may differ in the other CIB, by kind and id; members of groups and clones count for their own. */
+    static Map<String, Element> objects(Element cib, Element other) {
         Map<String, Element> out = new TreeMap<>();
-        cib.childOrEmpty("configuration").children().forEach(section -> section.children()
-                .forEach(o -> object(o, out)));
+        ChangedRange.trimmed(cib.childOrEmpty("configuration"), other.childOrEmpty("configuration"))
+                .children()
+                .forEach(section -> section.children().forEach(o -> object(o, out)));
         return out;
     }
 

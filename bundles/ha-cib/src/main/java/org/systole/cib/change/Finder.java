@@ -1,11 +1,12 @@
 package org.systole.cib.change;
 
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.systole.cib.Element;
 import org.systole.cib.path.Place;
 import org.systole.cib.path.Selector;
@@ -22,15 +23,13 @@ final class Finder {
         if (Sections.isContainer(payload.name())) {
             return Sections.place(cib, payload.name());
         }
-        return configuration(cib)
-                .filter(p -> p.in(cib).name().equals(payload.name())
-                        && p.in(cib).id().equals(payload.id()))
+        return inConfiguration(cib, e -> e.name().equals(payload.name()) && e.id().equals(payload.id())).stream()
                 .findFirst();
     }
 
     /** The places of the objects with the payload's name and all its attributes, in the configuration. */
     static List<Place> matching(Element cib, Element payload) {
-        return configuration(cib).filter(p -> matches(p.in(cib), payload)).toList();
+        return inConfiguration(cib, element -> matches(element, payload));
     }
 
     private static boolean matches(Element element, Element payload) {
@@ -39,22 +38,27 @@ final class Finder {
                         .allMatch(a -> a.getValue().equals(element.attributes().get(a.getKey())));
     }
 
-    private static Stream<Place> configuration(Element cib) {
-        Optional<Place> configuration = Sections.place(cib, "configuration");
-        return configuration.stream().flatMap(c -> Place.all(c.in(cib)).stream().map(p -> below(c, p)));
+    private static List<Place> inConfiguration(Element cib, Predicate<Element> wanted) {
+        List<Place> found = new ArrayList<>();
+        Sections.place(cib, "configuration").ifPresent(at -> search(at.in(cib), at, wanted, found));
+        return found;
     }
 
-    private static Place below(Place parent, Place relative) {
-        Place at = parent;
-        for (int index : relative.indices()) {
-            at = at.child(index);
+    private static void search(Element element, Place at, Predicate<Element> wanted, List<Place> found) {
+        if (wanted.test(element)) {
+            found.add(at);
         }
-        return at;
+        for (int i = 0; i < element.children().size(); i++) {
+            // Looking ahead costs less than making a place for every element.
+            if (element.children().get(i).anyMatch(wanted)) {
+                search(element.children().get(i), at.child(i), wanted, found);
+            }
+        }
     }
 
     /** How many of the objects can be added, in order, before one declares an id that is taken. */
     static int countWithFreeIds(Element cib, List<Element> objects) {
-        Set<String> taken = new TreeSet<>(declaredIds(cib.childOrEmpty("configuration")));
+        Set<String> taken = new LinkedHashSet<>(declaredIds(cib.childOrEmpty("configuration")));
         int count = 0;
         while (count < objects.size()
                 && declaredIds(objects.get(count)).stream().allMatch(taken::add)) {
@@ -73,8 +77,13 @@ final class Finder {
 
     /** The ids that the payload declares and the configuration has already. */
     static List<String> alreadyThere(Element cib, Element payload) {
-        Set<String> ids = new TreeSet<>(declaredIds(cib.childOrEmpty("configuration")));
-        return declaredIds(payload).stream().filter(ids::contains).toList();
+        Set<String> ids = new LinkedHashSet<>(declaredIds(payload));
+        Set<String> taken = new LinkedHashSet<>();
+        cib.childOrEmpty("configuration")
+                .descendants()
+                .filter(e -> ids.contains(e.id()) && declares(e))
+                .forEach(e -> taken.add(e.id()));
+        return ids.stream().filter(taken::contains).toList();
     }
 
     private static boolean declares(Element element) {

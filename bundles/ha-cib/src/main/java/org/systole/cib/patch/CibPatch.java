@@ -20,6 +20,7 @@ import org.systole.cib.verify.Secrets;
 public final class CibPatch {
     static final String WAS = "was";
     static final String RESULT = "sha256";
+    private static final String TREE_RESULT = "tree-sha256";
     private static final Set<String> VERSION = Set.of("admin_epoch", "epoch", "num_updates");
 
     private CibPatch() {}
@@ -51,12 +52,22 @@ public final class CibPatch {
      * @throws IllegalArgumentException where the roots differ in name, or have children of the same name and id
      */
     public static Element between(Element before, Element after) {
+        return changes(before, after).with(RESULT, Digest.of(after));
+    }
+
+    /** The same with a digest whose cost follows the change. Release 0.2.0 applies such a patch without that check. */
+    public static Element withTreeDigest(Element before, Element after) {
+        return changes(before, after).with(TREE_RESULT, TreeDigest.of(after));
+    }
+
+    /** The same without a digest of the result, which {@link #applyToObjects} would ignore. */
+    public static Element changes(Element before, Element after) {
         List<Element> parts = new ArrayList<>();
         if (before.name().equals("cib")) {
             parts.add(Element.of("version").and(version("source", before)).and(version("target", after)));
         }
         parts.addAll(PatchWriter.changes(before, after));
-        return Element.of("diff", "format", "2", RESULT, Digest.of(after)).withChildren(parts);
+        return Element.of("diff", "format", "2").withChildren(parts);
     }
 
     private static Element version(String name, Element cib) {
@@ -115,7 +126,9 @@ public final class CibPatch {
 
     private static Application checked(Application.Applied applied, Element patch) {
         String wanted = patch.attribute(RESULT, "");
-        return wanted.isEmpty() || wanted.equals(Digest.of(applied.document()))
+        String wantedTree = patch.attribute(TREE_RESULT, "");
+        return (wanted.isEmpty() || wanted.equals(Digest.of(applied.document())))
+                        && (wantedTree.isEmpty() || wantedTree.equals(TreeDigest.of(applied.document())))
                 ? applied
                 : new Application.Refused(
                         true,

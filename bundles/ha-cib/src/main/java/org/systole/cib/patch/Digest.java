@@ -17,9 +17,13 @@ public final class Digest {
 
     /** The digest as 64 hexadecimal digits. */
     public static String of(Element element) {
+        return HexFormat.of().formatHex(bytes(element));
+    }
+
+    static byte[] bytes(Element element) {
         MessageDigest digest = sha256();
         feed(digest, element, true);
-        return HexFormat.of().formatHex(digest.digest());
+        return digest.digest();
     }
 
     /** Sixteen digits over the element and all below it: enough to notice a change. */
@@ -34,7 +38,7 @@ public final class Digest {
         return HexFormat.of().formatHex(digest.digest()).substring(0, 16);
     }
 
-    private static MessageDigest sha256() {
+    static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -42,7 +46,7 @@ public final class Digest {
         }
     }
 
-    private static void feed(MessageDigest digest, Element element, boolean deep) {
+    static void feed(MessageDigest digest, Element element, boolean deep) {
         text(digest, element.name());
         Map<String, String> sorted = new TreeMap<>(element.attributes());
         number(digest, sorted.size());

@@ -2,10 +2,12 @@ package org.systole.cib.patch;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.systole.cib.ChangedRange;
 import org.systole.cib.Element;
 
 /** Writes the changes that lead from one document to another: deletions, then attributes, then places. */
@@ -50,13 +52,19 @@ final class PatchWriter {
     }
 
     private static boolean ambiguous(Element parent) {
+        // Different ids make different paths, and comparing them creates no strings.
+        Set<String> ids = new LinkedHashSet<>(2 * parent.children().size());
+        if (parent.children().stream().allMatch(c -> Steps.addressable(c) && ids.add(c.id()))) {
+            return false;
+        }
         TreeSet<String> keys = new TreeSet<>();
         return !parent.children().stream().allMatch(c -> Steps.addressable(c) && keys.add(Steps.key(c)));
     }
 
     private void children(String path, Element before, Element after) {
-        Map<String, Element> old = byKey(before);
-        Map<String, Element> wanted = byKey(after);
+        ChangedRange range = ChangedRange.of(before.children(), after.children());
+        Map<String, Element> old = byKey(range.in(before.children()));
+        Map<String, Element> wanted = byKey(range.in(after.children()));
         List<String> current = new ArrayList<>();
         old.forEach((key, element) -> {
             if (wanted.containsKey(key) && !replacedWhole(element, wanted.get(key))) {
@@ -68,12 +76,19 @@ final class PatchWriter {
         Set<String> kept = new TreeSet<>(current);
         int position = 0;
         for (Map.Entry<String, Element> want : wanted.entrySet()) {
-            place(path, position++, want, current, kept.contains(want.getKey()));
+            place(path, range.start(), position++, want, current, kept.contains(want.getKey()));
         }
         kept.forEach(key -> compare(path + "/" + key, old.get(key), wanted.get(key)));
     }
 
-    private void place(String path, int position, Map.Entry<String, Element> want, List<String> current, boolean kept) {
+    /** @param skipped how many unchanged children precede those in {@code current} */
+    private void place(
+            String path,
+            int skipped,
+            int position,
+            Map.Entry<String, Element> want,
+            List<String> current,
+            boolean kept) {
         String key = want.getKey();
         if (position < current.size() && current.get(position).equals(key)) {
             return;
@@ -81,16 +96,22 @@ final class PatchWriter {
         if (kept) {
             current.remove(key);
             placements.add(Element.of(
-                    "change", "operation", "move", "path", path + "/" + key, "position", String.valueOf(position)));
+                    "change",
+                    "operation",
+                    "move",
+                    "path",
+                    path + "/" + key,
+                    "position",
+                    String.valueOf(skipped + position)));
         } else {
-            placements.add(create(path, position, want.getValue()));
+            placements.add(create(path, skipped + position, want.getValue()));
         }
         current.add(position, key);
     }
 
-    private static Map<String, Element> byKey(Element parent) {
+    private static Map<String, Element> byKey(List<Element> children) {
         Map<String, Element> out = new LinkedHashMap<>();
-        parent.children().forEach(c -> out.put(Steps.key(c), c));
+        children.forEach(c -> out.put(Steps.key(c), c));
         return out;
     }
 

@@ -6,6 +6,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -26,6 +29,7 @@ import org.w3c.dom.NodeList;
  */
 public final class Selector {
     private static final String PLACE = "place";
+    private static final Pattern STEP = Pattern.compile("/([A-Za-z_][\\w-]*)(?:\\[@id='([^']*)'])?");
 
     static {
         // The defaults of 100 and 10 refuse ordinary ACLs. Java 17 can change them only for the whole process.
@@ -54,7 +58,35 @@ public final class Selector {
 
     /** Evaluates the expression from above the root, so that {@code /cib} selects the root of a CIB. */
     public static Selection select(Element root, String expression) {
-        return select(document(root), expression);
+        return plainPath(root, expression).orElseGet(() -> select(document(root), expression));
+    }
+
+    /** Follows a path of names and ids from the root without copying the document; empty for other expressions. */
+    private static Optional<Selection> plainPath(Element root, String expression) {
+        Matcher step = STEP.matcher(expression);
+        List<Place> places = List.of();
+        int end = 0;
+        while (step.region(end, expression.length()).lookingAt()) {
+            String name = step.group(1);
+            Optional<String> id = Optional.ofNullable(step.group(2));
+            Predicate<Element> wanted = e -> e.name().equals(name) && (id.isEmpty() || id.equals(e.attribute("id")));
+            places = end > 0 ? children(root, places, wanted) : wanted.test(root) ? List.of(Place.ROOT) : List.of();
+            end = step.end();
+        }
+        return end > 0 && end == expression.length() ? Optional.of(new Selection.Found(places)) : Optional.empty();
+    }
+
+    private static List<Place> children(Element root, List<Place> parents, Predicate<Element> wanted) {
+        List<Place> found = new ArrayList<>();
+        for (Place parent : parents) {
+            List<Element> children = parent.in(root).children();
+            for (int i = 0; i < children.size(); i++) {
+                if (wanted.test(children.get(i))) {
+                    found.add(parent.child(i));
+                }
+            }
+        }
+        return found;
     }
 
     /** Evaluates many expressions in one document, which is copied for the first of them. Used by one thread. */

@@ -1,6 +1,7 @@
 package org.systole.cib.report;
 
 import java.util.Comparator;
+import org.systole.cib.Derived;
 import org.systole.cib.Element;
 
 /**
@@ -37,7 +38,13 @@ public record OperationLine(
             .thenComparingInt(OperationLine::call)
             .thenComparing(o -> !o.copyOfFailure());
 
+    private static final Derived<OperationLine> READ = new Derived<>(OperationLine::read);
+
     static OperationLine of(Element line) {
+        return READ.of(line);
+    }
+
+    private static OperationLine read(Element line) {
         int rc = (int) number(line, "rc-code", 193);
         return new OperationLine(
                 line.id(),

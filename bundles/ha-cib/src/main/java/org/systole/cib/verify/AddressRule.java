@@ -36,6 +36,16 @@ final class AddressRule implements Rule {
         });
     }
 
+    /** What the pairs of two resources have in common if they name the same address or device. */
+    static Optional<String> key(Element pair) {
+        String value = pair.attribute("value", "");
+        return switch (pair.attribute("name", "")) {
+            case "ip", "ipv6addr" -> Optional.of("address " + address(value));
+            case "device" -> Optional.of("device " + diskName(value));
+            default -> Optional.empty();
+        };
+    }
+
     private static Optional<String> parameter(Document document, Occurrence primitive, String name) {
         return Document.parameter(primitive.element(), name)
                 .or(() -> Document.parameter(document.definition(primitive), name))

@@ -1,7 +1,9 @@
 package org.systole.cib.verify;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,13 +21,17 @@ final class Document {
     private final List<Occurrence> all;
     private final TreeMap<String, Occurrence> resources = new TreeMap<>();
     private final TreeMap<String, TreeMap<String, Element>> byNameAndId = new TreeMap<>();
+    private final Map<String, List<Occurrence>> byName = new LinkedHashMap<>();
     private final Known known;
+    private ClusterOptions options;
 
     Document(Element cib, Known known) {
         this.cib = Occurrence.root(cib);
         this.configuration = this.cib.children("configuration").findFirst().orElseThrow();
         this.all = configuration.descendants().toList();
         this.known = known;
+        all.forEach(
+                o -> byName.computeIfAbsent(o.name(), name -> new ArrayList<>()).add(o));
         all.stream()
                 .filter(o -> RESOURCE_TAGS.contains(o.name()) && !o.id().isEmpty())
                 .forEach(o -> resources.putIfAbsent(o.id(), o));
@@ -49,7 +55,7 @@ final class Document {
     }
 
     Stream<Occurrence> all(String name) {
-        return all.stream().filter(o -> o.name().equals(name));
+        return byName.getOrDefault(name, List.of()).stream();
     }
 
     Optional<Occurrence> section(String name) {
@@ -83,7 +89,10 @@ final class Document {
 
     /** The cluster options, as the scheduler and the nodes read them. */
     ClusterOptions options() {
-        return ClusterOptions.of(configuration.element(), time());
+        if (options == null) {
+            options = ClusterOptions.of(configuration.element(), time());
+        }
+        return options;
     }
 
     /** An {@code nvpair} with the value that its {@code id-ref} points to, and that name unless it has its own. */
@@ -142,13 +151,8 @@ final class Document {
 
     private List<Element> resolved(Element operations) {
         String reference = operations.attribute("id-ref", "");
-        Element target = reference.isEmpty()
-                ? operations
-                : all("operations")
-                        .filter(o -> o.id().equals(reference))
-                        .map(Occurrence::element)
-                        .findFirst()
-                        .orElse(operations);
+        Element target =
+                reference.isEmpty() ? operations : find("operations", reference).orElse(operations);
         return target.children("op").toList();
     }
 }

@@ -1,5 +1,7 @@
 package org.systole.cib.verify;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
@@ -48,7 +50,16 @@ final class Occurrence {
     }
 
     Stream<Occurrence> descendants() {
-        return Stream.concat(Stream.of(this), children().flatMap(Occurrence::descendants));
+        List<Occurrence> all = new ArrayList<>();
+        addTo(all);
+        return all.stream();
+    }
+
+    private void addTo(List<Occurrence> all) {
+        all.add(this);
+        for (Element child : element.children()) {
+            new Occurrence(child, Optional.of(this)).addTo(all);
+        }
     }
 
     /** The nearest element around this one, or this one, of that name. */

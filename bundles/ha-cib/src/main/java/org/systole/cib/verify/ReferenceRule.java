@@ -23,6 +23,10 @@ final class ReferenceRule implements Rule {
         Set<String> resources = new TreeSet<>(document.resources().keySet());
         resources.addAll(ids.getOrDefault("template", Set.of()));
         resources.addAll(ids.getOrDefault("tag", Set.of()));
+        Set<String> everyId = document.all("acl_permission").findAny().isPresent()
+                        || document.all("obj_ref").findAny().isPresent()
+                ? everyId(ids)
+                : Set.of();
         for (Occurrence at : document.all()) {
             CONSTRAINTS
                     .getOrDefault(at.name(), List.of())
@@ -30,9 +34,9 @@ final class ReferenceRule implements Rule {
             switch (at.name()) {
                 case "primitive" -> refer(at, "template", ids.getOrDefault("template", Set.of()), "template", report);
                 case "role" -> refer(at, "id", ids.getOrDefault("acl_role", Set.of()), "acl_role", report);
-                case "acl_permission" -> refer(at, "reference", everyId(ids), "object", report);
+                case "acl_permission" -> refer(at, "reference", everyId, "object", report);
                 case "fencing-level" -> devices(document, at, report);
-                case "obj_ref" -> tagged(at, everyId(ids), report);
+                case "obj_ref" -> tagged(at, everyId, report);
                 default -> refer(at, "id-ref", ids.getOrDefault(at.name(), Set.of()), at.name(), report);
             }
         }

@@ -90,12 +90,12 @@ public final class Secrets {
     }
 
     private static boolean isCovered(Element element) {
-        return isSecret(element) && element.attribute("value", "").equals(STARS);
+        return element.attribute("value", "").equals(STARS) && isSecret(element);
     }
 
     /** Whether there are stars in place of a secret. */
     public static boolean hasStars(Element element) {
-        return element.descendants().anyMatch(Secrets::isCovered);
+        return element.anyMatch(Secrets::isCovered);
     }
 
     /**

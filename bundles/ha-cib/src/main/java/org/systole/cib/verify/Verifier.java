@@ -28,13 +28,17 @@ public final class Verifier {
             new MembersRule(),
             new AclRule(false),
             new ExpressionRule(),
-            new ProbeCountRule(),
             new LoopRule(),
             new FencingRule(),
             new SafetyRule(),
             new AgentRule(),
             new DepthRule(),
             new Pvfs2Rule());
+
+    private static final SuspectObjects SUSPECT_OBJECTS =
+            new SuspectObjects(List.of(new SettingRule(), new ExpressionRule()));
+
+    private static final int MAX_NEW_ERRORS = 100;
 
     private Verifier() {}
 
@@ -50,12 +54,25 @@ public final class Verifier {
 
     /** The same, which ends at this number of errors. */
     public static List<Finding> verify(Element cib, Known known, int maxErrors) {
+        return verify(cib, known, maxErrors, cib);
+    }
+
+    /** @param whole the document of which {@code cib} is an excerpt, or that one itself */
+    private static List<Finding> verify(Element cib, Known known, int maxErrors, Element whole) {
+        // No excerpt shows the number of probes.
+        Rule probes = (document, report) -> {
+            if (ProbeCountRule.mayApply(whole)) {
+                new ProbeCountRule().check(new Document(whole, known), report);
+            }
+        };
         Report report = new Report(maxErrors);
         try {
             return run(
                     cib,
                     known,
-                    Stream.concat(STRUCTURE.stream(), MEANING.stream()).toList(),
+                    Stream.of(STRUCTURE, MEANING, List.of(probes))
+                            .flatMap(List::stream)
+                            .toList(),
                     report);
         } catch (Report.TooManyErrors e) {
             return Stream.concat(
@@ -73,15 +90,19 @@ public final class Verifier {
 
     /** The invalid and contradictory settings of a {@code <configuration>}; they do not depend on the time. */
     public static List<Finding> settingErrors(Element configuration) {
-        return run(Element.of("cib").and(configuration), Known.NOTHING, List.of(new SettingRule(), new AliasRule()))
-                .stream()
-                .filter(Finding::isError)
-                .toList();
+        return errors(SUSPECT_OBJECTS.excerpt(configuration), List.of(new SettingRule(), new AliasRule()));
     }
 
     /** The ACL permissions, dates and patterns of a {@code <configuration>} that cannot be evaluated. */
     public static List<Finding> expressionErrors(Element configuration) {
-        List<Rule> rules = List.of(new AclRule(true), new ExpressionRule());
+        // An XPath may reach any element.
+        boolean acls = !configuration.childOrEmpty("acls").children().isEmpty();
+        return errors(
+                acls ? configuration : SUSPECT_OBJECTS.excerpt(configuration),
+                List.of(new AclRule(true), new ExpressionRule()));
+    }
+
+    static List<Finding> errors(Element configuration, List<Rule> rules) {
         return run(Element.of("cib").and(configuration), Known.NOTHING, rules).stream()
                 .filter(Finding::isError)
                 .toList();
@@ -128,6 +149,28 @@ public final class Verifier {
             rules.forEach(r -> r.check(document, report));
         }
         return report.sorted();
+    }
+
+    /**
+     * The errors and warnings that a change adds, errors first. It verifies only the objects that the change can affect.
+     */
+    public static List<Finding> addedBy(Element before, Element after) {
+        ChangeExcerpt whole = new ChangeExcerpt(before, after);
+        return ChangeExcerpt.of(before, after)
+                .map(excerpt -> addedIn(excerpt, whole))
+                // The remedy may suggest any id of the configuration.
+                .filter(found ->
+                        found.stream().noneMatch(f -> f.isError() || f.code().equals("dangling-reference")))
+                .orElseGet(() -> addedIn(whole, whole));
+    }
+
+    static List<Finding> addedIn(ChangeExcerpt part, ChangeExcerpt whole) {
+        List<Finding> before = verify(part.before(), Known.NOTHING, Integer.MAX_VALUE, whole.before());
+        int maxErrors = 2 * (int) before.stream().filter(Finding::isError).count() + MAX_NEW_ERRORS;
+        List<Finding> after = verify(part.after(), Known.NOTHING, maxErrors, whole.after());
+        return Stream.of(Finding.Severity.ERROR, Finding.Severity.WARNING)
+                .flatMap(severity -> added(severity, after, before).stream())
+                .toList();
     }
 
     /** What the first list has of a severity and the second has not. */

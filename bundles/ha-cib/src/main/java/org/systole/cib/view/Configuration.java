@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -58,11 +59,14 @@ public final class Configuration {
         List<Resource> every = new ArrayList<>(listed);
         every.addAll(implied);
         this.byName = names(every);
-        List<Primitive> primitives =
-                every.stream().flatMap(Resource::primitives).toList();
+        List<Primitive> primitives = new ArrayList<>();
+        every.forEach(resource -> visit(resource, part -> {
+            if (part instanceof Primitive primitive) {
+                primitives.add(primitive);
+            }
+        }));
         this.unfencing = primitives.stream().anyMatch(Configuration::unfencing);
-        this.watchingStopped =
-                primitives.stream().flatMap(p -> p.recurring().stream()).anyMatch(Operation::whileStopped);
+        this.watchingStopped = primitives.stream().anyMatch(Primitive::isWatchedWhileStopped);
         ConstraintReader constraints = new ConstraintReader(configuration, byId, byName);
         this.locations = List.copyOf(constraints.locations());
         this.colocations = List.copyOf(constraints.colocations());
@@ -105,9 +109,19 @@ public final class Configuration {
     }
 
     private static Map<String, Resource> names(List<Resource> resources) {
-        Map<String, Resource> names = new LinkedHashMap<>();
-        resources.stream().flatMap(Resource::all).forEach(r -> names.putIfAbsent(r.id().value(), r));
+        Map<String, Resource> names = new LinkedHashMap<>(2 * resources.size());
+        resources.forEach(
+                resource -> visit(resource, part -> names.putIfAbsent(part.id().value(), part)));
         return Collections.unmodifiableMap(names);
+    }
+
+    /** As {@link Resource#all}, without a stream for each of thousands of resources. */
+    private static void visit(Resource resource, Consumer<Resource> visitor) {
+        if (resource instanceof Primitive) {
+            visitor.accept(resource);
+        } else {
+            resource.all().forEach(visitor);
+        }
     }
 
     public ClusterOptions options() {
@@ -166,6 +180,12 @@ public final class Configuration {
     /** The primitive of that id, at any level; {@code web:1} finds {@code web}. */
     public Optional<Primitive> primitive(ResourceId id) {
         return resource(id).filter(Primitive.class::isInstance).map(Primitive.class::cast);
+    }
+
+    /** Whether the other view has the very same primitive of that id, or has none either. False proves no change. */
+    @SuppressWarnings("ReferenceEquality") // views share what they have read of an unchanged element
+    public boolean sharesPrimitive(ResourceId id, Configuration other) {
+        return resource(id).orElse(null) == other.resource(id).orElse(null);
     }
 
     /**

@@ -24,6 +24,7 @@ public final class Primitive implements Resource {
     private final SortedMap<String, String> meta;
     private final Surroundings surroundings;
     private final List<Operation> recurring;
+    private final boolean watchedWhileStopped;
     private final String agent;
     private final boolean fencing;
     private final boolean connection;
@@ -89,6 +90,7 @@ public final class Primitive implements Resource {
         boolean inside = !implied && !connection && !outer.isBlank() && !outer.equals(id.value());
         this.container = inside ? Optional.of(new ResourceId(outer)) : Optional.empty();
         this.recurring = new OperationReader(this).recurring();
+        this.watchedWhileStopped = recurring.stream().anyMatch(Operation::whileStopped);
         this.varying = Stream.concat(Stream.of(element), surroundings.owners.stream())
                 .flatMap(e -> e.children("instance_attributes"))
                 .map(surroundings.sets::dereference)
@@ -270,6 +272,10 @@ public final class Primitive implements Resource {
     /** The recurring operations that are configured, enabled or not, in document order. */
     public List<Operation> recurring() {
         return recurring;
+    }
+
+    boolean isWatchedWhileStopped() {
+        return watchedWhileStopped;
     }
 
     /**

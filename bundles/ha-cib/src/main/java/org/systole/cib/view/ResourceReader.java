@@ -32,11 +32,31 @@ final class ResourceReader {
     }
 
     List<Resource> read() {
+        ResourceCache.Defaults defaults = new ResourceCache.Defaults(
+                configuration.childOrEmpty("rsc_defaults"), configuration.childOrEmpty("op_defaults"), fencing);
+        boolean cacheable = defaults.areSelfContained();
         List<Resource> all = new ArrayList<>();
         for (Element element : configuration.childOrEmpty("resources").children()) {
-            resource(element, Inherited.NONE).ifPresent(all::add);
+            Optional<ResourceCache> cache = cacheable ? ResourceCache.of(element) : Optional.empty();
+            Optional<Resource> resource =
+                    cache.isPresent() ? cached(element, cache.get(), defaults) : resource(element, Inherited.NONE);
+            resource.ifPresent(all::add);
         }
         return all;
+    }
+
+    private Optional<Resource> cached(Element element, ResourceCache cache, ResourceCache.Defaults defaults) {
+        Optional<Resource> resource = cache.get(defaults);
+        if (resource.isEmpty()) {
+            // With a reader of its own, the resource does not keep this version of the configuration in memory.
+            Element frame =
+                    Element.of("configuration").and(defaults.resources()).and(defaults.operations());
+            ResourceReader reader = new ResourceReader(frame, Map.of(), context, fencing);
+            resource = reader.resource(element, Inherited.NONE);
+            warnings.addAll(reader.warnings);
+            resource.filter(any -> reader.warnings.isEmpty()).ifPresent(read -> cache.put(defaults, read));
+        }
+        return resource;
     }
 
     /** What the parents of a resource hand down. */

@@ -2,6 +2,7 @@ package org.systole.cib.view;
 
 import java.util.BitSet;
 import java.util.List;
+import org.systole.cib.Derived;
 import org.systole.cib.Element;
 
 /**
@@ -9,6 +10,10 @@ import org.systole.cib.Element;
  * expressions has changed its value. Any thread may use it; two threads may resolve it twice.
  */
 public final class TimedConfiguration {
+    private static final Derived<List<Element>> DATE_EXPRESSIONS = new Derived<>(section -> section.descendants()
+            .filter(e -> e.name().equals("date_expression"))
+            .toList());
+
     private final Element configuration;
     private volatile List<Element> dateExpressions;
     private volatile Evaluated evaluated;
@@ -74,12 +79,16 @@ public final class TimedConfiguration {
     private List<Element> dateExpressions() {
         List<Element> found = dateExpressions;
         if (found == null) {
-            found = configuration
-                    .descendants()
-                    .filter(e -> e.name().equals("date_expression"))
+            found = configuration.children().stream()
+                    .flatMap(section -> DATE_EXPRESSIONS.of(section).stream())
                     .toList();
             dateExpressions = found;
         }
         return found;
+    }
+
+    /** Whether this section of a configuration has a date rule. */
+    public static boolean hasDateExpression(Element section) {
+        return !DATE_EXPRESSIONS.of(section).isEmpty();
     }
 }

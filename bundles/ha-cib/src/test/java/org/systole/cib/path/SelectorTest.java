@@ -1,5 +1,6 @@
 package org.systole.cib.path;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -67,5 +68,18 @@ class SelectorTest {
         assertThat(all).isSorted();
         assertThat(all.get(5).within(Place.ROOT)).isTrue();
         assertThat(Place.ROOT.within(all.get(5))).isFalse();
+    }
+
+    @Test
+    void aPlainPathSelectsTheSameAsTheXPathEngine() {
+        Element cib = Samples.pair();
+        List<String> paths = new ArrayList<>(List.of("/configuration", "/cib/nothing", "/cib[@id='']"));
+        for (Place place : Place.all(cib)) {
+            paths.add(place.path(cib));
+            paths.add(place.path(cib).replaceAll("\\[[^]]*]", ""));
+        }
+        for (String path : paths) {
+            assertThat(Selector.select(cib, path)).as(path).isEqualTo(Selector.over(cib).apply(path));
+        }
     }
 }

@@ -17,6 +17,7 @@ import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.OptionCompatibility;
 import org.systole.core.state.RenderedCib;
 
@@ -98,7 +99,10 @@ final class ConfigurationChangeQueue {
     private void submit(Change change, Brain.Edited edited) {
         Element base = known.state.configurationDocument();
         CibRequest request = change.verb().request();
-        Element patch = CibPatch.between(base, changed(base, edited.cib()));
+        Element next = changed(base, edited.cib());
+        Element patch = known.state.level() >= LogLevel.TREE_DIGESTS
+                ? CibPatch.withTreeDigest(base, next)
+                : CibPatch.between(base, next);
         long term = known.leadership.term();
         busyTerm = term;
         KeptSecrets secrets = change.verb().secrets();

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.Primitive;
 import org.systole.core.state.ActiveResource;
@@ -40,6 +41,8 @@ final class LocalActivity {
     private final SortedSet<ResourceId> changed = new TreeSet<>();
     private NodeRecord followed;
     private List<Object> settings = List.of();
+    private Configuration view;
+    private boolean inMaintenance;
     private long lastOrder;
 
     /** @param first whether the operation created the record */
@@ -180,8 +183,14 @@ final class LocalActivity {
         List<Object> now = List.of(known.state.view(), known.me().attributes());
         if (!now.equals(settings)) {
             settings = now;
+            Configuration before = view;
+            view = known.state.view();
+            boolean wasInMaintenance = inMaintenance;
+            inMaintenance = known.inMaintenance() || inNodeMaintenance();
+            boolean all = before == null || wasInMaintenance != inMaintenance;
             for (ActiveResource record : List.copyOf(active.values())) {
-                if (known.state.view().primitive(record.id()).isPresent()) {
+                if ((all || !view.sharesPrimitive(record.id(), before))
+                        && view.primitive(record.id()).isPresent()) {
                     put(configured(record.id(), record.definition(), record.order()))
                             .ifPresent(known::effect);
                 }

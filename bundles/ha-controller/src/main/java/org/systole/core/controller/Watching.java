@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Operation;
 import org.systole.cib.view.Primitive;
 import org.systole.core.controller.Event.MonitorKey;
@@ -42,7 +43,8 @@ final class Watching {
 
     private Optional<ClusterState> fork = Optional.empty();
     private ClusterState followed;
-    private boolean nodeInMaintenance;
+    private Configuration followedView;
+    private boolean leftAlone;
 
     Watching(Knowledge known) {
         this.known = known;
@@ -96,12 +98,12 @@ final class Watching {
     /** Begins and ends monitors as the state has it. */
     void follow() {
         if (followed != state()) {
-            boolean wasInMaintenance = nodeInMaintenance;
-            nodeInMaintenance = NodeAttributes.isTrue(state(), known.self(), "maintenance");
-            SortedSet<ResourceId> changed = changed(wasInMaintenance != nodeInMaintenance);
+            boolean wasLeftAlone = leftAlone;
+            leftAlone = known.inMaintenance() || NodeAttributes.isTrue(state(), known.self(), "maintenance");
+            SortedSet<ResourceId> changed = changed(wasLeftAlone != leftAlone);
             NodeRecord before = followed == null ? me() : followed.node(known.self());
             followed = state();
-            boolean leftAlone = known.inMaintenance() || nodeInMaintenance;
+            followedView = state().view();
             changed.forEach(
                     resource -> watch(resource, leftAlone ? Collections.emptySortedSet() : desired(resource, before)));
         }
@@ -111,10 +113,19 @@ final class Watching {
         NodeRecord me = me();
         if (followed != null
                 && !maintenanceChanged
-                && state().resolvesLike(followed)
+                && state().options().cancelRemoved() == followedView.options().cancelRemoved()
                 && followed.level() == state().level()
                 && followed.node(known.self()).agents().equals(me.agents())) {
-            return me.changedSince(followed.node(known.self()));
+            SortedSet<ResourceId> changed = new TreeSet<>(me.changedSince(followed.node(known.self())));
+            if (!state().resolvesLike(followed)) {
+                Configuration view = state().view();
+                me.resources().forEach((resource, record) -> {
+                    if (!view.sharesPrimitive(resource, followedView)) {
+                        changed.add(resource);
+                    }
+                });
+            }
+            return changed;
         }
         SortedSet<ResourceId> all = new TreeSet<>(watching.keySet());
         all.addAll(me.resources().keySet());

@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Derived;
 import org.systole.cib.Element;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Node;
@@ -211,7 +212,24 @@ public record NodeReport(
         return all;
     }
 
+    /** Every reader of a cluster's status gets the same elements, also after a change of the configuration. */
+    private static final Derived<ResourceHistory> HISTORY = new Derived<>(NodeReport::historyOnAnyNode);
+
     private static ResourceHistory history(NodeId node, Element resource) {
+        ResourceHistory read = HISTORY.of(resource);
+        List<HistoryEntry> entries = read.entries();
+        return entries.size() == 1 && entries.get(0).absent()
+                ? new ResourceHistory(
+                        read.id(),
+                        read.agent(),
+                        read.lockedSince(),
+                        entries,
+                        ResourceState.absent(read.id(), read.agent(), node, entries),
+                        resource)
+                : read;
+    }
+
+    private static ResourceHistory historyOnAnyNode(Element resource) {
         String agent = resource.attribute("class", "") + ":" + resource.attribute("provider", "") + ":"
                 + resource.attribute("type", "");
         List<HistoryEntry> entries = resource.children("lrm_rsc_op")
@@ -221,10 +239,7 @@ public record NodeReport(
         long locked = Long.parseLong(resource.attribute("shutdown-lock")
                 .filter(t -> t.matches("\\d{1,15}"))
                 .orElse("0"));
-        ResourceState absent = entries.size() == 1 && entries.get(0).absent()
-                ? ResourceState.absent(resource.id(), agent, node, entries)
-                : null;
-        return new ResourceHistory(resource.id(), agent, locked, entries, absent, resource);
+        return new ResourceHistory(resource.id(), agent, locked, entries, null, resource);
     }
 
     /** The same without the attributes that last until the node leaves, but for its wish to do so. */

@@ -165,7 +165,8 @@ public final class CibRendering {
                 && before.node(node.node()).resources() == node.resources()
                 && before.node(node.node()).failures().equals(node.failures())
                 && (before.configuration() == state.configuration()
-                        || node.resources().entrySet().stream().allMatch(r -> isReusable(r.getKey(), r.getValue())))) {
+                        || node.resources(Unusual.PENDING_OR_FAILED, state.facts())
+                                .isEmpty())) {
             known.child("lrm")
                     .map(lrm -> lrm.id().equals(id) ? lrm : lrm.with("id", id))
                     .ifPresent(children::add);
@@ -188,7 +189,7 @@ public final class CibRendering {
             return element;
         }
         SortedSet<String> missing = new TreeSet<>(state.facts().agents());
-        node.resources().values().forEach(r -> missing.add(r.agent()));
+        missing.addAll(ResourceRecords.of(node.resources()).agents());
         missing.removeIf(agent -> AgentTemplate.covers(node.agents(), agent));
         Element said = node.witness() ? element.with("witness", "true") : element;
         return missing.isEmpty() ? said : said.with("missing-agents", String.join(" ", missing));
@@ -237,7 +238,7 @@ public final class CibRendering {
     /** The rendering of a pending operation, and of a failure, also depends on the configuration. */
     private boolean isReusable(ResourceId id, ResourceRecord record) {
         return before.configuration() == state.configuration()
-                || (record.pending().isEmpty() && !record.history().containsKey(LastFailures.lineId(id)));
+                || !Unusual.PENDING_OR_FAILED.holds(state.facts(), id, record);
     }
 
     private Element resource(NodeRecord node, ResourceId id, ResourceRecord record) {

@@ -1,6 +1,8 @@
 package org.systole.core.state;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,7 +16,7 @@ final class FactReader {
     private static final int DIGITS = 6;
 
     private final Element configuration;
-    private final SortedMap<String, Fact> facts = new TreeMap<>();
+    private final Map<String, Fact> facts = new LinkedHashMap<>();
     private SortedMap<String, Element> byId;
 
     /** @param configuration the {@code <configuration>} element */
@@ -22,7 +24,7 @@ final class FactReader {
         this.configuration = configuration;
     }
 
-    SortedMap<String, Fact> read() {
+    Map<String, Fact> read() {
         collect(configuration.childOrEmpty("resources"), new Around(false, 1));
         return facts;
     }

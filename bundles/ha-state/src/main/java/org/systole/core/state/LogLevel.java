@@ -196,6 +196,9 @@ public final class LogLevel {
     /** A configuration change brings secrets, also for alerts, which are deleted once nothing needs them. */
     public static final int SECRETS_WITH_CHANGES = 6;
 
+    /** The patch of a configuration change has a tree digest of its result, instead of one over the whole text. */
+    public static final int TREE_DIGESTS = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 

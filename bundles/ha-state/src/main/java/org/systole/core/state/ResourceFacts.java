@@ -2,7 +2,9 @@ package org.systole.core.state;
 
 import java.time.Instant;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -30,7 +32,7 @@ public final class ResourceFacts {
     /** Entries are applied with the definitions of resources at this time; an intent carries one that differs. */
     static final EvaluationTime EPOCH = new EvaluationTime(Instant.EPOCH, RuleZone.UTC);
 
-    private final SortedMap<String, Fact> facts;
+    private final Map<String, Fact> facts;
     private final SortedSet<String> agents;
     private final Element configuration;
     private final TimedConfiguration timed;
@@ -43,11 +45,12 @@ public final class ResourceFacts {
     private final boolean resolved;
     private final int level;
 
-    private ResourceFacts(SortedMap<String, Fact> facts, Element configuration, TimedConfiguration timed, int level) {
+    private ResourceFacts(Map<String, Fact> facts, Element configuration, TimedConfiguration timed, int level) {
         this.level = level;
         this.resolved = level >= LogLevel.RESOLVED_CLONES;
-        this.facts = Collections.unmodifiableSortedMap(facts);
-        this.agents = facts.values().stream().map(Fact::agent).collect(Collectors.toCollection(TreeSet::new));
+        this.facts = Collections.unmodifiableMap(facts);
+        this.agents =
+                facts.values().stream().map(Fact::agent).distinct().collect(Collectors.toCollection(TreeSet::new));
         this.configuration = configuration;
         this.timed = timed;
     }
@@ -79,7 +82,7 @@ public final class ResourceFacts {
         if (resolved) {
             return of(configuration).at(level);
         }
-        SortedMap<String, Fact> all = new TreeMap<>(facts);
+        Map<String, Fact> all = new LinkedHashMap<>(facts);
         if (configuration.childOrEmpty("resources").children().stream()
                 .map(Element::name)
                 .anyMatch(List.of("clone", "master")::contains)) {
@@ -120,7 +123,7 @@ public final class ResourceFacts {
         return identity;
     }
 
-    /** All primitives except fence devices. */
+    /** All primitives except fence devices, in document order. */
     List<ResourceId> services() {
         return facts.entrySet().stream()
                 .filter(fact -> !fact.getValue().fencing())

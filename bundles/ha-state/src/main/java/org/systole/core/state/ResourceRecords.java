@@ -45,14 +45,26 @@ final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecord>
         /** Looked for when it is asked; threads may look twice. */
         private final Found[] found = new Found[KINDS];
 
+        private volatile List<String> agents;
+
         Page(TreeMap<ResourceId, ResourceRecord> records) {
             this.records = records;
             this.first = records.firstKey();
         }
 
+        List<String> agents() {
+            if (agents == null) {
+                agents = records.values().stream()
+                        .map(ResourceRecord::agent)
+                        .distinct()
+                        .toList();
+            }
+            return agents;
+        }
+
         List<ResourceId> unusual(Unusual kind, ResourceFacts facts) {
             Found known = found[kind.ordinal()];
-            if (known == null || known.by() != facts.identity()) {
+            if (known == null || (kind.dependsOnConfiguration() && known.by() != facts.identity())) {
                 known = new Found(
                         facts.identity(),
                         records.entrySet().stream()
@@ -153,6 +165,11 @@ final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecord>
                 });
             }
         }
+    }
+
+    /** The agents of all records, some of them several times. */
+    List<String> agents() {
+        return pages.stream().flatMap(page -> page.agents().stream()).toList();
     }
 
     SortedMap<ResourceId, ResourceRecord> unusual(Unusual kind, ResourceFacts facts) {

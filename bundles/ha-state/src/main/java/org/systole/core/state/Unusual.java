@@ -15,11 +15,19 @@ public enum Unusual {
     /** Its start is pending. */
     STARTING,
     /** It may be active, and has an exclusive claim. */
-    CLAIMING;
+    CLAIMING,
+    /** An operation is pending, or its history has a failure. */
+    PENDING_OR_FAILED;
+
+    boolean dependsOnConfiguration() {
+        return this == UNCONFIGURED || this == OUTDATED;
+    }
 
     boolean holds(ResourceFacts facts, ResourceId id, ResourceRecord record) {
         return switch (this) {
             case MIGRATING -> record.known() == Known.SENT || record.known() == Known.ARRIVING || record.sends();
+            case PENDING_OR_FAILED -> record.pending().isPresent()
+                    || record.history().containsKey(LastFailures.lineId(id));
             case STARTING -> record.isStarting();
             case CLAIMING -> record.claim().isPresent() && !record.certainlyInactive();
             case UNCONFIGURED -> facts.of(id).isEmpty();

@@ -3,7 +3,6 @@ package org.systole.core.command.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
-import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.check.Mistake.Certainty;
@@ -27,14 +26,13 @@ public final class Mistakes {
         return all;
     }
 
-    /** The addresses and devices that another resource has. This reads the whole configuration. */
+    /** The addresses and devices that another resource has.  */
     public static List<Mistake> duplicates(ProposedChange change) {
         if (change.newObjects().child("resources").isEmpty()) {
             return List.of();
         }
-        return Verifier.added(
-                        Finding.Severity.WARNING, Verifier.verify(change.after()), Verifier.verify(change.before()))
-                .stream()
+        return Verifier.addedBy(change.before(), change.after()).stream()
+                .filter(finding -> !finding.isError())
                 .filter(finding -> finding.code().matches("duplicate-(device|address)"))
                 .map(finding -> new Mistake(
                         Kind.DUPLICATE,

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.systole.cib.ChangedRange;
 import org.systole.cib.Element;
 
 /** Two whole CIBs, and the top-level objects in which their configurations differ. Most checks read only those. */
@@ -66,18 +67,9 @@ public final class ProposedChange {
 
     /** Skips the equal ends first, because most changes affect one object of many, and hashing reads all of one. */
     private static List<Element> onlyIn(List<Element> objects, List<Element> others) {
-        int common = Math.min(objects.size(), others.size());
-        int start = 0;
-        while (start < common && objects.get(start).equals(others.get(start))) {
-            start++;
-        }
-        int end = 0;
-        while (start + end < common
-                && objects.get(objects.size() - 1 - end).equals(others.get(others.size() - 1 - end))) {
-            end++;
-        }
-        List<Element> rest = new ArrayList<>(objects.subList(start, objects.size() - end));
-        rest.removeIf(new HashSet<>(others.subList(start, others.size() - end))::contains);
+        ChangedRange range = ChangedRange.of(objects, others);
+        List<Element> rest = new ArrayList<>(range.in(objects));
+        rest.removeIf(new HashSet<>(range.in(others))::contains);
         return rest;
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
@@ -22,12 +23,15 @@ import org.systole.core.state.NodeRecord;
 record CompletionWait(Session session) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(100);
 
-    /** A node that does not coordinate learns of a change a moment later. */
-    private static final int POLLS_ON_FOLLOWER = 4;
+    /** A node that does not coordinate learns a moment later of a change that was made on another node. */
+    private static final Duration FOLLOWER_DELAY = Duration.ofMillis(300);
+
+    private static final long MIN_PAUSE_MILLIS = 5;
+    private static final long MAX_PAUSE_MILLIS = 100;
 
     /** {@code systole wait}. */
     static ExitCode untilIdle(Session session) throws Refusal, UsageError {
-        new CompletionWait(session).await(session.patience(DEFAULT_TIMEOUT));
+        new CompletionWait(session).await(session.patience(DEFAULT_TIMEOUT), FOLLOWER_DELAY);
         return ExitCode.OK;
     }
 
@@ -35,7 +39,7 @@ record CompletionWait(Session session) {
         Parsed arguments = session.words();
         Duration timeout =
                 arguments.seconds(arguments.value("wait").orElse("").isEmpty() ? "timeout" : "wait", DEFAULT_TIMEOUT);
-        List<String> known = outages().map(Problem::id).toList();
+        Snapshot before = session.snapshot();
         ExitCode code = command.run(session);
         if (arguments.has("dry-run")
                 || session.terminal().way().equals("file")
@@ -43,7 +47,10 @@ record CompletionWait(Session session) {
             return code;
         }
         await(timeout);
-        List<String> caused = outages()
+        List<Problem> outages = outages(session.snapshot()).toList();
+        List<String> known =
+                outages.isEmpty() ? List.of() : outages(before).map(Problem::id).toList();
+        List<String> caused = outages.stream()
                 .filter(problem -> !known.contains(problem.id()))
                 .map(Problem::cause)
                 .toList();
@@ -56,8 +63,7 @@ record CompletionWait(Session session) {
     }
 
     /** Pacemaker's commands only wait, and after a stop on request other resources are expected to stop too. */
-    private Stream<Problem> outages() {
-        Snapshot snapshot = session.snapshot();
+    private Stream<Problem> outages(Snapshot snapshot) {
         boolean stops =
                 session.words().operands().stream().limit(2).anyMatch(word -> word.matches("disable|stop|drain"));
         return session.program().equals("systole") && !snapshot.source().isRefused()
@@ -67,13 +73,21 @@ record CompletionWait(Session session) {
                 : Stream.empty();
     }
 
+    /** Waits after a change of this session. A node answers a change only when it shows the result. */
     void await(Duration timeout) throws Refusal {
-        long end = System.nanoTime() + timeout.toNanos();
+        await(timeout, Duration.ZERO);
+    }
+
+    /** @param followerDelay how long a node that is not the coordinator must find no action pending */
+    private void await(Duration timeout, Duration followerDelay) throws Refusal {
+        long begun = System.nanoTime();
+        long end = begun + timeout.toNanos();
+        long idleSince = begun;
         boolean showsProgress = !session.words().has("quiet") && isOnScreen();
         List<String> shown = List.of();
         Snapshot seen = null;
         boolean idle = false;
-        for (int polls = 0; ; ResourceRepair.pause()) {
+        for (; ; pause(System.nanoTime() - begun)) {
             Snapshot now = session.snapshot();
             if (!now.equals(seen)) { // a plan costs more than a comparison
                 seen = now;
@@ -89,8 +103,9 @@ record CompletionWait(Session session) {
                 }
                 shown = steps;
             }
-            polls = idle ? polls + 1 : 0;
-            if (polls >= (now.leadership().self() ? 1 : POLLS_ON_FOLLOWER)) {
+            if (!idle) {
+                idleSince = System.nanoTime();
+            } else if (now.leadership().self() || System.nanoTime() - idleSince >= followerDelay.toNanos()) {
                 return;
             }
             if (System.nanoTime() - end >= 0) {
@@ -99,6 +114,12 @@ record CompletionWait(Session session) {
                         "Timed out after " + timeout.toSeconds() + "s with actions still pending; see systole status.");
             }
         }
+    }
+
+    /** Looks less often the longer the wait has lasted, so it ends at most a tenth later than it could. */
+    private static void pause(long waitedNanos) throws Refusal {
+        long tenth = TimeUnit.NANOSECONDS.toMillis(waitedNanos) / 10;
+        ResourceRepair.pause(Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, tenth)));
     }
 
     /** The coordinator's own plan ignores a shutdown at first, in case more nodes follow. */

@@ -79,7 +79,9 @@ final class ConfigurationEdit {
 
     /** Names the lines of the errors, which the refusal of a patch cannot. */
     private static void refuseErrors(Element before, Element after) throws Refusal {
-        List<Finding> errors = Verifier.added(Finding.Severity.ERROR, Verifier.verify(after), Verifier.verify(before));
+        List<Finding> errors = Verifier.addedBy(before, after).stream()
+                .filter(Finding::isError)
+                .toList();
         if (!errors.isEmpty()) {
             throw new Refusal(
                     ExitCode.CONFIGURATION,
@@ -92,7 +94,7 @@ final class ConfigurationEdit {
 
     static Element patch(Element before, Element after) throws Refusal {
         try {
-            return CibPatch.between(before, after);
+            return CibPatch.changes(before, after);
         } catch (IllegalArgumentException e) {
             throw new Refusal(ExitCode.DATA, "Cannot compute a patch: " + e.getMessage());
         }

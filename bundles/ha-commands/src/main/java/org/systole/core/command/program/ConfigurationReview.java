@@ -113,7 +113,7 @@ public final class ConfigurationReview {
     /** What somebody else has changed meanwhile, and this text changes as well. */
     private static List<Finding> conflicts(Element now, Element before, Element after) {
         try {
-            return CibPatch.applyToObjects(now, CibPatch.between(before, after))
+            return CibPatch.applyToObjects(now, CibPatch.changes(before, after))
                             instanceof CibPatch.Application.Refused refused
                     ? List.of(error("overtaken", refused.sentence()))
                     : List.of();

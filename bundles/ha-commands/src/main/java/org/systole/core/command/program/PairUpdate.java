@@ -35,7 +35,7 @@ record PairUpdate(Session session, Operation operation, Function<String, Element
             Element cib = session.cib();
             Element expected = draft(cib, before.get());
             Element patch =
-                    CibPatch.between(expected, draft(cib, increment.get().applyTo(before)));
+                    CibPatch.changes(expected, draft(cib, increment.get().applyTo(before)));
             try {
                 return session.change(Operation.PATCH, patch);
             } catch (Refusal e) {

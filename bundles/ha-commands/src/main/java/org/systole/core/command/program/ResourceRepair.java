@@ -122,8 +122,12 @@ final class ResourceRepair {
 
     /** Lets a moment pass before the next look at the snapshot. */
     static void pause() throws Refusal {
+        pause(LOOK_EVERY_MILLIS);
+    }
+
+    static void pause(long millis) throws Refusal {
         try {
-            if (new CountDownLatch(1).await(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException("unexpected release of the latch");
             }
         } catch (InterruptedException e) {

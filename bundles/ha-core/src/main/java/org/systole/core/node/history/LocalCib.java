@@ -48,6 +48,9 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
     /** Of changes that follow each other faster only the last is written: the log needs the disk. */
     private static final long APART_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /** A large file is written less often, so that it takes a few percent of a core at most. */
+    private static final long NANOS_PER_BYTE = 3000;
+
     private static final String BEFORE = "# before ";
 
     private final Path copy;
@@ -62,8 +65,10 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
 
     private final AtomicBoolean due = new AtomicBoolean();
     private volatile long lookedNanos = System.nanoTime() - APART_NANOS;
+    private volatile long apartNanos = APART_NANOS;
     private Element written;
     private byte[] content;
+    private String contentDigest = "";
     private String trouble = "";
     private byte[] placedSeen = new byte[0];
     private volatile Optional<String> higher = Optional.empty();
@@ -90,7 +95,7 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
         ClusterState before = newest.getAndSet(state);
         boolean changed = before == null || before.configuration() != state.configuration();
         if (changed && !due.getAndSet(true)) {
-            long pause = Math.max(0, lookedNanos + APART_NANOS - System.nanoTime());
+            long pause = Math.max(0, lookedNanos + apartNanos - System.nanoTime());
             thread.schedule(
                     () -> {
                         lookedNanos = System.nanoTime();
@@ -157,7 +162,7 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
         Optional<byte[]> found = read(copy);
         boolean same = found.filter(bytes -> Arrays.equals(bytes, content)).isPresent();
         boolean digestSame = read(digest)
-                .filter(bytes -> new String(bytes, StandardCharsets.UTF_8).startsWith(digest(content) + " "))
+                .filter(bytes -> new String(bytes, StandardCharsets.UTF_8).startsWith(contentDigest + " "))
                 .isPresent();
         if (!same || !digestSame) {
             report.accept(
@@ -176,12 +181,15 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
                 .with("validate-with", "pacemaker-3.9")
                 .and(Element.of("status"));
         byte[] next = Xml.print(document).getBytes(StandardCharsets.UTF_8);
-        String before = content.length == 0 ? "" : BEFORE + digest(content) + " \n";
+        String before = content.length == 0 ? "" : BEFORE + contentDigest + " \n";
+        String nextDigest = digest(next);
         // First the digest, which still knows the former copy: in between either is as it should be.
-        replace(digest, (digest(next) + "  cib.xml\n" + before).getBytes(StandardCharsets.UTF_8));
+        replace(digest, (nextDigest + "  cib.xml\n" + before).getBytes(StandardCharsets.UTF_8));
         replace(copy, next);
         content = next;
+        contentDigest = nextDigest;
         written = state.configuration();
+        apartNanos = APART_NANOS + Math.min(TimeUnit.SECONDS.toNanos(LOOK_SECONDS), NANOS_PER_BYTE * next.length);
     }
 
     private void lookAtPlaced(ClusterState state) throws IOException {

@@ -1,11 +1,9 @@
 package org.systole.core.node.history;
 
 import java.io.BufferedReader;
-import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -24,7 +22,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import org.osgi.annotation.versioning.Version;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,6 +71,7 @@ public final class VersionFiles implements NodeServices.Service, ConfigurationVe
     private TreeSet<CibVersion> kept = new TreeSet<>();
 
     private Path listed;
+    private final CompressedXml compressed = new CompressedXml();
 
     /** @param base the node's directory */
     public VersionFiles(Path base) {
@@ -105,12 +103,8 @@ public final class VersionFiles implements NodeServices.Service, ConfigurationVe
             }
             Files.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            ByteArrayOutputStream content = new ByteArrayOutputStream();
-            try (OutputStream out = new GZIPOutputStream(content)) {
-                out.write((Xml.compact(element(version)) + "\n").getBytes(StandardCharsets.UTF_8));
-                out.write(Xml.compact(state.configuration()).getBytes(StandardCharsets.UTF_8));
-            }
-            AtomicFile.writeOwnerOnly(file, directory.resolve("new.tmp"), content.toByteArray(), Durability.NONE);
+            byte[] content = compressed.of(Xml.compact(element(version)) + "\n", state.configuration());
+            AtomicFile.writeOwnerOnly(file, directory.resolve("new.tmp"), content, Durability.NONE);
             removeOldest(version.version());
         } catch (IOException e) {
             report.accept("Version " + state.version() + " of the configuration could not be saved in " + file + " ("

@@ -234,19 +234,21 @@ public final class ChangeCheck {
                 .map(now.state()::node)
                 .filter(NodeRecord::online)
                 .toList();
-        Map<NodeId, String> released = new TreeMap<>();
-        online.forEach(node -> released.put(node.node(), releasedDirectories(node, after)));
+        Map<NodeId, String> directories = new TreeMap<>();
+        Function<NodeRecord, String> released =
+                node -> directories.computeIfAbsent(node.node(), key -> releasedDirectories(node, after));
         Map<NodeId, List<Question>> sheets = new TreeMap<>();
         after.resources().stream()
                 .filter(resource -> !(resource instanceof Bundle)) // which is left alone
                 .flatMap(resource -> resource.primitives())
                 .filter(p -> !p.connection())
+                .filter(p -> p.parametersVary() || !after.sharesPrimitive(p.id(), before))
                 .forEach(p -> online.stream()
                         .filter(node -> p.fencing()
                                 ? !now.state().isWorker(node.node())
                                 : after.scopes().includes(p.id(), node.node()))
                         .filter(node -> AgentTemplate.covers(node.agents(), p.agent()))
-                        .forEach(node -> question(p, node, before, after, online, released.get(node.node()))
+                        .forEach(node -> question(p, node, before, after, online, released)
                                 .filter(q -> q.active() || !DELETING.contains(request.operation()))
                                 // A node is probed also for a resource that it may not run.
                                 .filter(q -> mayRun(after, p, node) || ReservedAddresses.isAddressAgent(p.agent()))
@@ -262,7 +264,7 @@ public final class ChangeCheck {
             Configuration before,
             Configuration after,
             List<NodeRecord> online,
-            String released) {
+            Function<NodeRecord, String> released) {
         SortedMap<String, String> is = parameters(primitive, node, after);
         Optional<SortedMap<String, String>> was = before.primitive(primitive.id())
                 .filter(old -> old.agent().equals(primitive.agent()))
@@ -275,7 +277,7 @@ public final class ChangeCheck {
                         is,
                         was.orElse(new TreeMap<>()),
                         was.isPresent() && wouldRestart(primitive, after, online),
-                        released));
+                        released.apply(node)));
     }
 
     private static boolean wouldRestart(Primitive primitive, Configuration after, List<NodeRecord> online) {
