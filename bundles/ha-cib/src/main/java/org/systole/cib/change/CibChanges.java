@@ -59,8 +59,7 @@ public final class CibChanges {
             return new Outcome.Unchanged(nothing.sentence());
         }
         Edit.Done done = (Edit.Done) edit;
-        if (!Secrets.hasStars(
-                ChangedRange.trimmed(done.cib().childOrEmpty("configuration"), cib.childOrEmpty("configuration")))) {
+        if (!Secrets.addsStars(cib, done.cib())) {
             return judged(cib, done.cib(), request, done.note());
         }
         Element edited = Secrets.restored(cib, done.cib());

@@ -1,5 +1,9 @@
 package org.systole.cib.patch;
 
+import java.util.regex.Pattern;
+import java.util.LinkedHashSet;
+import java.util.TreeMap;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +27,9 @@ public final class CibPatch {
     private static final String TREE_RESULT = "tree-sha256";
     private static final Set<String> VERSION = Set.of("admin_epoch", "epoch", "num_updates");
 
-    private CibPatch() {}
+    private static final Pattern POSITION = Pattern.compile("\\d{1,9}");
+
+private CibPatch() {}
 
     /** What came of applying a patch. */
     public sealed interface Application {
@@ -181,8 +187,37 @@ public final class CibPatch {
 
     /** The document while changes are being applied to it. */
     private static final class Patcher {
-        private Element document;
+        private static final int MAX_GROWING = 16;
+
+private Element document;
         private final boolean objectsOnly;
+
+        /** Elements that gain children, and are not in the document yet: it would be copied for each of thousands. */
+        private final Map<Place, Growing> growing = new TreeMap<>();
+
+        private record Growing(List<Element> children, Set<List<String>> keys) {
+            static Growing of(Element parent) {
+                return new Growing(new ArrayList<>(parent.children()), new LinkedHashSet<>());
+            }
+
+            /** Searches for a single addition, and builds an index for further ones. */
+            boolean has(Element added, boolean first) {
+                if (first) {
+                    return children.stream().anyMatch(c -> c.id().equals(added.id()) && c.name().equals(added.name()));
+                }
+                if (keys.isEmpty()) {
+                    children.forEach(child -> keys.add(List.of(child.name(), child.id())));
+                }
+                return keys.contains(List.of(added.name(), added.id()));
+            }
+
+            void add(Element added, int position) {
+                children.add(Math.min(position, children.size()), added);
+                if (!keys.isEmpty()) {
+                    keys.add(List.of(added.name(), added.id()));
+                }
+            }
+        }
 
         Patcher(Element document, boolean objectsOnly) {
             this.document = document;
@@ -196,12 +231,28 @@ public final class CibPatch {
                     return new Application.Refused(true, problem.get());
                 }
             }
-            return new Application.Applied(document);
-        }
+            flush();
+return new Application.Applied(document); }
+
+private void flush() {
+ growing.forEach((place, parent) -> document = place.edit(document, e -> Optional.of(e.withChildren(parent.children()))));
+ growing.clear();
+}
+
+/** Whether a creation at this place neither depends on the additions so far, nor moves their places. */
+private boolean isIndependent(Place place) {
+ return growing.size() < MAX_GROWING && growing.keySet().stream().allMatch(other -> other.equals(place) || !(other.within(place) || place.within(other)));
+}
+
 
         private Optional<String> apply(Element change) {
             String path = change.attribute("path", "");
             Optional<Place> place = Steps.resolve(document, path);
+boolean creates = change.attribute("operation", "").equals("create");
+if (!growing.isEmpty() && !(creates && place.filter(this::isIndependent).isPresent())) {
+ flush();
+ place = Steps.resolve(document, path);
+}
             if (place.isEmpty()) {
                 return Optional.of("the patch changes " + path + ", which does not exist");
             }
@@ -260,20 +311,20 @@ public final class CibPatch {
         }
 
         private Optional<String> create(Element change, Place parent) {
-            Element into = parent.in(document);
+            
             if (change.children().size() != 1) {
                 return Optional.of("the patch creates " + change.children().size() + " elements in one change at "
                         + change.attribute("path", ""));
             }
             Element added = change.children().get(0);
-            boolean there = (objectsOnly || !added.id().isEmpty())
-                    && into.children().stream()
-                            .anyMatch(c -> c.id().equals(added.id()) && c.name().equals(added.name()));
+            boolean first = !growing.containsKey(parent);
+Growing into = growing.computeIfAbsent(parent, place -> Growing.of(place.in(document)));
+boolean there = (objectsOnly || !added.id().isEmpty()) && into.has(added, first);
             if (there) {
                 return Optional.of("the patch creates " + change.attribute("path", "") + "/" + Steps.key(added)
                         + ", which already exists");
             }
-            document = parent.set(document, inserted(into, added, position(change)));
+            into.add(added, position(change));
             return Optional.empty();
         }
 
@@ -305,7 +356,7 @@ public final class CibPatch {
 
         static int position(Element change) {
             String position = change.attribute("position", "");
-            return position.matches("\\d{1,9}") ? Integer.parseInt(position) : Integer.MAX_VALUE;
+            return POSITION.matcher(position).matches() ? Integer.parseInt(position) : Integer.MAX_VALUE;
         }
     }
 }

@@ -33,7 +33,7 @@ final class ProbeCountRule implements Rule {
             int nodes = node ? 1 : 0;
             int resources = Document.RESOURCE_TAGS.contains(element.name()) ? 1 : 0;
             for (Element child : element.children()) {
-                Count below = in(child);
+                Count below = element.name().equals("resources") ? COUNT.of(child) : in(child);
                 nodes += below.nodes();
                 resources += below.resources();
             }

@@ -59,12 +59,7 @@ public final class Configuration {
         List<Resource> every = new ArrayList<>(listed);
         every.addAll(implied);
         this.byName = names(every);
-        List<Primitive> primitives = new ArrayList<>();
-        every.forEach(resource -> visit(resource, part -> {
-            if (part instanceof Primitive primitive) {
-                primitives.add(primitive);
-            }
-        }));
+        List<Primitive> primitives = primitives(every);
         this.unfencing = primitives.stream().anyMatch(Configuration::unfencing);
         this.watchingStopped = primitives.stream().anyMatch(Primitive::isWatchedWhileStopped);
         ConstraintReader constraints = new ConstraintReader(configuration, byId, byName);
@@ -115,7 +110,11 @@ public final class Configuration {
         return Collections.unmodifiableMap(names);
     }
 
-    /** As {@link Resource#all}, without a stream for each of thousands of resources. */
+    static List<Primitive> primitives(List<Resource> resources) {
+List<Primitive> primitives = new ArrayList<>(); resources.forEach(resource -> visit(resource, part -> { if (part instanceof Primitive primitive) { primitives.add(primitive); } }));
+return primitives; }
+
+/** As {@link Resource#all}, without a stream for each of thousands of resources. */
     private static void visit(Resource resource, Consumer<Resource> visitor) {
         if (resource instanceof Primitive) {
             visitor.accept(resource);

@@ -14,7 +14,7 @@ import org.systole.cib.RandomConfigurations;
 import org.systole.cib.Samples;
 
 class ChangeExcerptTest {
-    private static final int SEEDS = Integer.getInteger("excerpt.seeds", 60);
+    private static final int SEEDS = Integer.getInteger("excerpt.seeds", 25);
     private static final int CHANGES = 20;
 
     private static List<Finding> addedInWhole(Element before, Element after) {

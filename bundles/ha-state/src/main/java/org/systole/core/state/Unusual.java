@@ -17,7 +17,9 @@ public enum Unusual {
     /** It may be active, and has an exclusive claim. */
     CLAIMING,
     /** An operation is pending, or its history has a failure. */
-    PENDING_OR_FAILED;
+    PENDING_OR_FAILED,
+/** It may run, and nobody has written down what it was started with. */
+UNDEFINED;
 
     boolean dependsOnConfiguration() {
         return this == UNCONFIGURED || this == OUTDATED;
@@ -28,7 +30,8 @@ public enum Unusual {
             case MIGRATING -> record.known() == Known.SENT || record.known() == Known.ARRIVING || record.sends();
             case PENDING_OR_FAILED -> record.pending().isPresent()
                     || record.history().containsKey(LastFailures.lineId(id));
-            case STARTING -> record.isStarting();
+            case UNDEFINED -> record.mayRun() && record.definition().isEmpty();
+case STARTING -> record.isStarting();
             case CLAIMING -> record.claim().isPresent() && !record.certainlyInactive();
             case UNCONFIGURED -> facts.of(id).isEmpty();
             case OUTDATED -> !record.certainlyInactive()

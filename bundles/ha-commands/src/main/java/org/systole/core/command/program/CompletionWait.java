@@ -28,6 +28,7 @@ record CompletionWait(Session session) {
 
     private static final long MIN_PAUSE_MILLIS = 5;
     private static final long MAX_PAUSE_MILLIS = 100;
+private static final long MAX_REST_MILLIS = 1000;
 
     /** {@code systole wait}. */
     static ExitCode untilIdle(Session session) throws Refusal, UsageError {
@@ -87,7 +88,8 @@ record CompletionWait(Session session) {
         List<String> shown = List.of();
         Snapshot seen = null;
         boolean idle = false;
-        for (; ; pause(System.nanoTime() - begun)) {
+        while (true) {
+long lookBegun = System.nanoTime();
             Snapshot now = session.snapshot();
             if (!now.equals(seen)) { // a plan costs more than a comparison
                 seen = now;
@@ -111,16 +113,16 @@ record CompletionWait(Session session) {
             if (System.nanoTime() - end >= 0) {
                 throw new Refusal(
                         ExitCode.TIMEOUT,
-                        "Timed out after " + timeout.toSeconds() + "s with actions still pending; see systole status.");
-            }
+                        "Timed out after " + timeout.toSeconds() + "s with actions still pending; see systole status."); }
+pause(System.nanoTime() - begun, System.nanoTime() - lookBegun);
         }
     }
 
-    /** Looks less often the longer the wait has lasted, so it ends at most a tenth later than it could. */
-    private static void pause(long waitedNanos) throws Refusal {
-        long tenth = TimeUnit.NANOSECONDS.toMillis(waitedNanos) / 10;
-        ResourceRepair.pause(Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, tenth)));
-    }
+/** Looks less often the longer the wait has lasted. In a large cluster, plans get a third of a core at most. */
+private static void pause(long waitedNanos, long lookNanos) throws Refusal {
+ long millis = Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, TimeUnit.NANOSECONDS.toMillis(waitedNanos) / 10));
+ ResourceRepair.pause(Math.max(millis, Math.min(MAX_REST_MILLIS, 2 * TimeUnit.NANOSECONDS.toMillis(lookNanos))));
+}
 
     /** The coordinator's own plan ignores a shutdown at first, in case more nodes follow. */
     private Snapshot planned(Snapshot now) {

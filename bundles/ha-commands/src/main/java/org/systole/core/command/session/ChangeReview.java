@@ -76,7 +76,7 @@ public record ChangeReview(Session session, Policy policy) {
         List<Mistake> mistakes = refuseMistakes(change, forced);
         Optional<ServiceImpact> impact = impact(session.snapshot(), change);
         if (policy.needsYes()) {
-            Alterations.lines(change.before(), change.after()).forEach(session::println);
+            printDifference(change);
             warn(session, warnings(mistakes, impact, false));
             confirm(impact.orElseThrow(
                     () -> new NotAllowed("permission denied: this requires read access to the whole configuration.")));
@@ -86,13 +86,19 @@ public record ChangeReview(Session session, Policy policy) {
             refuseDeletion(impact.get().deletedWhileActive(), forced);
         }
         if (session.words().has("dry-run")) {
-            Alterations.lines(change.before(), change.after()).forEach(session::println);
+            printDifference(change);
         }
         // No plan is made for a configuration that the cluster has not found valid.
         return session.reviewed(() -> warnings(mistakes, impact, true));
     }
 
-    /** Empty if ACLs hide a part of the cluster's state. */
+    /** In one piece, because the client is woken for each. */
+private void printDifference(ProposedChange change) {
+ List<String> lines = Alterations.lines(change.before(), change.after());
+ if (!lines.isEmpty()) { session.println(String.join("\n", lines)); }
+}
+
+/** Empty if ACLs hide a part of the cluster's state. */
     private Optional<ServiceImpact> impact(Snapshot now, ProposedChange change) {
         return now.source().isRefused()
                 ? Optional.empty()
