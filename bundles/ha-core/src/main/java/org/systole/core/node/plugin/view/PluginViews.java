@@ -22,6 +22,7 @@ import org.systole.core.state.NodeRecord;
 public final class PluginViews {
     private Optional<Configuration> configuration = Optional.empty();
     private ServiceUsers users;
+private List<Object> uses = List.of();
     private List<Object> inputs = List.of();
     private PluginView view = PluginView.NONE;
 
@@ -30,6 +31,7 @@ public final class PluginViews {
         if (!configuration.equals(Optional.of(state.view()))) {
             configuration = Optional.of(state.view());
             users = new ServiceUsers(state);
+uses = users.uses();
         }
         List<NodeRecord> online = state.nodes().values().stream()
                 .filter(node -> node.online() && present.contains(node.node()))
@@ -37,7 +39,7 @@ public final class PluginViews {
         // Compared instead of the nodes' attributes, which change with every failure.
         List<String> missing = users.missingOn(online);
         List<Object> current = new ArrayList<>(
-                List.of(users, state.plugins(), state.level(), state.nodes().keySet(), missing));
+                List.of(uses, state.plugins(), state.level(), state.nodes().keySet(), missing));
         online.forEach(node -> current.add(List.of(node.node(), node.incarnation())));
         if (!current.equals(inputs)) {
             inputs = current;
