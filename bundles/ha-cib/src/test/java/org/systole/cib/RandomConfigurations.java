@@ -62,7 +62,8 @@ public final class RandomConfigurations {
     }
 
     private static String repeat(int count, Supplier<String> part) {
-        return String.join("", IntStream.range(0, count).mapToObj(i -> part.get()).toList());
+        return String.join(
+                "", IntStream.range(0, count).mapToObj(i -> part.get()).toList());
     }
 
     private String name() {

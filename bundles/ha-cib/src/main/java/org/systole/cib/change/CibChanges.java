@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.systole.cib.ChangedRange;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;

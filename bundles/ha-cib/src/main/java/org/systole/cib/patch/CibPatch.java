@@ -1,16 +1,16 @@
 package org.systole.cib.patch;
 
-import java.util.regex.Pattern;
-import java.util.LinkedHashSet;
-import java.util.TreeMap;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.path.Place;
@@ -29,7 +29,7 @@ public final class CibPatch {
 
     private static final Pattern POSITION = Pattern.compile("\\d{1,9}");
 
-private CibPatch() {}
+    private CibPatch() {}
 
     /** What came of applying a patch. */
     public sealed interface Application {
@@ -189,7 +189,7 @@ private CibPatch() {}
     private static final class Patcher {
         private static final int MAX_GROWING = 16;
 
-private Element document;
+        private Element document;
         private final boolean objectsOnly;
 
         /** Elements that gain children, and are not in the document yet: it would be copied for each of thousands. */
@@ -203,7 +203,8 @@ private Element document;
             /** Searches for a single addition, and builds an index for further ones. */
             boolean has(Element added, boolean first) {
                 if (first) {
-                    return children.stream().anyMatch(c -> c.id().equals(added.id()) && c.name().equals(added.name()));
+                    return children.stream()
+                            .anyMatch(c -> c.id().equals(added.id()) && c.name().equals(added.name()));
                 }
                 if (keys.isEmpty()) {
                     children.forEach(child -> keys.add(List.of(child.name(), child.id())));
@@ -232,27 +233,31 @@ private Element document;
                 }
             }
             flush();
-return new Application.Applied(document); }
+            return new Application.Applied(document);
+        }
 
-private void flush() {
- growing.forEach((place, parent) -> document = place.edit(document, e -> Optional.of(e.withChildren(parent.children()))));
- growing.clear();
-}
+        private void flush() {
+            growing.forEach((place, parent) ->
+                    document = place.edit(document, e -> Optional.of(e.withChildren(parent.children()))));
+            growing.clear();
+        }
 
-/** Whether a creation at this place neither depends on the additions so far, nor moves their places. */
-private boolean isIndependent(Place place) {
- return growing.size() < MAX_GROWING && growing.keySet().stream().allMatch(other -> other.equals(place) || !(other.within(place) || place.within(other)));
-}
-
+        /** Whether a creation at this place neither depends on the additions so far, nor moves their places. */
+        private boolean isIndependent(Place place) {
+            return growing.size() < MAX_GROWING
+                    && growing.keySet().stream()
+                            .allMatch(other -> other.equals(place) || !(other.within(place) || place.within(other)));
+        }
 
         private Optional<String> apply(Element change) {
             String path = change.attribute("path", "");
             Optional<Place> place = Steps.resolve(document, path);
-boolean creates = change.attribute("operation", "").equals("create");
-if (!growing.isEmpty() && !(creates && place.filter(this::isIndependent).isPresent())) {
- flush();
- place = Steps.resolve(document, path);
-}
+            boolean creates = change.attribute("operation", "").equals("create");
+            if (!growing.isEmpty()
+                    && !(creates && place.filter(this::isIndependent).isPresent())) {
+                flush();
+                place = Steps.resolve(document, path);
+            }
             if (place.isEmpty()) {
                 return Optional.of("the patch changes " + path + ", which does not exist");
             }
@@ -311,15 +316,15 @@ if (!growing.isEmpty() && !(creates && place.filter(this::isIndependent).isPrese
         }
 
         private Optional<String> create(Element change, Place parent) {
-            
+
             if (change.children().size() != 1) {
                 return Optional.of("the patch creates " + change.children().size() + " elements in one change at "
                         + change.attribute("path", ""));
             }
             Element added = change.children().get(0);
             boolean first = !growing.containsKey(parent);
-Growing into = growing.computeIfAbsent(parent, place -> Growing.of(place.in(document)));
-boolean there = (objectsOnly || !added.id().isEmpty()) && into.has(added, first);
+            Growing into = growing.computeIfAbsent(parent, place -> Growing.of(place.in(document)));
+            boolean there = (objectsOnly || !added.id().isEmpty()) && into.has(added, first);
             if (there) {
                 return Optional.of("the patch creates " + change.attribute("path", "") + "/" + Steps.key(added)
                         + ", which already exists");

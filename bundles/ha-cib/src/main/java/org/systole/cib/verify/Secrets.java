@@ -1,6 +1,5 @@
 package org.systole.cib.verify;
 
-import org.systole.cib.ChangedRange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.systole.cib.ChangedRange;
 import org.systole.cib.Element;
 import org.systole.support.SecretNames;
 
@@ -95,22 +95,27 @@ public final class Secrets {
     }
 
     /** Whether there are stars in place of a secret. */
-    public static boolean hasStars(Element element) { return element.anyMatch(Secrets::isCovered); }
+    public static boolean hasStars(Element element) {
+        return element.anyMatch(Secrets::isCovered);
+    }
 
-/** The same, without looking at the parts that the stored document has too. */
-public static boolean addsStars(Element stored, Element given) {
- ChangedRange range = ChangedRange.of(stored.children(), given.children());
- List<Element> old = range.in(stored.children());
- List<Element> changed = range.in(given.children());
- return isCovered(given) || (old.size() == 1 && changed.size() == 1 ? addsStars(old.get(0), changed.get(0)) : changed.stream().anyMatch(Secrets::hasStars));
-}
+    /** The same, without looking at the parts that the stored document has too. */
+    public static boolean addsStars(Element stored, Element given) {
+        ChangedRange range = ChangedRange.of(stored.children(), given.children());
+        List<Element> old = range.in(stored.children());
+        List<Element> changed = range.in(given.children());
+        return isCovered(given)
+                || (old.size() == 1 && changed.size() == 1
+                        ? addsStars(old.get(0), changed.get(0))
+                        : changed.stream().anyMatch(Secrets::hasStars));
+    }
 
     /**
      * The document with the values that are stored where it has stars, as one has that was read, edited and written
      * back. Stars stay where the same object has no value of that name.
      */
     public static Element restored(Element stored, Element given) {
-if (!addsStars(stored, given)) {
+        if (!addsStars(stored, given)) {
             return given;
         }
         Map<String, String> values = new TreeMap<>();

@@ -61,7 +61,8 @@ public final class Verifier {
     private static List<Finding> verify(Element cib, Known known, int maxErrors, Element whole) {
         // No excerpt shows the number of probes.
         Rule probes = (document, report) -> {
-            if (ProbeCountRule.mayApply(whole)) { new ProbeCountRule().check(cib.equals(whole) ? document : new Document(whole, known), report);
+            if (ProbeCountRule.mayApply(whole)) {
+                new ProbeCountRule().check(cib.equals(whole) ? document : new Document(whole, known), report);
             }
         };
         Report report = new Report(maxErrors);

@@ -111,10 +111,16 @@ public final class Configuration {
     }
 
     static List<Primitive> primitives(List<Resource> resources) {
-List<Primitive> primitives = new ArrayList<>(); resources.forEach(resource -> visit(resource, part -> { if (part instanceof Primitive primitive) { primitives.add(primitive); } }));
-return primitives; }
+        List<Primitive> primitives = new ArrayList<>();
+        resources.forEach(resource -> visit(resource, part -> {
+            if (part instanceof Primitive primitive) {
+                primitives.add(primitive);
+            }
+        }));
+        return primitives;
+    }
 
-/** As {@link Resource#all}, without a stream for each of thousands of resources. */
+    /** As {@link Resource#all}, without a stream for each of thousands of resources. */
     private static void visit(Resource resource, Consumer<Resource> visitor) {
         if (resource instanceof Primitive) {
             visitor.accept(resource);

@@ -23,10 +23,14 @@ final class RemoteNodeReader {
     private final List<Resource> implied = new ArrayList<>();
 
     RemoteNodeReader(List<Resource> resources, ResourceReader reader) {
-        List<Primitive> candidates = Configuration.primitives(resources).stream().filter(p -> p.connection() || p.meta().containsKey("remote-node")).toList();
-Set<String> names = new TreeSet<>();
-if (!candidates.isEmpty()) { resources.stream().flatMap(Resource::all).forEach(r -> names.add(r.id().value())); }
-candidates.forEach(p -> {
+        List<Primitive> candidates = Configuration.primitives(resources).stream()
+                .filter(p -> p.connection() || p.meta().containsKey("remote-node"))
+                .toList();
+        Set<String> names = new TreeSet<>();
+        if (!candidates.isEmpty()) {
+            resources.stream().flatMap(Resource::all).forEach(r -> names.add(r.id().value()));
+        }
+        candidates.forEach(p -> {
             String guest = p.meta("remote-node", "");
             if (p.agent().equals(AGENT) && !p.cloned() && !p.implied()) {
                 remotes.add(new RemoteNode(new NodeId(p.id().value()), p.id(), Optional.empty(), false));

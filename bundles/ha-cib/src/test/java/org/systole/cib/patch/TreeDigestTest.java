@@ -15,8 +15,12 @@ class TreeDigestTest {
             Element before = random.first();
             for (int change = 0; change < 10; change++) {
                 Element after = random.next(before);
-                assertThat(TreeDigest.of(after).equals(TreeDigest.of(before))).as("seed %d", seed).isEqualTo(after.equals(before));
-                assertThat(TreeDigest.of(after)).as("seed %d", seed).isEqualTo(TreeDigest.of(Samples.parse(after.toString())));
+                assertThat(TreeDigest.of(after).equals(TreeDigest.of(before)))
+                        .as("seed %d", seed)
+                        .isEqualTo(after.equals(before));
+                assertThat(TreeDigest.of(after))
+                        .as("seed %d", seed)
+                        .isEqualTo(TreeDigest.of(Samples.parse(after.toString())));
                 before = after;
             }
         }

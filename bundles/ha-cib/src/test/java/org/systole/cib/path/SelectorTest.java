@@ -1,8 +1,8 @@
 package org.systole.cib.path;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,7 +79,9 @@ class SelectorTest {
             paths.add(place.path(cib).replaceAll("\\[[^]]*]", ""));
         }
         for (String path : paths) {
-            assertThat(Selector.select(cib, path)).as(path).isEqualTo(Selector.over(cib).apply(path));
+            assertThat(Selector.select(cib, path))
+                    .as(path)
+                    .isEqualTo(Selector.over(cib).apply(path));
         }
     }
 }

@@ -20,7 +20,8 @@ class ChangeExcerptTest {
     private static List<Finding> addedInWhole(Element before, Element after) {
         List<Finding> old = Verifier.verify(before);
         return Verifier.verify(after).stream()
-                .filter(f -> f.severity() != Finding.Severity.INFO && old.stream().noneMatch(f::sameAs))
+                .filter(f ->
+                        f.severity() != Finding.Severity.INFO && old.stream().noneMatch(f::sameAs))
                 .toList();
     }
 
@@ -38,7 +39,9 @@ class ChangeExcerptTest {
             for (int change = 0; change < CHANGES; change++) {
                 Element after = random.next(before);
                 List<Finding> expected = addedInWhole(before, after);
-                assertThat(Verifier.addedBy(before, after)).as("seed %d, change %d", seed, change).isEqualTo(expected);
+                assertThat(Verifier.addedBy(before, after))
+                        .as("seed %d, change %d", seed, change)
+                        .isEqualTo(expected);
                 Optional<ChangeExcerpt> excerpt = ChangeExcerpt.of(before, after);
                 if (excerpt.isPresent() && !excerpt.get().after().equals(after)) {
                     smaller++;
@@ -78,9 +81,12 @@ class ChangeExcerptTest {
     private static Element withResources(int nodes, int count) {
         return Samples.cib(
                 "",
-                IntStream.range(0, nodes).mapToObj(n -> "<node id='%d' uname='n%d'/>".formatted(n, n)).collect(Collectors.joining()),
+                IntStream.range(0, nodes)
+                        .mapToObj(n -> "<node id='%d' uname='n%d'/>".formatted(n, n))
+                        .collect(Collectors.joining()),
                 IntStream.range(0, count)
-                        .mapToObj(n -> "<primitive id='r%d' class='ocf' provider='heartbeat' type='Dummy'/>".formatted(n))
+                        .mapToObj(
+                                n -> "<primitive id='r%d' class='ocf' provider='heartbeat' type='Dummy'/>".formatted(n))
                         .collect(Collectors.joining()),
                 "",
                 "");
@@ -88,9 +94,13 @@ class ChangeExcerptTest {
 
     @Test
     void unrelatedResourcesAreLeftOut() {
-        Element excerpt = ChangeExcerpt.of(withResources(3, 200), withResources(3, 201)).orElseThrow().after();
+        Element excerpt = ChangeExcerpt.of(withResources(3, 200), withResources(3, 201))
+                .orElseThrow()
+                .after();
 
-        assertThat(excerpt.childOrEmpty("configuration").childOrEmpty("resources").children())
+        assertThat(excerpt.childOrEmpty("configuration")
+                        .childOrEmpty("resources")
+                        .children())
                 .extracting(Element::id)
                 .containsExactly("r0", "r200");
     }

@@ -47,14 +47,18 @@ class ResourceCacheTest {
 
     @Test
     void viewsShareTheResourcesThatHaveNotChanged() {
-        Element before = Samples.resources("<primitive id='a' class='lsb' type='x'/><primitive id='b' class='lsb' type='x'/>");
+        Element before =
+                Samples.resources("<primitive id='a' class='lsb' type='x'/><primitive id='b' class='lsb' type='x'/>");
         Element configuration = before.childOrEmpty("configuration");
-        Element after = before.replacing(configuration.replacing(
-                configuration.childOrEmpty("resources").mapChildren(r -> r.id().equals("b") ? r.with("type", "y") : r)));
+        Element after = before.replacing(configuration.replacing(configuration
+                .childOrEmpty("resources")
+                .mapChildren(r -> r.id().equals("b") ? r.with("type", "y") : r)));
 
         Configuration view = Configuration.of(after);
 
-        assertThat(view.sharesPrimitive(new ResourceId("a"), Configuration.of(before))).isTrue();
-        assertThat(view.sharesPrimitive(new ResourceId("b"), Configuration.of(before))).isFalse();
+        assertThat(view.sharesPrimitive(new ResourceId("a"), Configuration.of(before)))
+                .isTrue();
+        assertThat(view.sharesPrimitive(new ResourceId("b"), Configuration.of(before)))
+                .isFalse();
     }
 }

@@ -1,6 +1,5 @@
 package org.systole.core.state;
 
-import org.systole.cib.Derived;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.systole.cib.Derived;
 import org.systole.cib.Element;
 import org.systole.core.state.ResourceFacts.Fact;
 
@@ -15,8 +15,8 @@ import org.systole.core.state.ResourceFacts.Fact;
 final class FactReader {
     private static final List<String> PROMOTED_MAX = List.of("promoted-max", "master-max");
     private static final int DIGITS = 6;
-private static final Around NO_CLONE = new Around(false, 1);
-private static final Derived<Fact> OWN_FACT = new Derived<>(primitive -> fact(primitive, primitive, NO_CLONE));
+    private static final Around NO_CLONE = new Around(false, 1);
+    private static final Derived<Fact> OWN_FACT = new Derived<>(primitive -> fact(primitive, primitive, NO_CLONE));
 
     private final Element configuration;
     private final Map<String, Fact> facts = new LinkedHashMap<>();
@@ -38,7 +38,11 @@ private static final Derived<Fact> OWN_FACT = new Derived<>(primitive -> fact(pr
     private void collect(Element parent, Around around) {
         for (Element child : parent.children()) {
             switch (child.name()) {
-                case "primitive" -> facts.put(child.id(), around.equals(NO_CLONE) && child.attribute("template").isEmpty() ? OWN_FACT.of(child) : fact(child, like(child), around));
+                case "primitive" -> facts.put(
+                        child.id(),
+                        around.equals(NO_CLONE) && child.attribute("template").isEmpty()
+                                ? OWN_FACT.of(child)
+                                : fact(child, like(child), around));
                 case "group" -> collect(child, around);
                 case "clone", "master" -> collect(child, new Around(!unique(child), promotedMax(child)));
                 default -> {
@@ -48,9 +52,12 @@ private static final Derived<Fact> OWN_FACT = new Derived<>(primitive -> fact(pr
         }
     }
 
-    private Element like(Element primitive) { String template = primitive.attribute("template", ""); return template.isEmpty() ? primitive : find(template, primitive); }
+    private Element like(Element primitive) {
+        String template = primitive.attribute("template", "");
+        return template.isEmpty() ? primitive : find(template, primitive);
+    }
 
-private static Fact fact(Element primitive, Element like, Around around) {
+    private static Fact fact(Element primitive, Element like, Around around) {
         String provider = primitive.attribute("provider", like.attribute("provider", ""));
         String standard = primitive.attribute("class", like.attribute("class", ""));
         String agent = standard + ":" + (provider.isEmpty() ? "" : provider + ":")

@@ -19,8 +19,9 @@ final class Orphans {
      * the first level of the log did not write it down.
      */
     static ClusterState remembered(ClusterState state) {
-        boolean none = state.nodes().values().stream().allMatch(n -> n.resources(Unusual.UNDEFINED, state.facts()).isEmpty());
-return none ? state : written(state, r -> r.mayRun() && r.definition().isEmpty(), ResourceRecord::startedWith);
+        boolean none = state.nodes().values().stream()
+                .allMatch(n -> n.resources(Unusual.UNDEFINED, state.facts()).isEmpty());
+        return none ? state : written(state, r -> r.mayRun() && r.definition().isEmpty(), ResourceRecord::startedWith);
     }
 
     /** The state in which everything was started with what is configured, whatever a node derived from its log. */

@@ -18,8 +18,8 @@ public enum Unusual {
     CLAIMING,
     /** An operation is pending, or its history has a failure. */
     PENDING_OR_FAILED,
-/** It may run, and nobody has written down what it was started with. */
-UNDEFINED;
+    /** It may run, and nobody has written down what it was started with. */
+    UNDEFINED;
 
     boolean dependsOnConfiguration() {
         return this == UNCONFIGURED || this == OUTDATED;
@@ -31,7 +31,7 @@ UNDEFINED;
             case PENDING_OR_FAILED -> record.pending().isPresent()
                     || record.history().containsKey(LastFailures.lineId(id));
             case UNDEFINED -> record.mayRun() && record.definition().isEmpty();
-case STARTING -> record.isStarting();
+            case STARTING -> record.isStarting();
             case CLAIMING -> record.claim().isPresent() && !record.certainlyInactive();
             case UNCONFIGURED -> facts.of(id).isEmpty();
             case OUTDATED -> !record.certainlyInactive()

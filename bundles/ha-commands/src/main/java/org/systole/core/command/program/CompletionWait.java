@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.systole.cib.CibVersion;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
@@ -28,7 +29,7 @@ record CompletionWait(Session session) {
 
     private static final long MIN_PAUSE_MILLIS = 5;
     private static final long MAX_PAUSE_MILLIS = 100;
-private static final long MAX_REST_MILLIS = 1000;
+    private static final long MAX_REST_MILLIS = 1000;
 
     /** {@code systole wait}. */
     static ExitCode untilIdle(Session session) throws Refusal, UsageError {
@@ -47,7 +48,9 @@ private static final long MAX_REST_MILLIS = 1000;
                 || !(code == ExitCode.OK || arguments.has("exit-code"))) {
             return code;
         }
-        await(timeout);
+        // Without a change of its own, as in crm_resource --wait, it may be waiting for one from another node.
+        boolean changed = !CibVersion.of(before.cib()).equals(CibVersion.of(session.cib()));
+        await(timeout, changed ? Duration.ZERO : FOLLOWER_DELAY);
         List<Problem> outages = outages(session.snapshot()).toList();
         List<String> known =
                 outages.isEmpty() ? List.of() : outages(before).map(Problem::id).toList();
@@ -89,7 +92,7 @@ private static final long MAX_REST_MILLIS = 1000;
         Snapshot seen = null;
         boolean idle = false;
         while (true) {
-long lookBegun = System.nanoTime();
+            long lookBegun = System.nanoTime();
             Snapshot now = session.snapshot();
             if (!now.equals(seen)) { // a plan costs more than a comparison
                 seen = now;
@@ -113,16 +116,18 @@ long lookBegun = System.nanoTime();
             if (System.nanoTime() - end >= 0) {
                 throw new Refusal(
                         ExitCode.TIMEOUT,
-                        "Timed out after " + timeout.toSeconds() + "s with actions still pending; see systole status."); }
-pause(System.nanoTime() - begun, System.nanoTime() - lookBegun);
+                        "Timed out after " + timeout.toSeconds() + "s with actions still pending; see systole status.");
+            }
+            pause(System.nanoTime() - begun, System.nanoTime() - lookBegun);
         }
     }
 
-/** Looks less often the longer the wait has lasted. In a large cluster, plans get a third of a core at most. */
-private static void pause(long waitedNanos, long lookNanos) throws Refusal {
- long millis = Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, TimeUnit.NANOSECONDS.toMillis(waitedNanos) / 10));
- ResourceRepair.pause(Math.max(millis, Math.min(MAX_REST_MILLIS, 2 * TimeUnit.NANOSECONDS.toMillis(lookNanos))));
-}
+    /** Looks less often the longer the wait has lasted. In a large cluster, plans get a third of a core at most. */
+    private static void pause(long waitedNanos, long lookNanos) throws Refusal {
+        long millis =
+                Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, TimeUnit.NANOSECONDS.toMillis(waitedNanos) / 10));
+        ResourceRepair.pause(Math.max(millis, Math.min(MAX_REST_MILLIS, 2 * TimeUnit.NANOSECONDS.toMillis(lookNanos))));
+    }
 
     /** The coordinator's own plan ignores a shutdown at first, in case more nodes follow. */
     private Snapshot planned(Snapshot now) {

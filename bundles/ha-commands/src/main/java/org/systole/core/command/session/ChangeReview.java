@@ -93,12 +93,14 @@ public record ChangeReview(Session session, Policy policy) {
     }
 
     /** In one piece, because the client is woken for each. */
-private void printDifference(ProposedChange change) {
- List<String> lines = Alterations.lines(change.before(), change.after());
- if (!lines.isEmpty()) { session.println(String.join("\n", lines)); }
-}
+    private void printDifference(ProposedChange change) {
+        List<String> lines = Alterations.lines(change.before(), change.after());
+        if (!lines.isEmpty()) {
+            session.println(String.join("\n", lines));
+        }
+    }
 
-/** Empty if ACLs hide a part of the cluster's state. */
+    /** Empty if ACLs hide a part of the cluster's state. */
     private Optional<ServiceImpact> impact(Snapshot now, ProposedChange change) {
         return now.source().isRefused()
                 ? Optional.empty()

@@ -35,7 +35,8 @@ class CompressedXmlTest {
                         .and(Element.of("nodes"))
                         .and(Element.of("resources").withChildren(resources))
                         .and(Element.of("constraints"));
-                try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(compressed.of("header\n", configuration)))) {
+                try (InputStream in =
+                        new GZIPInputStream(new ByteArrayInputStream(compressed.of("header\n", configuration)))) {
                     assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
                             .as("%d resources, change %d", size, change)
                             .isEqualTo("header\n" + Xml.compact(configuration));

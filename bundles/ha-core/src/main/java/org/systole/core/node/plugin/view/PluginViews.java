@@ -22,7 +22,7 @@ import org.systole.core.state.NodeRecord;
 public final class PluginViews {
     private Optional<Configuration> configuration = Optional.empty();
     private ServiceUsers users;
-private List<Object> uses = List.of();
+    private List<Object> uses = List.of();
     private List<Object> inputs = List.of();
     private PluginView view = PluginView.NONE;
 
@@ -31,7 +31,7 @@ private List<Object> uses = List.of();
         if (!configuration.equals(Optional.of(state.view()))) {
             configuration = Optional.of(state.view());
             users = new ServiceUsers(state);
-uses = users.uses();
+            uses = users.uses();
         }
         List<NodeRecord> online = state.nodes().values().stream()
                 .filter(node -> node.online() && present.contains(node.node()))

@@ -35,7 +35,8 @@ final class ServiceUsers {
     ServiceUsers(ClusterState state) {
         RuleContext rules = RuleContext.at(
                 state.evaluationTime().instant(), state.evaluationTime().zone());
-        state.view().resources().stream().filter(resource -> !(resource instanceof Bundle)) // its agent is inside a container
+        state.view().resources().stream()
+                .filter(resource -> !(resource instanceof Bundle)) // its agent is inside a container
                 .flatMap(Resource::primitives)
                 .filter(primitive -> !primitive.connection())
                 .forEach(primitive -> byAgent.computeIfAbsent(primitive.agent(), key -> new ArrayList<>())
@@ -46,14 +47,15 @@ final class ServiceUsers {
     }
 
     /** All that {@link #of} depends on. Most changes of the configuration leave it equal. */
-List<Object> uses() {
- List<Object> uses = new ArrayList<>();
- byAgent.forEach((agent, users) -> uses.add(List.of(agent, users.stream().map(Primitive::id).toList())));
- alerts.forEach(alert -> uses.add(List.of(alert.id(), alert.notifierType())));
- return uses;
-}
+    List<Object> uses() {
+        List<Object> uses = new ArrayList<>();
+        byAgent.forEach((agent, users) ->
+                uses.add(List.of(agent, users.stream().map(Primitive::id).toList())));
+        alerts.forEach(alert -> uses.add(List.of(alert.id(), alert.notifierType())));
+        return uses;
+    }
 
-/** What uses any of the files of one plug-in. */
+    /** What uses any of the files of one plug-in. */
     PluginView.Dependents of(List<PluginFile> files) {
         Set<String> services =
                 files.stream().flatMap(file -> file.services().stream()).collect(Collectors.toSet());
