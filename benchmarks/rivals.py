@@ -7,7 +7,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 NODES = {"node%d" % n: "10.98.0.%d" % n for n in range(1, 1 + int(os.environ.get("NODES", "3")))}
@@ -58,18 +58,18 @@ class Node:
             self.sh("mkdir -p {0}; chmod 755 {1}; mount --bind {1} {0}".format(kept, tempfile.mkdtemp(dir=os.environ["disk"])))
         self.begun = None
 
-    def start(self, command):
+    def start(self, command: str) -> subprocess.Popen[str]:
         return subprocess.Popen(["nsenter", "-t", str(self.pid), "-a", "sh", "-c", command],
                                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
-    def sh(self, command):
+    def sh(self, command: str) -> str:
         started = self.start(command)
         out = started.communicate()[0]
         if started.returncode:
             sys.exit("%s: %s\n%s" % (self.name, command, out))
         return out
 
-    def running(self):
+    def running(self) -> int:
         """The agents' own truth: one file for each resource that is started."""
         return sum(1 for f in os.listdir("/proc/%d/root/run/resource-agents" % self.pid) if f.endswith(".state"))
 
@@ -83,7 +83,7 @@ class Node:
             except OSError:
                 pass  # it ended meanwhile, and whoever waited for it has its time
 
-    def seconds(self):
+    def seconds(self) -> float:
         """Processor time of all that lives in the node, and of all that it waited for."""
         return sum(sum(map(int, stat.rsplit(")", 1)[1].split()[11:15])) for stat in self.process_files("stat")) / TICKS
 
@@ -104,7 +104,7 @@ class Systole:
     tools = "PATH=%s/bin:$PATH SYSTOLE_BASE=/run/systole " % home
 
     @classmethod
-    def begin(cls, nodes, cib):
+    def begin(cls, nodes: list[Node], cib: str) -> None:
         words = " ".join("%s=%s" % pair for pair in NODES.items())
         for node in nodes:
             node.sh(cls.tools + "systole configure /run/systole --unicast 0123456789abcdef0123456789abcdef01234567 " + words)
@@ -140,7 +140,7 @@ def run(*words):
     subprocess.run(words, check=True)
 
 
-def until(what, condition, nodes, limit=LIMIT, pause=0.1):
+def until(what: str, condition: Callable[[], bool], nodes: list[Node], limit: int = LIMIT, pause: float = 0.1) -> float:
     begun = time.monotonic()
     while not condition():
         if time.monotonic() - begun > limit:
@@ -157,7 +157,7 @@ def online(cluster, node):
     return listed is not None and set(listed[1].split()) == set(NODES)
 
 
-def switch():
+def switch() -> None:
     run("ip", "link", "set", "lo", "up")
     run("ip", "link", "add", "switch", "type", "bridge")
     run("ip", "link", "set", "switch", "up")

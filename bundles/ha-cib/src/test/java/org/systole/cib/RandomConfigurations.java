@@ -108,7 +108,7 @@ public final class RandomConfigurations {
         String[] setting = (random.nextInt(10) == 0
                         ? any("requires=fencing", "requires=unfencing", "remote-node=n3", "priority=high")
                         : any("globally-unique=true", "clone-max=1", "ordered=false", "is-managed=false", "note=x"))
-                .split("=");
+                .split("=", -1);
         return set("meta_attributes", pair(setting[0], setting[1]));
     }
 

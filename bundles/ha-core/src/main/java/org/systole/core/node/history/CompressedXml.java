@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
@@ -20,8 +19,9 @@ final class CompressedXml {
     private static final int RUN = 128;
 
     /** The runs of the previous version, by their first object. */
-    private Map<Element, Run> runs = new IdentityHashMap<>();
+    private IdentityHashMap<Element, Run> runs = new IdentityHashMap<>();
 
+    @SuppressWarnings("ArrayRecordComponent") // runs are never compared
     private record Run(List<Element> objects, byte[] compressed) {}
 
     /** The prefix, followed by what {@link Xml#compact} makes of the configuration. */
@@ -30,7 +30,7 @@ final class CompressedXml {
             runs = new IdentityHashMap<>();
             return gzip(prefix + Xml.compact(configuration));
         }
-        Map<Element, Run> used = new IdentityHashMap<>();
+        IdentityHashMap<Element, Run> used = new IdentityHashMap<>();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         StringBuilder text = new StringBuilder(prefix).append(startTag(configuration));
         for (Element section : configuration.children()) {
@@ -51,7 +51,7 @@ final class CompressedXml {
         return section.children().size() > RUN;
     }
 
-    private void writeRuns(List<Element> objects, Map<Element, Run> used, OutputStream out) throws IOException {
+    private void writeRuns(List<Element> objects, IdentityHashMap<Element, Run> used, OutputStream out) throws IOException {
         int start = 0;
         for (int end = 1; end <= objects.size(); end++) {
             if (end == objects.size() || endsRun(objects.get(end - 1))) {
