@@ -36,7 +36,7 @@ final class Difference {
         parts.add(verb + " " + String.join(", ", objects.subList(0, Math.min(NAMED, objects.size()))) + more);
     }
 
-    /** The objects that may differ in the other CIB, by kind and id; members of groups and clones count for their own. */
+    /** The objects that may differ in the other CIB, by kind and id; members count for their own. */
     static Map<String, Element> objects(Element cib, Element other) {
         Map<String, Element> out = new TreeMap<>();
         ChangedRange.trimmed(cib.childOrEmpty("configuration"), other.childOrEmpty("configuration"))

@@ -151,9 +151,7 @@ public final class Verifier {
         return report.sorted();
     }
 
-    /**
-     * The errors and warnings that a change adds, errors first. It verifies only the objects that the change can affect.
-     */
+    /** The errors and warnings that a change adds, errors first. Verifies only the objects that it can affect. */
     public static List<Finding> addedBy(Element before, Element after) {
         ChangeExcerpt whole = new ChangeExcerpt(before, after);
         return ChangeExcerpt.of(before, after)

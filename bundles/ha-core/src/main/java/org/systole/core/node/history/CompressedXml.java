@@ -51,7 +51,8 @@ final class CompressedXml {
         return section.children().size() > RUN;
     }
 
-    private void writeRuns(List<Element> objects, IdentityHashMap<Element, Run> used, OutputStream out) throws IOException {
+    private void writeRuns(List<Element> objects, IdentityHashMap<Element, Run> used, OutputStream out)
+            throws IOException {
         int start = 0;
         for (int end = 1; end <= objects.size(); end++) {
             if (end == objects.size() || endsRun(objects.get(end - 1))) {
