@@ -18,7 +18,8 @@ class EmergencyCommandsIT {
 
     @Test
     void anOperatorNeedsOnlySystole() throws Exception {
-        try (TestCluster started = TestCluster.start("emergency-commands", ClusterSpec.ofNodes(3))) {
+        ClusterSpec spec = ClusterSpec.ofNodes(3).withSecondChoice("node1");
+        try (TestCluster started = TestCluster.start("emergency-commands", spec)) {
             cluster = started;
             cluster.awaitService("node2");
             for (String target : new String[] {"", "node2", "service"}) {
@@ -55,7 +56,7 @@ class EmergencyCommandsIT {
         cluster.awaitSettled();
 
         systole("fence off node2 --reason smoke");
-        cluster.awaitService("node1");
+        cluster.awaitService("node[13]");
         assertThat(cluster.device().commands("node2")).containsExactly("off");
         assertThat(cluster.bed().pid1("node2")).isEmpty();
         systole("fence on node2");
@@ -84,16 +85,20 @@ class EmergencyCommandsIT {
     private void onlyAnExplicitConfirmationRecovers() {
         systole("move service node2");
         cluster.awaitService("node2");
-        long withoutService = addresses("node1");
+        long withoutService = addresses("node1") + addresses("node3");
         cluster.device().setReachable(false);
         cluster.cutPower("node2");
         awaitStatus("node2 is UNCLEAN");
 
+        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
+                        cluster.run("node1", "systole fence node2 --dry-run").text())
+                .contains("The fencing may not succeed"));
+        assertThat(systole("fence confirm node2 --dry-run")).contains("start address on ");
         assertThat(cluster.run("node1", "systole fence confirm node2").text()).contains("destroy data", "--is-off");
         awaitStatus("node2 is UNCLEAN");
-        assertThat(addresses("node1")).isEqualTo(withoutService);
+        assertThat(addresses("node1") + addresses("node3")).isEqualTo(withoutService);
         systole("fence confirm node2 --is-off");
-        cluster.awaitService("node1");
+        cluster.awaitService("node[13]");
     }
 
     private String systole(String arguments) {

@@ -77,6 +77,16 @@ class MBeanTreeTest {
     }
 
     @Test
+    void aResourceOnALostNodeDoesNotCountAsRunning() {
+        ClusterView lost =
+                FakeConsole.view(List.of(FakeConsole.node("node1", "UNCLEAN (offline)"), NODES.get(1)), RESOURCES);
+
+        assertThat(new ResourceBean("ip0", console::view, null).isRunning()).isTrue();
+        assertThat(new ResourceBean("ip0", () -> lost, null).isRunning()).isFalse();
+        assertThat(new ResourceBean("fencing", () -> lost, null).isRunning()).isTrue();
+    }
+
+    @Test
     void thereIsABeanForTheClusterAndForEachNodeAndResource() throws Exception {
         assertThat(server.queryNames(name("*"), null))
                 .containsExactlyInAnyOrder(
@@ -219,8 +229,8 @@ class MBeanTreeTest {
                                 "Stopped"),
                         List.of("systole", "move", "server0", "node2"),
                         List.of("systole", "why", "server0"),
-                        List.of("stonith_admin", "--reboot", "node2", "--no-wait"),
-                        List.of("stonith_admin", "--release-brake", "--reason", "the array is back"),
+                        List.of("systole", "fence", "reboot", "node2", "--no-wait"),
+                        List.of("systole", "fence", "release", "--reason", "the array is back"),
                         List.of("systole", "move", "server0", "node2", "--dry-run"));
         assertThat(console.calls()).allSatisfy(c -> {
             assertThat(c.way()).isEqualTo("jmx");

@@ -152,7 +152,7 @@ public final class ChangeCheck {
         return CompletableFuture.supplyAsync(
                         () -> CibChanges.draft(cib(now), request).childOrEmpty("configuration"), threads)
                 .thenComposeAsync(
-                        draft -> ask(revealed(sheets(now, request, draft), secrets))
+                        draft -> ask(sheets(now, request, draft, secrets))
                                 .thenApply(verdict -> withLockedOutUsers(withAlerts(verdict, now, draft), now, draft))
                                 .thenApply(verdict -> verdict.warning(SecretWarnings.of(now.state(), draft, secrets))),
                         threads)
@@ -180,50 +180,37 @@ public final class ChangeCheck {
         if (draft.child("alerts").equals(now.state().configuration().child("alerts"))) {
             return verdict;
         }
-        List<String> refusals = missingAlertParameters(draft, now);
-        refusals.removeAll(missingAlertParameters(now.state().configuration(), now));
+        List<Alert> before = alerts(now.state().configuration(), now);
+        List<Alert> after = alerts(draft, now);
+        List<String> refusals = AlertParameters.missing(after, notifiers);
+        refusals.removeAll(AlertParameters.missing(before, notifiers));
         refusals.addAll(verdict.refusals());
-        return new Verdict(refusals, verdict.warnings(), verdict.forceable());
+        List<String> misspelled = AlertParameters.misspelled(after, notifiers);
+        misspelled.removeAll(AlertParameters.misspelled(before, notifiers));
+        return new Verdict(refusals, verdict.warnings(), verdict.forceable()).warning(misspelled);
     }
 
-    private List<String> missingAlertParameters(Element configuration, NodeSnapshot now) {
-        List<String> missing = new ArrayList<>();
-        for (Alert alert : Alert.allOf(configuration, RuleContext.at(Instant.ofEpochSecond(now.time())))) {
-            notifiers.apply(alert.notifierType()).stream()
-                    .filter(parameter -> parameter.required()
-                            && alert.recipients().stream().anyMatch(recipient -> recipient
-                                    .parameters()
-                                    .getOrDefault(parameter.name(), parameter.defaultValue())
-                                    .isBlank()))
-                    .forEach(parameter -> missing.add("Alert " + alert.id() + " lacks the required parameter "
-                            + parameter.name() + " (" + parameter.description() + ")"));
-        }
-        return missing;
+    private static List<Alert> alerts(Element configuration, NodeSnapshot now) {
+        return Alert.allOf(configuration, RuleContext.at(Instant.ofEpochSecond(now.time())));
     }
 
     private synchronized Element cib(NodeSnapshot now) {
         return rendered.of(now.state(), true);
     }
 
-    /** No node has stored these secrets yet, so the questions bring them. */
-    private static Map<NodeId, List<Question>> revealed(Map<NodeId, List<Question>> sheets, KeptSecrets secrets) {
-        Map<NodeId, List<Question>> revealed = new TreeMap<>(sheets);
-        revealed.replaceAll((node, questions) -> questions.stream()
-                .map(q -> q.with(secrets.revealed(q.resource(), q.is()), q.was()))
-                .toList());
-        return revealed;
-    }
-
     /** What to ask each node. */
-    private Map<NodeId, List<Question>> sheets(NodeSnapshot now, CibRequest request, Element draft) {
-        if (CHECKED.stream()
-                .allMatch(s -> draft.child(s).equals(now.state().configuration().child(s)))) {
+    private Map<NodeId, List<Question>> sheets(
+            NodeSnapshot now, CibRequest request, Element draft, KeptSecrets secrets) {
+        if (secrets.all().isEmpty()
+                && CHECKED.stream().allMatch(s -> draft.child(s)
+                        .equals(now.state().configuration().child(s)))) {
             return Map.of();
         }
         Element cib = cib(now);
         Brain.Edited edited = new PolicyBrain().edit(cib, request);
         boolean same = edited.code() != 0
-                || edited.cib().childOrEmpty("configuration").equals(cib.childOrEmpty("configuration"));
+                || (secrets.all().isEmpty()
+                        && edited.cib().childOrEmpty("configuration").equals(cib.childOrEmpty("configuration")));
         if (same) {
             return Map.of();
         }
@@ -242,13 +229,15 @@ public final class ChangeCheck {
                 .filter(resource -> !(resource instanceof Bundle)) // which is left alone
                 .flatMap(resource -> resource.primitives())
                 .filter(p -> !p.connection())
-                .filter(p -> p.parametersVary() || !after.sharesPrimitive(p.id(), before))
+                .filter(p -> p.parametersVary()
+                        || !after.sharesPrimitive(p.id(), before)
+                        || !secrets.all().isEmpty())
                 .forEach(p -> online.stream()
                         .filter(node -> p.fencing()
                                 ? !now.state().isWorker(node.node())
                                 : after.scopes().includes(p.id(), node.node()))
                         .filter(node -> AgentTemplate.covers(node.agents(), p.agent()))
-                        .forEach(node -> question(p, node, before, after, online, released)
+                        .forEach(node -> question(p, node, before, after, online, released, secrets)
                                 .filter(q -> q.active() || !DELETING.contains(request.operation()))
                                 // A node is probed also for a resource that it may not run.
                                 .filter(q -> mayRun(after, p, node) || ReservedAddresses.isAddressAgent(p.agent()))
@@ -264,8 +253,10 @@ public final class ChangeCheck {
             Configuration before,
             Configuration after,
             List<NodeRecord> online,
-            Function<NodeRecord, String> released) {
-        SortedMap<String, String> is = parameters(primitive, node, after);
+            Function<NodeRecord, String> released,
+            KeptSecrets secrets) {
+        // No node has stored the change's secrets yet, so the question brings them.
+        SortedMap<String, String> is = secrets.revealed(primitive.id(), parameters(primitive, node, after));
         Optional<SortedMap<String, String>> was = before.primitive(primitive.id())
                 .filter(old -> old.agent().equals(primitive.agent()))
                 .map(old -> parameters(old, node, before));
