@@ -2,11 +2,15 @@ package org.systole.cib.patch;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.path.Place;
@@ -20,7 +24,10 @@ import org.systole.cib.verify.Secrets;
 public final class CibPatch {
     static final String WAS = "was";
     static final String RESULT = "sha256";
+    private static final String TREE_RESULT = "tree-sha256";
     private static final Set<String> VERSION = Set.of("admin_epoch", "epoch", "num_updates");
+
+    private static final Pattern POSITION = Pattern.compile("\\d{1,9}");
 
     private CibPatch() {}
 
@@ -51,12 +58,22 @@ public final class CibPatch {
      * @throws IllegalArgumentException where the roots differ in name, or have children of the same name and id
      */
     public static Element between(Element before, Element after) {
+        return changes(before, after).with(RESULT, Digest.of(after));
+    }
+
+    /** The same with a digest whose cost follows the change. Release 0.2.0 applies such a patch without that check. */
+    public static Element withTreeDigest(Element before, Element after) {
+        return changes(before, after).with(TREE_RESULT, TreeDigest.of(after));
+    }
+
+    /** The same without a digest of the result, which {@link #applyToObjects} would ignore. */
+    public static Element changes(Element before, Element after) {
         List<Element> parts = new ArrayList<>();
         if (before.name().equals("cib")) {
             parts.add(Element.of("version").and(version("source", before)).and(version("target", after)));
         }
         parts.addAll(PatchWriter.changes(before, after));
-        return Element.of("diff", "format", "2", RESULT, Digest.of(after)).withChildren(parts);
+        return Element.of("diff", "format", "2").withChildren(parts);
     }
 
     private static Element version(String name, Element cib) {
@@ -115,7 +132,9 @@ public final class CibPatch {
 
     private static Application checked(Application.Applied applied, Element patch) {
         String wanted = patch.attribute(RESULT, "");
-        return wanted.isEmpty() || wanted.equals(Digest.of(applied.document()))
+        String wantedTree = patch.attribute(TREE_RESULT, "");
+        return (wanted.isEmpty() || wanted.equals(Digest.of(applied.document())))
+                        && (wantedTree.isEmpty() || wantedTree.equals(TreeDigest.of(applied.document())))
                 ? applied
                 : new Application.Refused(
                         true,
@@ -168,8 +187,38 @@ public final class CibPatch {
 
     /** The document while changes are being applied to it. */
     private static final class Patcher {
+        private static final int MAX_GROWING = 16;
+
         private Element document;
         private final boolean objectsOnly;
+
+        /** Elements that gain children, and are not in the document yet: it would be copied for each of thousands. */
+        private final Map<Place, Growing> growing = new TreeMap<>();
+
+        private record Growing(List<Element> children, Set<List<String>> keys) {
+            static Growing of(Element parent) {
+                return new Growing(new ArrayList<>(parent.children()), new LinkedHashSet<>());
+            }
+
+            /** Searches for a single addition, and builds an index for further ones. */
+            boolean has(Element added, boolean first) {
+                if (first) {
+                    return children.stream()
+                            .anyMatch(c -> c.id().equals(added.id()) && c.name().equals(added.name()));
+                }
+                if (keys.isEmpty()) {
+                    children.forEach(child -> keys.add(List.of(child.name(), child.id())));
+                }
+                return keys.contains(List.of(added.name(), added.id()));
+            }
+
+            void add(Element added, int position) {
+                children.add(Math.min(position, children.size()), added);
+                if (!keys.isEmpty()) {
+                    keys.add(List.of(added.name(), added.id()));
+                }
+            }
+        }
 
         Patcher(Element document, boolean objectsOnly) {
             this.document = document;
@@ -183,12 +232,32 @@ public final class CibPatch {
                     return new Application.Refused(true, problem.get());
                 }
             }
+            flush();
             return new Application.Applied(document);
+        }
+
+        private void flush() {
+            growing.forEach((place, parent) ->
+                    document = place.edit(document, e -> Optional.of(e.withChildren(parent.children()))));
+            growing.clear();
+        }
+
+        /** Whether a creation at this place neither depends on the additions so far, nor moves their places. */
+        private boolean isIndependent(Place place) {
+            return growing.size() < MAX_GROWING
+                    && growing.keySet().stream()
+                            .allMatch(other -> other.equals(place) || !(other.within(place) || place.within(other)));
         }
 
         private Optional<String> apply(Element change) {
             String path = change.attribute("path", "");
             Optional<Place> place = Steps.resolve(document, path);
+            boolean creates = change.attribute("operation", "").equals("create");
+            if (!growing.isEmpty()
+                    && !(creates && place.filter(this::isIndependent).isPresent())) {
+                flush();
+                place = Steps.resolve(document, path);
+            }
             if (place.isEmpty()) {
                 return Optional.of("the patch changes " + path + ", which does not exist");
             }
@@ -247,20 +316,20 @@ public final class CibPatch {
         }
 
         private Optional<String> create(Element change, Place parent) {
-            Element into = parent.in(document);
+
             if (change.children().size() != 1) {
                 return Optional.of("the patch creates " + change.children().size() + " elements in one change at "
                         + change.attribute("path", ""));
             }
             Element added = change.children().get(0);
-            boolean there = (objectsOnly || !added.id().isEmpty())
-                    && into.children().stream()
-                            .anyMatch(c -> c.id().equals(added.id()) && c.name().equals(added.name()));
+            boolean first = !growing.containsKey(parent);
+            Growing into = growing.computeIfAbsent(parent, place -> Growing.of(place.in(document)));
+            boolean there = (objectsOnly || !added.id().isEmpty()) && into.has(added, first);
             if (there) {
                 return Optional.of("the patch creates " + change.attribute("path", "") + "/" + Steps.key(added)
                         + ", which already exists");
             }
-            document = parent.set(document, inserted(into, added, position(change)));
+            into.add(added, position(change));
             return Optional.empty();
         }
 
@@ -292,7 +361,7 @@ public final class CibPatch {
 
         static int position(Element change) {
             String position = change.attribute("position", "");
-            return position.matches("\\d{1,9}") ? Integer.parseInt(position) : Integer.MAX_VALUE;
+            return POSITION.matcher(position).matches() ? Integer.parseInt(position) : Integer.MAX_VALUE;
         }
     }
 }

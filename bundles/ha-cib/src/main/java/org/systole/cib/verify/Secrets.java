@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.systole.cib.ChangedRange;
 import org.systole.cib.Element;
 import org.systole.support.SecretNames;
 
@@ -90,12 +91,23 @@ public final class Secrets {
     }
 
     private static boolean isCovered(Element element) {
-        return isSecret(element) && element.attribute("value", "").equals(STARS);
+        return element.attribute("value", "").equals(STARS) && isSecret(element);
     }
 
     /** Whether there are stars in place of a secret. */
     public static boolean hasStars(Element element) {
-        return element.descendants().anyMatch(Secrets::isCovered);
+        return element.anyMatch(Secrets::isCovered);
+    }
+
+    /** The same, without looking at the parts that the stored document has too. */
+    public static boolean addsStars(Element stored, Element given) {
+        ChangedRange range = ChangedRange.of(stored.children(), given.children());
+        List<Element> old = range.in(stored.children());
+        List<Element> changed = range.in(given.children());
+        return isCovered(given)
+                || (old.size() == 1 && changed.size() == 1
+                        ? addsStars(old.get(0), changed.get(0))
+                        : changed.stream().anyMatch(Secrets::hasStars));
     }
 
     /**
@@ -103,7 +115,7 @@ public final class Secrets {
      * back. They also stand for a reference to the secret store. Stars stay where the object has no value of that name.
      */
     public static Element restored(Element stored, Element given) {
-        if (!hasStars(given)) {
+        if (!addsStars(stored, given)) {
             return given;
         }
         Map<String, String> values = new TreeMap<>();

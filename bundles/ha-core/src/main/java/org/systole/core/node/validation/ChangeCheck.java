@@ -221,19 +221,23 @@ public final class ChangeCheck {
                 .map(now.state()::node)
                 .filter(NodeRecord::online)
                 .toList();
-        Map<NodeId, String> released = new TreeMap<>();
-        online.forEach(node -> released.put(node.node(), releasedDirectories(node, after)));
+        Map<NodeId, String> directories = new TreeMap<>();
+        Function<NodeRecord, String> released =
+                node -> directories.computeIfAbsent(node.node(), key -> releasedDirectories(node, after));
         Map<NodeId, List<Question>> sheets = new TreeMap<>();
         after.resources().stream()
                 .filter(resource -> !(resource instanceof Bundle)) // which is left alone
                 .flatMap(resource -> resource.primitives())
                 .filter(p -> !p.connection())
+                .filter(p -> p.parametersVary()
+                        || !after.sharesPrimitive(p.id(), before)
+                        || !secrets.all().isEmpty())
                 .forEach(p -> online.stream()
                         .filter(node -> p.fencing()
                                 ? !now.state().isWorker(node.node())
                                 : after.scopes().includes(p.id(), node.node()))
                         .filter(node -> AgentTemplate.covers(node.agents(), p.agent()))
-                        .forEach(node -> question(p, node, before, after, online, released.get(node.node()), secrets)
+                        .forEach(node -> question(p, node, before, after, online, released, secrets)
                                 .filter(q -> q.active() || !DELETING.contains(request.operation()))
                                 // A node is probed also for a resource that it may not run.
                                 .filter(q -> mayRun(after, p, node) || ReservedAddresses.isAddressAgent(p.agent()))
@@ -249,7 +253,7 @@ public final class ChangeCheck {
             Configuration before,
             Configuration after,
             List<NodeRecord> online,
-            String released,
+            Function<NodeRecord, String> released,
             KeptSecrets secrets) {
         // No node has stored the change's secrets yet, so the question brings them.
         SortedMap<String, String> is = secrets.revealed(primitive.id(), parameters(primitive, node, after));
@@ -264,7 +268,7 @@ public final class ChangeCheck {
                         is,
                         was.orElse(new TreeMap<>()),
                         was.isPresent() && wouldRestart(primitive, after, online),
-                        released));
+                        released.apply(node)));
     }
 
     private static boolean wouldRestart(Primitive primitive, Configuration after, List<NodeRecord> online) {

@@ -46,6 +46,15 @@ final class ServiceUsers {
         this.allowed = new AllowedNodes(state.view(), rules);
     }
 
+    /** All that {@link #of} depends on. Most changes of the configuration leave it equal. */
+    List<Object> uses() {
+        List<Object> uses = new ArrayList<>();
+        byAgent.forEach((agent, users) ->
+                uses.add(List.of(agent, users.stream().map(Primitive::id).toList())));
+        alerts.forEach(alert -> uses.add(List.of(alert.id(), alert.notifierType())));
+        return uses;
+    }
+
     /** What uses any of the files of one plug-in. */
     PluginView.Dependents of(List<PluginFile> files) {
         Set<String> services =
