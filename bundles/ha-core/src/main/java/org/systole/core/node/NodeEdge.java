@@ -289,8 +289,11 @@ final class NodeEdge implements Effect.Visitor<Void> {
 
     @Override
     public Void readPower(Effect.ReadPower effect) {
-        parts.fencing().readPower(() -> devices().device(effect.device()), effect.nodes(), off -> parts.tell()
-                .accept(new Event.PowerRead(effect.device(), off)));
+        parts.fencing()
+                .readPower(
+                        () -> devices(List.of(effect.device())).device(effect.device()),
+                        effect.nodes(),
+                        off -> parts.tell().accept(new Event.PowerRead(effect.device(), off)));
         return null;
     }
 
