@@ -111,7 +111,7 @@ public final class Join {
             tryLargeMessages(talk, token);
             Element hello = Element.of("hello", "name", name, "level", String.valueOf(LogLevel.NEWEST))
                     .with("time", String.valueOf(System.currentTimeMillis() / 1000));
-            hello = asked.worker() && !asked.clusterKey() ? hello.with("workers-key", "true") : hello;
+            hello = asked.workersKey() ? hello.with("workers-key", "true") : hello;
             talk.say(asked.worker() ? hello.with("worker", "true") : hello);
             Element welcome = answer(talk);
             if (asked.worker()) {
@@ -139,11 +139,12 @@ public final class Join {
             throw new Stop(JoinWords.REFUSED, "workers need version 0.2.0 on all nodes; update the cluster first");
         }
         List<String> keys = Reception.lines(files.childOrEmpty("authkeys"));
-        directory.write(Reception.lines(files.childOrEmpty("ha.cf")), keys);
-        if (!asked.clusterKey() && keys.stream().noneMatch(line -> line.matches("\\d+ worker .*"))) {
-            err.println("Warning: this worker got the cluster key, because the voter runs version 0.2.0. After updating"
-                    + " the voters, replace authkeys with the output of: systole worker key");
+        if (asked.workersKey() && keys.stream().noneMatch(line -> line.matches("\\d+ worker .*"))) {
+            throw new Stop(
+                    JoinWords.REFUSED,
+                    "the workers' key needs version 0.3.0 on all voters; update them first, or omit --workers-key");
         }
+        directory.write(Reception.lines(files.childOrEmpty("ha.cf")), keys);
     }
 
     private void joinAsVoter(JoinWords asked, Socket socket, SealedTalk talk, Element welcome, NewNode directory)

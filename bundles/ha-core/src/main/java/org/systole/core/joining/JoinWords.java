@@ -24,7 +24,7 @@ record JoinWords(
         Optional<String> node,
         boolean again,
         boolean worker,
-        boolean clusterKey,
+        boolean workersKey,
         Map<String, String> devices) {
     static final int USAGE = 64;
     static final int CANNOT_READ = 66;
@@ -45,8 +45,8 @@ record JoinWords(
                 }
                 devices.put(names[0], names[1]);
             }
-            if (parsed.has("cluster-key") && !parsed.has("worker")) {
-                throw wrong("--cluster-key requires --worker; a voter always gets that key");
+            if (parsed.has("workers-key") && !parsed.has("worker")) {
+                throw wrong("--workers-key requires --worker; a voter needs the cluster key");
             }
             Path base = parsed.value("base")
                     .or(() -> Optional.ofNullable(System.getenv("SYSTOLE_BASE")))
@@ -59,7 +59,7 @@ record JoinWords(
                     parsed.value("node"),
                     parsed.has("again"),
                     parsed.has("worker"),
-                    parsed.has("cluster-key"),
+                    parsed.has("workers-key"),
                     devices);
         } catch (UsageError e) {
             throw wrong(e.withoutHelpHint());

@@ -88,21 +88,21 @@ class JoinTest implements Reception.Household {
     }
 
     @Test
-    void aWorkerGetsTheClusterKeyOnlyOnRequest() throws IOException {
+    void aWorkerGetsTheWorkersKeyOnRequest() throws IOException {
         Path keys = directory.resolve("base/authkeys");
         workerKeyRefusal = Optional.of("a voter is too old");
-        assertThat(join("-", "--worker")).isEqualTo(77);
-        assertThat(said()).contains("a voter is too old", "--cluster-key");
+        assertThat(join("-", "--worker", "--workers-key")).isEqualTo(77);
+        assertThat(said()).contains("a voter is too old", "--workers-key");
         assertThat(added).isEmpty();
 
         workerKeyRefusal = Optional.empty();
-        assertThat(join("-", "--worker")).as(said()).isZero();
+        assertThat(join("-", "--worker", "--workers-key")).as(said()).isZero();
         assertThat(keys).hasContent("auth 1\n1 worker derived\n");
 
         reception.close();
         reception = Reception.open(this, "127.0.0.1", 0, Duration.ofMinutes(1));
-        assertThat(join("-", "--again", "--cluster-key")).isEqualTo(64);
-        assertThat(join("-", "--again", "--worker", "--cluster-key")).as(said()).isZero();
+        assertThat(join("-", "--again", "--workers-key")).isEqualTo(64);
+        assertThat(join("-", "--again", "--worker")).as(said()).isZero();
         assertThat(Files.readString(keys, StandardCharsets.ISO_8859_1)).contains("1 sha1 ");
         assertThat(said()).doesNotContain("Warning");
     }

@@ -68,7 +68,7 @@ public final class LocalSubcommands {
                     BASE,
                     NAME,
                     Option.flag(' ', "worker", "run resources without a vote, with the workers' key"),
-                    Option.flag(' ', "cluster-key", "with --worker: get the cluster key, and all rights of a voter"),
+                    Option.flag(' ', "workers-key", "with --worker: get only the workers' key, not the cluster key"),
                     Option.flag(' ', "again", "the machine was a node before; move its ha.cf and Raft log to a backup"),
                     Option.value(
                             ' ',
