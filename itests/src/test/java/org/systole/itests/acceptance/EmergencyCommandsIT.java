@@ -65,20 +65,33 @@ class EmergencyCommandsIT {
         assertThat(systole("fence history node2")).containsPattern("node2 off confirmed .*smoke");
     }
 
-    /** The two fencings before this one have reached the limit of three nodes. */
+    /** Three nodes allow two fencings of running nodes within ten minutes. Those of an operator do not count. */
     private void releaseLetsAHeldFencingProceed() throws Exception {
         systole("resource create stuck ocf:test:Daemon port=8001 --disabled");
         systole("constraint location stuck prefers node3");
+        for (int reboots = 2; reboots <= 3; reboots++) {
+            failAStopOnNode3();
+            awaitRebootsOfNode3(reboots);
+        }
+        failAStopOnNode3();
+        awaitStatus("node3 is not fenced");
+        assertThat(cluster.device().commands("node3")).hasSize(2 * 3);
+
+        systole("fence release --reason test");
+
+        awaitRebootsOfNode3(4);
+    }
+
+    private void failAStopOnNode3() {
         systole("resource start stuck --wait");
         cluster.require("node3", "touch /run/stuck.fail-stop");
         systole("resource stop stuck");
-        awaitStatus("node3 is not fenced");
-        assertThat(cluster.device().commands("node3")).hasSize(2);
+    }
 
-        systole("fence release --reason test");
+    private void awaitRebootsOfNode3(int reboots) {
         await().atMost(TestCluster.LIMIT)
                 .untilAsserted(
-                        () -> assertThat(cluster.device().commands("node3")).containsExactly("off", "on", "off", "on"));
+                        () -> assertThat(cluster.device().commands("node3")).hasSize(2 * reboots));
         cluster.awaitSettled();
     }
 
