@@ -65,7 +65,18 @@ final class FencingOrders {
                         || (problem.code() == ProblemCode.FAILOVER_NO_FENCING
                                 && problem.subject().equals(node.value())))
                 .findFirst()
-                .ifPresent(problem -> session.warn("Warning: The fencing may not succeed: " + problem.cause()));
+                .map(Problem::cause)
+                .or(() -> failedAttempt(node))
+                .ifPresent(cause -> session.warn("Warning: The fencing may not succeed: " + cause));
+    }
+
+    /** The last attempt that has ended, if it was not confirmed. */
+    private Optional<String> failedAttempt(NodeId node) {
+        return FencingHistory.of(session, Optional.of(node)).stream()
+                .filter(f -> !f.outcome().equals("pending"))
+                .reduce((a, b) -> b)
+                .filter(f -> !isEnd(f, node))
+                .map(f -> "latest attempt: " + FencingHistory.line(f, FencingHistory.show(session)));
     }
 
     private long delay() throws UsageError {
