@@ -53,8 +53,8 @@ class RemedyCommandsTest {
     private static final Pattern ARGUMENT = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|\\S)+");
 
     /** Regular expressions, and constants of the protocols. */
-    private static final Pattern NOT_FOR_USERS =
-            Pattern.compile("\\(\\?[:s]|systole \\.\\*|\\tsystole node\\t|^systole (fingerprint|seal 1|worker 1)");
+    private static final Pattern NOT_FOR_USERS = Pattern.compile(
+            "\\(\\?[:s]|systole \\.\\*|\\tsystole node\\t|^systole (fingerprint|seal 1|worker 1|\\w+s' )");
 
     private static final List<Text> TEXTS = new ArrayList<>();
 
