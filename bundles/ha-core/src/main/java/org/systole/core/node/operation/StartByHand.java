@@ -45,12 +45,24 @@ final class StartByHand {
 
     /** Why it must not be done; empty if it may, until {@link #end}. */
     Optional<String> refusal() {
-        return notLeftAlone().or(this::claimed).or(this::notAdmitted);
+        return outsideScope().or(this::notLeftAlone).or(this::claimed).or(this::notAdmitted);
     }
 
     /** It is done, or was refused: another node may be asked for it. */
     void end() {
         cluster.refusal(mark(Optional.empty()));
+    }
+
+    /** The cluster does not probe there, so it would never learn of the instance. */
+    private Optional<String> outsideScope() {
+        NodeSnapshot seen = now.get();
+        Configuration configuration = seen.state().view();
+        return configuration
+                .primitive(call.resource())
+                .filter(primitive -> !configuration.scopes().includes(primitive.id(), seen.self()))
+                .map(primitive -> seen.self() + " is not in the scope of " + primitive.id()
+                        + ", so the cluster would not detect it here and could start it a second time. Use a node"
+                        + " that its resource-discovery constraints allow; see: systole why " + primitive.id());
     }
 
     /** Why the cluster might start or promote it elsewhere meanwhile. */

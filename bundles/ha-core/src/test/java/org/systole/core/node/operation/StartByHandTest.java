@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.patch.CibPatch;
 import org.systole.cib.view.Definition;
 import org.systole.core.command.LocalAgents.Call;
 import org.systole.core.model.Incarnation;
@@ -128,6 +130,19 @@ class StartByHandTest {
     void itMustNotWhileTheOtherNodeMayHaveIt() {
         apply(new Entry.Lost(1, THERE, Optional.of(life(THERE)), "a test", 102));
         assertThat(start().refusal()).hasValueSatisfying(why -> assertThat(why).contains("fenced"));
+    }
+
+    /** The earlier probe has found it stopped here, but no probe would follow the start. */
+    @Test
+    void aStartOutsideTheScopeIsRefused() throws Xml.Malformed {
+        Element location = Xml.parse(
+                "test", "<rsc_location id='l' rsc='web' node='there' score='1' resource-discovery='exclusive'/>");
+        Element before = state.configurationDocument();
+        Element after = before.mapChildren(configuration -> configuration.mapChildren(
+                section -> section.name().equals("constraints") ? section.and(location) : section));
+        apply(new Entry.Configure(CibPatch.between(before, after), "ana", "cibadmin", "test", 102));
+        assertThat(start().refusal())
+                .hasValueSatisfying(why -> assertThat(why).contains("here is not in the scope of web"));
     }
 
     @Test
