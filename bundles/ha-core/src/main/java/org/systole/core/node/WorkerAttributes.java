@@ -16,6 +16,7 @@ import org.systole.cib.view.CloneSet;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeRecord;
 import org.systole.core.state.WorkerView;
 
 /**
@@ -28,6 +29,10 @@ record WorkerAttributes(ClusterState state, NodeId worker) {
 
     private static final Set<String> SETS = Set.of("instance_attributes", "utilization", "cluster_property_set");
 
+    /** Prefixes of Systole's own private attributes, which a resource with a similar id must not make writable. */
+    private static final List<String> RESERVED_PRIVATE =
+            List.of("by-hand-", "dead-links", "mailbox-lease", "shared-file:");
+
     /** About a transient attribute. */
     boolean maySet(NodeId node, String name, Optional<String> value) {
         long others = state.node(node).attributes().entrySet().stream()
@@ -35,9 +40,15 @@ record WorkerAttributes(ClusterState state, NodeId worker) {
                 .mapToLong(attribute ->
                         attribute.getKey().length() + attribute.getValue().length())
                 .sum();
-        return mayName(node, name)
+        return mayName(node, agentsName(name))
                 && value.map(text -> others + name.length() + text.length() <= MAX_CHARACTERS)
                         .orElse(true);
+    }
+
+    /** The name that an agent has given to {@code attrd_updater --private}. Any other name stays as it is. */
+    private static String agentsName(String name) {
+        String rest = name.startsWith(NodeRecord.PRIVATE) ? name.substring(NodeRecord.PRIVATE.length()) : name;
+        return RESERVED_PRIVATE.stream().anyMatch(rest::startsWith) ? name : rest;
     }
 
     private boolean mayName(NodeId node, String name) {

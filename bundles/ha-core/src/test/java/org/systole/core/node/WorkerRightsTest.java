@@ -33,6 +33,7 @@ import org.systole.core.state.EntryCodec;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
 
 /** The workers w and peer share the promotable clone of db. */
 class WorkerRightsTest {
@@ -62,7 +63,11 @@ class WorkerRightsTest {
 
     @BeforeEach
     void seed() throws Xml.Malformed {
-        Entry seed = new Entry.Seed("id", Xml.parse("cib", CIB), List.of(WORKER, new NodeId("peer"), OTHER), 1);
+        seed(CIB);
+    }
+
+    private void seed(String cib) throws Xml.Malformed {
+        Entry seed = new Entry.Seed("id", Xml.parse("cib", cib), List.of(WORKER, new NodeId("peer"), OTHER), 1);
         state = Applier.apply(ClusterState.empty(), new Position(1, 1), seed).state();
     }
 
@@ -154,6 +159,25 @@ class WorkerRightsTest {
                         "//node[@id='" + node + "']",
                         "<instance_attributes id='s'><nvpair id='n' name='" + name
                                 + "' value='1'/></instance_attributes>"))
+                .contains(outcome);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "db, peer, db-lsn, forwarded",
+        "db, peer, lsn, permission denied",
+        "db, other, db-lsn, permission denied",
+        "mailbox, peer, mailbox-state, forwarded",
+        "mailbox, peer, mailbox-lease, permission denied",
+        "dead, peer, dead-links, permission denied",
+        "by, peer, by-hand-web, permission denied",
+        "shared, peer, shared-file:/etc/a, permission denied"
+    })
+    void privateAttributesFollowTheSameRuleExceptThoseOfSystole(String id, String node, String name, String outcome)
+            throws IOException, Xml.Malformed {
+        seed(CIB.replace("id='db'", "id='" + id + "'"));
+        assertThat(ask(new Verb.SetTransientAttribute(
+                        new NodeId(node), NodeRecord.PRIVATE + name, Optional.of("1"), "test")))
                 .contains(outcome);
     }
 
