@@ -57,6 +57,11 @@ public final class KeyRotation {
         return listed;
     }
 
+    /** The keys for a new copy on a worker. One that is kept only for outdated workers must not spread further. */
+    public KeyRing issued() {
+        return listed.keys().containsKey(used.active()) ? listed.sendingWith(used.active()) : used;
+    }
+
     /** Whether all that the file says is done. */
     public boolean done() {
         return used.active() == listed.active()

@@ -134,6 +134,19 @@ class KeyRotationTest {
     }
 
     @Test
+    void aRemovedKeyIsIssuedOnlyWhileTheNodeSendsWithIt() {
+        nodes.values().forEach(node -> node.list(keys(2, "", "new")));
+        assertThat(node(1).issued()).hasToString("keys [1, 2], sending with 1");
+
+        for (int i = 0; i < ROUNDS; i++) {
+            nodes.forEach((name, node) -> node.heard(answersTo(name), new TreeSet<>(Set.of(new NodeId("io1")))));
+        }
+
+        assertThat(node(1).used()).hasToString("keys [1, 2], sending with 2");
+        assertThat(node(1).issued()).hasToString("keys [2], sending with 2");
+    }
+
+    @Test
     void waitsForAMemberThatSaysNothing() {
         node(1).list(keys(2, "old", "new"));
         SortedMap<NodeId, byte[]> answers = answersTo(new NodeId("n1"));

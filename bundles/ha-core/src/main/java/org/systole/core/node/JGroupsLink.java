@@ -106,7 +106,7 @@ final class JGroupsLink implements ClusterLink {
 
     @Override
     public Optional<KeyRing> keys() {
-        return Optional.of(keys.used());
+        return Optional.of(keys.issued());
     }
 
     @Override

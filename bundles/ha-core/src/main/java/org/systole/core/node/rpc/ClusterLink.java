@@ -61,7 +61,7 @@ public interface ClusterLink extends NodeServices.Service, AutoCloseable {
     /** Sets what decides on the requests of workers with the workers' key. */
     default void filterWorkersWith(RequestFilter filter) {}
 
-    /** The keys in use; empty for a link that is not encrypted. */
+    /** The keys in use, except those kept only for outdated workers; empty for a link that is not encrypted. */
     default Optional<KeyRing> keys() {
         return Optional.empty();
     }

@@ -169,6 +169,13 @@ public final class KeyRounds implements AutoCloseable {
         }
     }
 
+    /** See {@link KeyRotation#issued}. */
+    public KeyRing issued() {
+        synchronized (rotation) {
+            return rotation.issued();
+        }
+    }
+
     private boolean done() {
         synchronized (rotation) {
             return rotation.done();
