@@ -376,9 +376,11 @@ final class Status {
         if (node.state().equals("online")) {
             return node.name() + " ok";
         }
+        // If the node is unclean, a confirmed fencing belongs to an earlier loss.
         Optional<FencingRecord> last = snapshot.fencing().stream()
-                .filter(f -> f.target().value().equals(node.name()))
-                .reduce((a, b) -> b);
+                .filter(f -> f.target().value().equals(node.name()) && !f.how().equals("on"))
+                .reduce((a, b) -> b)
+                .filter(f -> !(node.unclean() && f.outcome().equals("confirmed")));
         String fenced = node.online()
                 ? ""
                 : last.map(f -> ", fencing " + f.outcome()
