@@ -67,7 +67,7 @@ public final class LocalSubcommands {
                     LOCAL,
                     BASE,
                     NAME,
-                    Option.flag(' ', "worker", "run resources without a vote, with the workers' key"),
+                    Option.flag(' ', "worker", "run resources without a vote; gets the cluster key by default"),
                     Option.flag(' ', "workers-key", "with --worker: get only the workers' key, not the cluster key"),
                     Option.flag(' ', "again", "the machine was a node before; move its ha.cf and Raft log to a backup"),
                     Option.value(
