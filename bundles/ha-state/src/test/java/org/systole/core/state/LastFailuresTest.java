@@ -3,7 +3,6 @@ package org.systole.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.state.StateBuilder.life;
 
-import org.systole.policy.state.ClusterReports;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +20,7 @@ import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
 import org.systole.policy.SnapshotInput;
+import org.systole.policy.state.ClusterReports;
 
 /** Which failures the rendered status shows, and that a recovered one changes no plan. */
 class LastFailuresTest {
