@@ -33,6 +33,7 @@ public final class FailoverReadiness {
     private final SortedMap<NodeId, Incarnation> presentMembers;
 
     private final FencingReadiness fencing;
+    private final boolean atWorkerLimit;
 
     /** Takes the cluster time in seconds since the epoch. */
     public FailoverReadiness(ClusterState state, View view, long at) {
@@ -43,11 +44,17 @@ public final class FailoverReadiness {
         this.presentMembers = new TreeMap<>(view.members());
         presentMembers.keySet().removeIf(state::isWorker);
         this.fencing = new FencingReadiness(state);
+        this.atWorkerLimit = isAtWorkerLimit(state, at);
     }
 
     /** The same cluster with another {@code <configuration>}. */
     public FailoverReadiness with(Element configuration) {
         return new FailoverReadiness(state.assuming(configuration), view, at);
+    }
+
+    /** Whether the forecast for a worker has a condition that ends by time alone. */
+    public static boolean isAtWorkerLimit(ClusterState state, long at) {
+        return !state.roll().workers().isEmpty() && WorkerFencingGuard.mayBeAtLimit(state, at);
     }
 
     public boolean needsFencing(NodeId lost) {
@@ -102,12 +109,18 @@ public final class FailoverReadiness {
             return Coverage.none(breaker("the next failed node"));
         }
         Coverage coverage = fencing.of(lost, known);
+        String condition = atWorkerLimit && state.isWorker(lost)
+                ? ", but after the recent losses perhaps only if its device reports it as off (worker-fencing-limit)"
+                : "";
         return coverage.obstacle().isPresent()
                 ? coverage
                 : new Coverage(
                         Optional.empty(),
                         coverage.verified(),
-                        detection + coverage.method() + (coverage.verified() ? "" : " (no device check yet)"));
+                        detection
+                                + coverage.method()
+                                + (coverage.verified() ? "" : " (no device check yet)")
+                                + condition);
     }
 
     private Optional<Problem> quorum(Knowledge known) {

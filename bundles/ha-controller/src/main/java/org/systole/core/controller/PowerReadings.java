@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
-import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology;
@@ -53,7 +52,6 @@ final class PowerReadings {
     private static final Schedule AT_ONCE = new Schedule(Long.MIN_VALUE, FIRST_PAUSE_MILLIS);
 
     private final Knowledge known;
-    private final FencingDeviceCache cache = new FencingDeviceCache();
     private final SortedMap<NodeId, Loss> losses = new TreeMap<>();
     private final SortedMap<String, Schedule> schedules = new TreeMap<>();
 
@@ -96,7 +94,7 @@ final class PowerReadings {
         if (workers.isEmpty()) {
             return;
         }
-        FencingDevices devices = cache.of(known.state);
+        FencingDevices devices = known.fencingDevices();
         FencingTopology topology =
                 FencingTopology.of(devices, known.state.fencing().reports());
         List<Object> inputs =

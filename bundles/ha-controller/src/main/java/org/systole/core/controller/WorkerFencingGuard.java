@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibVersion;
@@ -86,8 +87,7 @@ final class WorkerFencingGuard {
     }
 
     private void evaluate(Set<NodeId> enablesNothing) {
-        List<Demand> lost = known.state.fencing().demands().values().stream()
-                .filter(demand -> demand.how().isEmpty() && demand.byCluster() && known.state.isWorker(demand.target()))
+        List<Demand> lost = lostWorkers(known.state)
                 .filter(demand -> !known.view.members().containsKey(demand.target()))
                 .filter(demand -> demand.since() > releasedAt())
                 .toList();
@@ -141,17 +141,39 @@ final class WorkerFencingGuard {
 
     /** When the cluster fenced each worker that may have been running, and that has not returned. */
     private Collection<Long> completedFencings() {
-        SortedMap<NodeId, Long> times = new TreeMap<>();
-        known.state.fencingHistory().stream()
-                .filter(attempt -> attempt.cuts() && attempt.outcome() == Fencing.Outcome.CONFIRMED)
-                .filter(attempt -> Demand.isCluster(attempt.order().who()) && known.state.isWorker(attempt.target()))
-                .filter(attempt -> known.state.node(attempt.target()).fenced())
-                .forEach(attempt -> times.merge(attempt.target(), attempt.at(), Math::max));
+        SortedMap<NodeId, Long> times = fencedWorkers(known.state);
         // A release covers the workers that were lost by then, however late their turn came.
         times.entrySet()
                 .removeIf(fenced -> power.hadLostPower(fenced.getKey(), fenced.getValue())
                         || power.lostAt(fenced.getKey()).orElse(fenced.getValue()) <= releasedAt());
         return times.values();
+    }
+
+    private static SortedMap<NodeId, Long> fencedWorkers(ClusterState state) {
+        SortedMap<NodeId, Long> times = new TreeMap<>();
+        state.fencingHistory().stream()
+                .filter(attempt -> attempt.cuts() && attempt.outcome() == Fencing.Outcome.CONFIRMED)
+                .filter(attempt -> Demand.isCluster(attempt.order().who()) && state.isWorker(attempt.target()))
+                .filter(attempt -> state.node(attempt.target()).fenced())
+                .forEach(attempt -> times.merge(attempt.target(), attempt.at(), Math::max));
+        return times;
+    }
+
+    private static Stream<Demand> lostWorkers(ClusterState state) {
+        return state.fencing().demands().values().stream()
+                .filter(demand -> demand.how().isEmpty() && demand.byCluster() && state.isWorker(demand.target()));
+    }
+
+    /**
+     * Whether one more loss at this cluster time can exceed the limit. Only the coordinator knows which of the earlier
+     * ones do not count because the worker had lost its power.
+     */
+    static boolean mayBeAtLimit(ClusterState state, long at) {
+        long released = state.fencing().brake().released().at();
+        return Stream.concat(lostWorkers(state).map(Demand::since), fencedWorkers(state).values().stream())
+                        .filter(time -> time > released && at - time <= WINDOW_SECONDS)
+                        .count()
+                >= state.options().workerFencingLimit();
     }
 
     private void hold(NodeId worker, String reason) {

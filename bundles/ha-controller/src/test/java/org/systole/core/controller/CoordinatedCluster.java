@@ -107,6 +107,10 @@ final class CoordinatedCluster {
         return "<primitive id='" + id + "' class='ocf' provider='x' type='Y'/>";
     }
 
+    FailoverReadiness readiness() {
+        return new FailoverReadiness(state(), members.known.view, members.known.at());
+    }
+
     ClusterState state() {
         return members.known.state;
     }

@@ -102,6 +102,18 @@ class WorkerFencingGuardTest {
     }
 
     @Test
+    void theForecastNamesTheLimitWhileOneMoreLossCanExceedIt() {
+        CoordinatedCluster cluster = cluster();
+        assertThat(forecast(unreachable(cluster, 1, 3).confirmFencings())).doesNotContain("worker-fencing-limit");
+        assertThat(forecast(unreachable(cluster, 1, 3, 5).confirmFencings())).contains("worker-fencing-limit");
+        assertThat(forecast(cluster.runFor(35))).contains("fenced by").doesNotContain("worker-fencing-limit");
+    }
+
+    private static String forecast(CoordinatedCluster cluster) {
+        return cluster.readiness().ifLost(worker(7)).method();
+    }
+
+    @Test
     void workersThatTheClusterHasSwitchedOffStillCount() {
         CoordinatedCluster cluster = unreachable(cluster(), 1, 3, 5).runFor(5);
         cluster.off.addAll(List.of(worker(1), worker(3), worker(5)));

@@ -121,11 +121,12 @@ public record NodeSnapshot(
 
     /**
      * Counts what leaves the status by time alone: acknowledgements, failures, and the fencings that the circuit
-     * breaker sees.
+     * breaker and the limit for workers see.
      */
     public long expiring() {
         return Acknowledgement.parse(state.options().get(Acknowledgement.OPTION, ""), Instant.ofEpochSecond(time))
                         .size()
+                + (FailoverReadiness.isAtWorkerLimit(state, time) ? 1 : 0)
                 + LastFailures.withoutExpired(displayed, time).nodes().values().stream()
                         .mapToLong(node -> node.failures().byResource().size())
                         .sum()
