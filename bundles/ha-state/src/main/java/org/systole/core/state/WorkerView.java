@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.Derived;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
 
@@ -19,6 +20,10 @@ import org.systole.cib.verify.Secrets;
 public final class WorkerView {
     /** Only the scheduler causes these, and only within the scope. A worker can cause a probe of any resource. */
     private static final Set<String> SCHEDULED = Set.of("start", "promote", "demote", "migrate_from");
+
+    private static final Derived<Element> MASKED = new Derived<>(Secrets::masked);
+    private static final Derived<Boolean> HAS_REFERENCE = new Derived<>(object -> object.anyMatch(part ->
+            part.attribute("template").isPresent() || part.attribute("id-ref").isPresent()));
 
     private final ClusterState state;
     private final NodeId worker;
@@ -98,7 +103,8 @@ public final class WorkerView {
                 result = state.configuration().mapChildren(section -> switch (section.name()) {
                     case "alerts" -> section.withChildren(List.of());
                     case "nodes" -> section;
-                    default -> masked(section, section.name().endsWith("_defaults"), referenced);
+                    default -> section.mapChildren(
+                            object -> maskedObject(object, section.name().endsWith("_defaults"), referenced));
                 });
             } while (referenced.size() > known);
             configuration = result;
@@ -106,14 +112,29 @@ public final class WorkerView {
         return configuration;
     }
 
+    /** Where it can, returns an element that other workers and later versions share, with its digest. */
+    @SuppressWarnings("ReferenceEquality") // masking returns an element without secrets itself
+    private Element maskedObject(Element object, boolean isDefault, Set<String> referenced) {
+        Element hidden = MASKED.of(object);
+        if (hidden == object && !HAS_REFERENCE.of(object)) {
+            return object;
+        }
+        if (!isDefault && !object.anyMatch(part -> referenced.contains(part.id()) || isRevealedPrimitive(part))) {
+            return hidden;
+        }
+        Element result = masked(object, isDefault, referenced);
+        return result.equals(object) ? object : result;
+    }
+
+    private boolean isRevealedPrimitive(Element element) {
+        return element.name().equals("primitive") && !element.id().isEmpty() && reveals(new ResourceId(element.id()));
+    }
+
     /** Adds the ids of the templates and shared sets that revealed elements refer to. */
     private Element masked(Element element, boolean inherited, Set<String> referenced) {
         boolean revealed =
                 switch (element.name()) {
-                    case "primitive", "group", "clone", "master" -> element.descendants()
-                            .anyMatch(part -> part.name().equals("primitive")
-                                    && !part.id().isEmpty()
-                                    && reveals(new ResourceId(part.id())));
+                    case "primitive", "group", "clone", "master" -> element.anyMatch(this::isRevealedPrimitive);
                     default -> inherited || referenced.contains(element.id());
                 };
         if (revealed) {

@@ -81,7 +81,7 @@ public final class WorkerViewCodec {
 
     private Element configuration() {
         try {
-            return base.map(before -> CibPatch.between(before.configuration(), view.configuration()))
+            return base.map(before -> CibPatch.withTreeDigest(before.configuration(), view.configuration()))
                     .orElseGet(view::configuration);
         } catch (IllegalArgumentException e) {
             return view.configuration(); // no patch can tell apart siblings with one id
@@ -153,8 +153,9 @@ public final class WorkerViewCodec {
 
     private static ClusterState read(ClusterState before, Element root) {
         Optional<Element> configuration = root.child("configuration")
-                .or(() -> root.child("diff").map(patch -> patched(before.configuration(), patch)))
-                .map(EntryCodec::withoutLocations);
+                .map(EntryCodec::withoutLocations)
+                .or(() -> root.child("diff")
+                        .map(patch -> patched(before.configuration(), EntryCodec.withoutLocations(patch))));
         SortedMap<NodeId, NodeRecord> nodes = new TreeMap<>(before.nodes());
         root.children("removed").forEach(node -> nodes.remove(new NodeId(need(node, "name"))));
         root.children("node").map(node -> readNode(before, node)).forEach(node -> nodes.put(node.node(), node));

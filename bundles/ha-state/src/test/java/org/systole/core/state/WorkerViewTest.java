@@ -42,9 +42,7 @@ class WorkerViewTest {
     }
 
     private void configure(String nodeOfMine) throws Xml.Malformed {
-        Element base = cluster.state().configurationDocument();
-        Element configuration = base.childOrEmpty("configuration");
-        for (String section : List.of(
+        replace(
                 "<resources><template id='t' class='ocf' provider='x' type='Y'>" + password("t", "from-template")
                         + "</template><template id='u' class='ocf' provider='x' type='Y'>" + password("u", "hidden")
                         + "</template><primitive id='derived' template='t'/>"
@@ -53,7 +51,13 @@ class WorkerViewTest {
                         + "<primitive id='pdu' class='stonith' type='Z'>" + password("pdu", "hidden")
                         + "</primitive></resources>",
                 "<constraints>" + scope("mine", nodeOfMine) + scope("other", "n2") + "</constraints>",
-                "<alerts><alert id='a' path='/x'><recipient id='r' value='hidden'/></alert></alerts>")) {
+                "<alerts><alert id='a' path='/x'><recipient id='r' value='hidden'/></alert></alerts>");
+    }
+
+    private void replace(String... sections) throws Xml.Malformed {
+        Element base = cluster.state().configurationDocument();
+        Element configuration = base.childOrEmpty("configuration");
+        for (String section : sections) {
             configuration = configuration.replacing(Xml.parse("test", section));
         }
         Element changed = base.with(
@@ -120,6 +124,37 @@ class WorkerViewTest {
         cluster.result("mine", "n1", 0);
         send();
         assertThat(text(followed)).doesNotContain("violet", "indigo");
+    }
+
+    /** Otherwise a voter copies and hashes everything for each worker, and each worker resolves everything again. */
+    @Test
+    void unchangedObjectsAreSharedAmongWorkersAndVersions() throws Xml.Malformed {
+        send();
+        Element own = sent.orElseThrow().configuration();
+        Element ofStranger = new WorkerView(cluster.state(), new NodeId("n3"), Optional.empty()).configuration();
+        assertThat(resource(own, "mine")).isSameAs(resource(cluster.state().configuration(), "mine"));
+        assertThat(resource(own, "other")).isSameAs(resource(ofStranger, "other"));
+        assertThat(resource(own, "pdu")).isSameAs(resource(ofStranger, "pdu"));
+
+        Element before = followed.configuration();
+        configure("n2");
+        send();
+        assertThat(resource(followed.configuration(), "other")).isSameAs(resource(before, "other"));
+    }
+
+    @Test
+    void aReferenceRevealsOnlyThatSetOfAnotherResource() throws Xml.Malformed {
+        replace("<resources>" + primitive("mine", "<instance_attributes id-ref='lent-s'/>")
+                + primitive("other", password("lent", "borrowed") + password("other", "hidden")) + "</resources>");
+        send();
+        assertThat(received).contains("borrowed").doesNotContain("hidden");
+    }
+
+    private static Element resource(Element configuration, String id) {
+        return configuration.childOrEmpty("resources").children().stream()
+                .filter(resource -> resource.id().equals(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
