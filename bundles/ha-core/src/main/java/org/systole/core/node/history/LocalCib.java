@@ -12,7 +12,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -58,7 +57,7 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
     private final Path placed;
     private final Consumer<String> report;
     private final AtomicReference<ClusterState> newest = new AtomicReference<>();
-    private final ScheduledExecutorService thread = new PeriodicExecutor(
+    private final PeriodicExecutor thread = new PeriodicExecutor(
             DaemonThreads.factory("systole-local-cib"),
             // What comes after the end is not written.
             new ThreadPoolExecutor.DiscardPolicy());
@@ -256,6 +255,11 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
 
     @Override
     public void close() {
+        // A write that is waiting for its turn is made at once.
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        if (due.get()) {
+            thread.execute(this::look);
+        }
         thread.shutdown();
         try {
             // A disk that hangs must not keep the node from ending.

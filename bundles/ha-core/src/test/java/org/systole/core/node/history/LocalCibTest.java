@@ -1,11 +1,13 @@
 package org.systole.core.node.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -105,6 +107,19 @@ class LocalCibTest {
                 .as("status changes write nothing")
                 .isEqualTo(inode);
         assertThat(reports).isEmpty();
+    }
+
+    /** The pause after a large file is longer than a stopping node waits for the disk. */
+    @Test
+    void theLastChangeIsWrittenAtShutdown() throws Exception {
+        configure("x".repeat(1_100_000));
+        local.applied(state);
+        await().pollInterval(Duration.ofMillis(5)).until(() -> Files.exists(copy()));
+        local.look(); // returns when that write has ended
+        configure("last");
+        local.applied(state);
+        local.close();
+        assertThat(text().contains("id=\"last\"")).isTrue();
     }
 
     @Test
