@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.CibVersion;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Primitive;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
@@ -26,6 +29,9 @@ record CompletionWait(Session session) {
 
     /** A node that does not coordinate learns a moment later of a change that was made on another node. */
     private static final Duration FOLLOWER_DELAY = Duration.ofMillis(300);
+
+    /** A worker receives what does not concern it in batches, up to 1.5 s late: see {@code worker.LogFeed}. */
+    private static final Duration WORKER_DELAY = Duration.ofMillis(1800);
 
     private static final long MIN_PAUSE_MILLIS = 5;
     private static final long MAX_PAUSE_MILLIS = 100;
@@ -87,6 +93,9 @@ record CompletionWait(Session session) {
         long begun = System.nanoTime();
         long end = begun + timeout.toNanos();
         long idleSince = begun;
+        long informed = followerDelay.isZero() || !isWorker(session.snapshot())
+                ? begun
+                : begun + Math.min(WORKER_DELAY.toNanos(), timeout.toNanos());
         boolean showsProgress = !session.words().has("quiet") && isOnScreen();
         List<String> shown = List.of();
         Snapshot seen = null;
@@ -108,18 +117,27 @@ record CompletionWait(Session session) {
                 }
                 shown = steps;
             }
+            long time = System.nanoTime();
             if (!idle) {
-                idleSince = System.nanoTime();
-            } else if (now.leadership().self() || System.nanoTime() - idleSince >= followerDelay.toNanos()) {
+                idleSince = time;
+            } else if (now.leadership().self()
+                    || (time - informed >= 0 && time - idleSince >= followerDelay.toNanos())) {
                 return;
             }
-            if (System.nanoTime() - end >= 0) {
+            if (time - end >= 0) {
                 throw new Refusal(
                         ExitCode.TIMEOUT,
                         "Timed out after " + timeout.toSeconds() + "s with actions still pending; see systole status.");
             }
             pause(System.nanoTime() - begun, System.nanoTime() - lookBegun);
         }
+    }
+
+    private static boolean isWorker(Snapshot snapshot) {
+        return Configuration.of(snapshot.cib())
+                .primitive(new ResourceId(snapshot.self().value()))
+                .filter(Primitive::connection)
+                .isPresent();
     }
 
     /** Looks less often the longer the wait has lasted. In a large cluster, plans get a third of a core at most. */

@@ -3,26 +3,71 @@ package org.systole.core.command.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
+import org.systole.core.model.Leadership;
 import org.systole.core.status.PlacementForecast;
 import org.systole.policy.Plan;
 
-/** {@code systole drain --wait} on node1, which coordinates. */
 class CompletionWaitTest {
     private static final Element HEALTHY = FakeCluster.document("/commands/healthy.xml");
 
+    /** On node1, which coordinates. */
     private static ExitCode drain(FakeCluster cluster, String node) {
+        return run(cluster, "systole", "drain", node, "--wait=1");
+    }
+
+    private static ExitCode run(FakeCluster cluster, String... words) {
         Session.Surroundings surroundings = new Session.Surroundings(
                 cluster, entry -> {}, PlanForecast.withScheduler(FakeCluster.CLOCK), FakeCluster.CLOCK);
         return new Commands(surroundings, (program, bug) -> {
                     throw bug;
                 })
-                .run(List.of("systole", "drain", node, "--wait=1"), new FakeTerminal());
+                .run(List.of(words), new FakeTerminal());
+    }
+
+    /** What a worker sees, with the plan for that document. */
+    private static Snapshot onWorker(Element planned) {
+        Element configuration = HEALTHY.childOrEmpty("configuration");
+        Element connection =
+                Element.of("primitive", "id", "w1", "class", "ocf", "provider", "pacemaker", "type", "remote");
+        Snapshot coordinator = FakeCluster.of(planned).planning().snapshot();
+        return new Snapshot(
+                new NodeId("w1"),
+                HEALTHY.replacing(configuration.replacing(
+                        configuration.childOrEmpty("resources").and(connection))),
+                new Leadership(7, Optional.of(coordinator.self()), false),
+                true,
+                coordinator.present(),
+                coordinator.plan(),
+                new TreeMap<>(),
+                List.of(),
+                List.of());
+    }
+
+    @Test
+    void aWorkerWaitsForTheNextBatchOfChanges() {
+        Snapshot busy = onWorker(PlacementForecast.withNodeDown(HEALTHY, "node2"));
+        FakeCluster cluster = FakeCluster.of(HEALTHY).with(onWorker(HEALTHY));
+        CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> cluster.with(busy));
+
+        assertThat(run(cluster, "systole", "wait", "--timeout=3")).isEqualTo(ExitCode.TIMEOUT);
+    }
+
+    @Test
+    void anIdleWorkerDoesNotTimeOutBeforeThatBatch() {
+        assertThat(run(FakeCluster.of(HEALTHY).with(onWorker(HEALTHY)), "systole", "wait", "--timeout=1"))
+                .isEqualTo(ExitCode.OK);
     }
 
     @Test
