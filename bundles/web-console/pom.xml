@@ -11,6 +11,11 @@
   <artifactId>web-console</artifactId>
   <name>Systole: web console</name>
 
+  <properties>
+    <!-- As in the start script of a node. -->
+    <test.module.options>-Djdk.httpserver.maxConnections=200</test.module.options>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-admin</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-management</artifactId><scope>provided</scope></dependency>

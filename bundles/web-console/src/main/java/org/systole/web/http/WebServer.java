@@ -81,7 +81,8 @@ public final class WebServer implements AutoCloseable {
         return http.getAddress().getPort();
     }
 
-    private void answer(HttpExchange exchange, Site site) {
+    /** Only an exception makes the JDK's server forget a broken connection, which else counts towards its limit. */
+    private void answer(HttpExchange exchange, Site site) throws IOException {
         try (exchange) {
             Patience.Watch watch = patience.watch();
             Request request = new Request(exchange, secure, watch);
@@ -98,13 +99,16 @@ public final class WebServer implements AutoCloseable {
                     exchange.getResponseBody().write(response.body());
                 }
             }
+            exchange.getResponseBody().close(); // closing the exchange would hide a failure
         } catch (IOException e) {
             log.debug("A browser disconnected or stopped reading: {}", e.toString());
+            throw e;
         } catch (RuntimeException e) {
             log.error(
                     "SY-1822 The console failed to handle a request for {}.",
                     exchange.getRequestURI().getPath(),
                     e);
+            throw e;
         }
     }
 
