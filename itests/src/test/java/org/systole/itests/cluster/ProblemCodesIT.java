@@ -176,6 +176,7 @@ class ProblemCodesIT {
         provoke(FULL_MAP, "node-offline", "failover-no-quorum");
         cluster.restorePower("node3");
         expect();
+        repair("systole fence release --reason 'forget the fencings of earlier steps'");
         fenceForFailedStop();
         expect();
         fenceForFailedStop();
