@@ -109,7 +109,7 @@ record PairSelection(Session session, Element owner, String kind, String default
         return true;
     }
 
-    /** Options, meta attributes and the modes of a node are instructions to the cluster, whoever sets them. */
+    /** Options, meta attributes, standby and maintenance instruct the cluster, also when an agent sets them. */
     private boolean isRecordedByAgent() {
         boolean instruction = kind.equals("meta_attributes")
                 || (owner.name().equals("node") && name.matches("standby|maintenance"))
