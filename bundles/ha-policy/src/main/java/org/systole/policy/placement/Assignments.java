@@ -27,6 +27,9 @@ final class Assignments {
 
     private final Map<ResourceId, Integer> liked = new LinkedHashMap<>();
     private final Map<ResourceId, List<RuntimeResource>> ranked = new LinkedHashMap<>();
+    /** Hundreds of resources may be colocated with one clone. Cleared when an instance of any clone changes. */
+    private final Map<Object, List<Assignment>> ofClones = new LinkedHashMap<>();
+
     private final int[] assigned;
     /** Services by node and, in it, by the resource of the top level they belong to. */
     private final List<Map<ResourceId, Integer>> load = new ArrayList<>();
@@ -96,7 +99,14 @@ final class Assignments {
         return placed;
     }
 
+    private void changed(Instance instance) {
+        if (instance.primitive().cloned() || instance.primitive().implied() || instance.inside() != null) {
+            ofClones.clear();
+        }
+    }
+
     void forget(Instance instance) {
+        changed(instance);
         Assignment before = assignments.remove(instance.id());
         if (before != null) {
             expect(instance, 1);
@@ -160,6 +170,7 @@ final class Assignments {
 
     /** Takes note that nothing may be placed near the instance, because it failed and may not be touched. */
     void block(Instance instance) {
+        changed(instance);
         blocked.add(instance.id());
     }
 
@@ -185,6 +196,7 @@ final class Assignments {
 
     /** Keeps in which order the copies were fit for promotion: so they count from then on, as wishes may clash. */
     void rank(RuntimeResource.Clone clones, List<RuntimeResource> copies) {
+        ofClones.clear();
         ranked.put(clones.id(), copies);
     }
 
@@ -215,6 +227,11 @@ final class Assignments {
             }
         }
         return all;
+    }
+
+    /** The same, computed once for all callers whose {@code key} is equal. The key must determine {@code counts}. */
+    List<Assignment> assignments(RuntimeResource.Clone clones, Object key, Predicate<Instance> counts) {
+        return ofClones.computeIfAbsent(List.of(clones.id(), key), unused -> assignments(clones, counts));
     }
 
     /** Takes note of the scores an instance was placed by, the newest if it was tried more than once. */

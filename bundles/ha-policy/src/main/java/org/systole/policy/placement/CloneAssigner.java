@@ -46,7 +46,9 @@ final class CloneAssigner {
         int left = max(clones);
         int able = (int) health.nodes().stream().filter(NodeStatus::canRun).count();
         Places places = new Places(clones.config().perNode(), left / Math.max(1, able), avoided(clones));
-        List<RuntimeResource> copies = inTurn(clones, places);
+        boolean contested = isContested(clones, left, able);
+        List<RuntimeResource> copies =
+                inTurn(clones, contested || clones.config().promotable());
         table.rank(clones, copies);
         Set<ResourceId> last = new LinkedHashSet<>();
         for (RuntimeResource copy : copies) {
@@ -57,7 +59,7 @@ final class CloneAssigner {
                     && places.fair(home)
                     && places.room()[home.index()]
                     && placed(copy).allMatch(i -> assigner.bearable(i, home));
-            if (room && stays(copy, home, places, left, last)) {
+            if (room && stays(copy, home, places, contested ? places.room() : places.only(home), left, last)) {
                 places.take(home);
                 left--;
             }
@@ -82,6 +84,15 @@ final class CloneAssigner {
         if (clones.config().promotable() && !bundle) {
             promotion.assign(clones, copies, assigner);
         }
+    }
+
+    /**
+     * Whether a running instance must be compared with the other nodes. With an instance for every node, that comparison
+     * ends on its own node, after a try for each better one. Small clusters make it anyway, to show Pacemaker's scores.
+     */
+    private boolean isContested(RuntimeResource.Clone clones, int instances, int ableNodes) {
+        return health.nodes().size() <= Preferences.MAX_NODES_WITH_CAUSES
+                || instances < (long) ableNodes * clones.config().perNode();
     }
 
     /** How many copies each node has got. */
@@ -114,6 +125,12 @@ final class CloneAssigner {
 
         boolean full(NodeStatus node) {
             return used[node.index()] >= perNode;
+        }
+
+        boolean[] only(NodeStatus node) {
+            boolean[] room = new boolean[used.length];
+            room[node.index()] = true;
+            return room;
         }
 
         /** The nodes that may take another copy, by index. */
@@ -169,15 +186,15 @@ final class CloneAssigner {
                 .thenComparing(t -> -t.company);
     }
 
-    private List<RuntimeResource> inTurn(RuntimeResource.Clone clones, Places places) {
+    private List<RuntimeResource> inTurn(RuntimeResource.Clone clones, boolean competing) {
         return clones.copies().stream()
-                .map(c -> turn(c, places))
+                .map(c -> turn(c, competing))
                 .sorted(Turn.ORDER)
                 .map(Turn::copy)
                 .toList();
     }
 
-    private Turn turn(RuntimeResource copy, Places places) {
+    private Turn turn(RuntimeResource copy, boolean competing) {
         NodeStatus home = nodes(copy).stream().findFirst().map(health::node).orElse(null);
         boolean failed = failed(copy);
         // a group that must not be touched has its place already; any other copy takes it in its turn
@@ -191,8 +208,9 @@ final class CloneAssigner {
                         .anyMatch(i -> assigner.liking(i, home) < 0);
 
         int promise = copy.instances().findFirst().map(assigner::promise).orElse(0);
-        int company =
-                home == null ? 0 : assigner.company(copy.instances().findFirst().orElseThrow(), home);
+        int company = home == null || !competing
+                ? 0
+                : assigner.company(copy.instances().findFirst().orElseThrow(), home);
         return new Turn(copy, banned, promise, home, failed && !banned, company);
     }
 
@@ -234,10 +252,11 @@ final class CloneAssigner {
     /**
      * Keeps the instance on its node if the other instances can fill all better nodes.
      *
+     * @param room the nodes to compare, by index; is changed
      * @param last collects the groups that cannot stay in any case; a stopped instance replaces such a group
      */
-    private boolean stays(RuntimeResource copy, NodeStatus home, Places places, int left, Set<ResourceId> last) {
-        boolean[] room = places.room();
+    private boolean stays(
+            RuntimeResource copy, NodeStatus home, Places places, boolean[] room, int left, Set<ResourceId> last) {
         int reserved = 0;
         while (reserved < left) {
             choosing(copy).forEach(i -> assigner.assign(i, room));

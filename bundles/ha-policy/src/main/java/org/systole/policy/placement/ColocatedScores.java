@@ -111,7 +111,8 @@ final class ColocatedScores {
         left -= merges;
     }
 
-    private int[] candidates(int[] scores) {
+    /** The indexes of the nodes that can run resources and are not banned. */
+    int[] candidates(int[] scores) {
         return Arrays.stream(able)
                 .filter(node -> scores[node] > Score.MINUS_INFINITY)
                 .toArray();

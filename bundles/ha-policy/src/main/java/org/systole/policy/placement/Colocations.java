@@ -110,6 +110,9 @@ final class Colocations {
 
     /** Adds what those bound to it would like, in its group or by constraints, and notes what that was. */
     private void addColocatedScores(Instance instance, boolean inner, int[] scores) {
+        if (isConfinedCopy(instance, scores)) {
+            return;
+        }
         List<ResolvedColocation> drawing = attraction.drawing(instance).stream()
                 .filter(l -> l.inner() == inner)
                 .toList();
@@ -133,6 +136,20 @@ final class Colocations {
                                 + Score.text(gain));
             }
         }
+    }
+
+    /**
+     * Whether a clone's instance has at most one possible node, so that no dependent can draw it. A large cluster skips
+     * their scores, which would cost one pass over all dependents for each instance.
+     */
+    private boolean isConfinedCopy(Instance instance, int[] scores) {
+        if (scores.length <= Preferences.MAX_NODES_WITH_CAUSES
+                || !instance.primitive().cloned()
+                || instance.primitive().promotable()) {
+            return false;
+        }
+        int[] possible = attraction.candidates(scores);
+        return possible.length == 0 || (possible.length == 1 && scores[possible[0]] >= 0);
     }
 
     private String bound(Instance instance) {
@@ -219,7 +236,10 @@ final class Colocations {
                         .filter(Assignment::assigned)
                         .toList()
                 : link.primary() instanceof RuntimeResource.Clone clones
-                        ? table.assignments(clones, i -> counts(link, i))
+                        ? table.assignments(
+                                clones,
+                                List.of(link.apart(), link.mandatory(), links.pairs(link)),
+                                i -> counts(link, i))
                         : List.of();
         List<NodeStatus> places = new ArrayList<>(assignments.size());
         for (Assignment assignment : assignments) {
@@ -316,10 +336,11 @@ final class Colocations {
         boolean[] near = new boolean[health.nodes().size()];
         boolean itself = link.itself();
         for (NodeStatus place : places) {
-            for (NodeStatus node : itself ? List.<NodeStatus>of() : health.nodes()) {
-                near[node.index()] |= alike(link, place, node);
+            if (itself) {
+                near[place.index()] = true;
+            } else {
+                health.nodes().forEach(node -> near[node.index()] |= alike(link, place, node));
             }
-            near[place.index()] |= itself;
         }
         return near;
     }

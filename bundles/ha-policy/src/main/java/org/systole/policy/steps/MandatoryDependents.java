@@ -18,7 +18,8 @@ import org.systole.policy.state.RuntimeResource;
  * Constraints, Colocation, score INFINITY).
  */
 final class MandatoryDependents {
-    private final Map<ResourceActions, List<Follower>> byPrimary = new LinkedHashMap<>();
+    private final Map<ResourceId, Primary> primaries = new LinkedHashMap<>();
+    private final Map<ResourceActions, List<Primary>> byPrimary = new LinkedHashMap<>();
 
     /**
      * One that must be where another one is.
@@ -77,14 +78,27 @@ final class MandatoryDependents {
 
     private void bind(
             Colocation c, RuntimeResource primary, RuntimeResource dependent, Map<ResourceId, ResourceActions> works) {
-        List<ResourceActions> all =
-                needed(primary).map(i -> works.get(i.id())).distinct().toList();
-        leaders(c, dependent).map(i -> works.get(i.id())).forEach(work -> {
-            Follower follower = new Follower(
-                    work, c.id(), c.dependentPromoted(), primary.id().value(), all);
-            all.forEach(
-                    p -> byPrimary.computeIfAbsent(p, w -> new ArrayList<>()).add(follower));
-        });
+        Primary shared = primaries.computeIfAbsent(primary.id(), id -> index(primary, works));
+        leaders(c, dependent)
+                .map(i -> new Follower(
+                        works.get(i.id()),
+                        c.id(),
+                        c.dependentPromoted(),
+                        primary.id().value(),
+                        shared.needed()))
+                .forEach(shared.followers()::add);
+    }
+
+    /** All instances of a clone share its list of dependents, because there may be hundreds of each. */
+    private record Primary(List<ResourceActions> needed, List<Follower> followers) {}
+
+    private Primary index(RuntimeResource unit, Map<ResourceId, ResourceActions> works) {
+        Primary primary =
+                new Primary(needed(unit).map(i -> works.get(i.id())).distinct().toList(), new ArrayList<>());
+        primary.needed()
+                .forEach(p ->
+                        byPrimary.computeIfAbsent(p, w -> new ArrayList<>()).add(primary));
+        return primary;
     }
 
     /** Of a group all members must be there, and the last one comes last; of a clone any copy will do. */
@@ -121,9 +135,11 @@ final class MandatoryDependents {
     private List<ResourceActions> tell(ResourceActions work, Predicate<Follower> now) {
         List<ResourceActions> news = new ArrayList<>();
         boolean stuck = work.unseated || (work.managed() && work.start && !work.startable && !work.unstartable.none());
-        for (Follower follower : stuck ? byPrimary.getOrDefault(work, List.of()) : List.<Follower>of()) {
-            if (now.test(follower) && follower.deserted() && held(follower, work)) {
-                news.add(follower.work());
+        for (Primary primary : stuck ? byPrimary.getOrDefault(work, List.of()) : List.<Primary>of()) {
+            for (Follower follower : primary.followers()) {
+                if (now.test(follower) && follower.deserted() && held(follower, work)) {
+                    news.add(follower.work());
+                }
             }
         }
         return news;

@@ -1,6 +1,7 @@
 package org.systole.policy.steps;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.systole.api.model.ResourceId;
@@ -8,7 +9,19 @@ import org.systole.policy.state.Instance;
 import org.systole.policy.state.RuntimeResource;
 
 /** Which instances act when a resource acts as a whole. */
-record Performers(Map<ResourceId, ResourceActions> works) {
+final class Performers {
+    private final Map<ResourceId, ResourceActions> works;
+    /** Hundreds of resources may be ordered after one clone. */
+    private final Map<ResourceId, List<ResourceActions>> lastOfCopies = new LinkedHashMap<>();
+
+    Performers(Map<ResourceId, ResourceActions> works) {
+        this.works = works;
+    }
+
+    Map<ResourceId, ResourceActions> works() {
+        return works;
+    }
+
     ResourceActions work(Instance instance) {
         return works.get(instance.id());
     }
@@ -20,9 +33,12 @@ record Performers(Map<ResourceId, ResourceActions> works) {
 
     /** Those that must act for the unit to have acted: of each copy the last. */
     List<ResourceActions> done(RuntimeResource unit) {
-        if (!(unit instanceof RuntimeResource.Clone clones)) {
-            return begun(unit);
-        }
+        return unit instanceof RuntimeResource.Clone clones
+                ? lastOfCopies.computeIfAbsent(clones.id(), id -> lastOfCopies(clones))
+                : begun(unit);
+    }
+
+    private List<ResourceActions> lastOfCopies(RuntimeResource.Clone clones) {
         List<ResourceActions> ends = new ArrayList<>();
         for (RuntimeResource copy : clones.copies()) {
             List<ResourceActions> members = begun(copy);
@@ -30,6 +46,6 @@ record Performers(Map<ResourceId, ResourceActions> works) {
                 ends.add(members.get(members.size() - 1));
             }
         }
-        return ends;
+        return List.copyOf(ends);
     }
 }
